@@ -45,7 +45,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 ///
 /// As packages, each of them would be a member of the workspace or need a nested run of cargo.
 fn crates_as_modules(release: &str, out: &Path) -> io::Result<()> {
-    let (crates, parent) = (format!("fixtures/{release}/crates"), format!("crates_{release}"));
+    let crates = format!("fixtures/{release}/crates");
+    let parent = format!("crates_{release}");
     println!("cargo::rerun-if-changed={crates}");
     let mut modules = String::new();
     for entry in fs::read_dir(&crates)? {

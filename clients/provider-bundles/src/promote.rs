@@ -57,9 +57,11 @@ impl Portal {
     ) -> Result<Report, PortalError> {
         let version = self.resolve(bundle, to).await?;
         let mut clouds = self.bundle_clouds(bundle).await?.into_iter();
-        let (all, mut results) = (clouds.len(), Vec::new());
+        let all = clouds.len();
+        let mut results = Vec::new();
         progress(Progress { done: 0, all });
-        let (mut tasks, mut under_way) = (JoinSet::new(), HashMap::new());
+        let mut tasks = JoinSet::new();
+        let mut under_way = HashMap::new();
         loop {
             while tasks.len() < self.concurrency
                 && let Some(row) = clouds.next()

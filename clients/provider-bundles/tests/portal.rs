@@ -143,7 +143,8 @@ async fn lists_contain_all_pages() {
 async fn a_promotion_is_repeated_after_a_concurrent_change() {
     let world = Arc::new(World::new().await);
     let (_, clouds) = with_clouds(&world, &["one"]).await;
-    let (portal, cloud) = (portal(&world, "ada"), clouds[0]);
+    let portal = portal(&world, "ada");
+    let cloud = clouds[0];
     world.store.before_change({
         let world = world.clone();
         async move {

@@ -63,7 +63,8 @@ impl ControlPlane {
         }
         let mut calls = JoinSet::new();
         for ((pair, operation), records) in groups {
-            let (state, provisioner) = (self.state.clone(), self.provisioner(&pair).cloned());
+            let state = self.state.clone();
+            let provisioner = self.provisioner(&pair).cloned();
             calls.spawn(async move {
                 let outcome = match (&provisioner, operation) {
                     (Ok(provisioner), Some(operation)) => provisioner.wait(operation).await,
@@ -185,7 +186,8 @@ impl<'c> Run<'c> {
             .iter()
             .filter(|change| change.action != Action::Removed || change.objection.is_some());
         let before_removals = first.map(|change| change.key.clone()).collect();
-        let (mut open, mut outcomes) = (BTreeMap::new(), BTreeMap::new());
+        let mut open = BTreeMap::new();
+        let mut outcomes = BTreeMap::new();
         let owners: BTreeMap<_, _> =
             records.values().map(|record| (&record.known_as, &record.key)).collect();
         for change in changes {

@@ -18,7 +18,8 @@ pub(crate) fn json_bytes(settings: &Settings) -> usize {
 
 /// Splits items into requests of at most `most` items. A large item is sent in a separate request.
 pub(crate) fn batches<T>(items: &[T], most: usize, bytes: impl Fn(&T) -> usize) -> Vec<&[T]> {
-    let (mut batches, mut rest) = (Vec::new(), items);
+    let mut batches = Vec::new();
+    let mut rest = items;
     while !rest.is_empty() {
         let mut total = 0;
         let fitting = rest.iter().take(most).take_while(|item| {

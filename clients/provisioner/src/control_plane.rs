@@ -196,7 +196,8 @@ impl ControlPlane {
         if !state.history(1).await?.is_empty() || !state.records().await?.is_empty() {
             return Ok(());
         }
-        let (location, id) = (state.location().to_string(), self.application.get());
+        let location = state.location().to_string();
+        let id = self.application.get();
         let others: Vec<String> = state.neighbours().await?.into_keys().collect();
         Err(ControlError::Refused(if !state.exists() {
             format!(

@@ -185,7 +185,8 @@ pub(crate) fn name_new(
     let mut taken: BTreeSet<ResourceKey> =
         used.iter().chain(new).map(|key| (*key).clone()).collect();
     let name = |&key: &&ResourceKey| {
-        let (mut name, mut number) = (key.clone(), 1);
+        let mut name = key.clone();
+        let mut number = 1;
         while used.contains(key) && !taken.insert(name.clone()) {
             number += 1;
             name.id = format!("{}-{number}", key.id.chars().take(STEM).collect::<String>());

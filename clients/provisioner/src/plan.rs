@@ -188,7 +188,8 @@ pub(crate) fn output<'r>(
 
 /// The creation of a resource.
 fn begin(resource: &Resource, output: &dyn Fn(Reference<'_>) -> Option<Value>) -> PlannedChange {
-    let (mut resolved, mut unresolved) = (resource.settings.clone(), Vec::new());
+    let mut resolved = resource.settings.clone();
+    let mut unresolved = Vec::new();
     for (name, value) in &mut resolved {
         match resolve(value, output) {
             Ok(known) => *value = known,
@@ -263,8 +264,8 @@ impl PlannedChange {
 
 /// Takes into account what is known about a resource. Returns `false` if it is as it should be.
 fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
-    let (record, inspection) =
-        (knowledge.records.get(&change.key), knowledge.inspections.get(&change.key));
+    let record = knowledge.records.get(&change.key);
+    let inspection = knowledge.inspections.get(&change.key);
     let wanted = (knowledge.seal)(&change.key, &change.resolved);
     change.presence = Presence::new(record, inspection);
     change.differences = differences(&Settings::new(), &BTreeMap::new(), &wanted);
@@ -298,7 +299,9 @@ fn differences(
 ) -> Vec<Difference> {
     let names: BTreeSet<&String> = wanted.keys().chain(applied.keys()).collect();
     let compare = |name: &String| {
-        let (sent, actual, to) = (applied.get(name), drift.get(name), wanted.get(name));
+        let sent = applied.get(name);
+        let actual = drift.get(name);
+        let to = wanted.get(name);
         (sent != to || actual.is_some()).then(|| Difference {
             setting: name.clone(),
             from: actual.or(sent).cloned(),

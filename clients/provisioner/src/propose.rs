@@ -135,7 +135,8 @@ impl ControlPlane {
     ) {
         let used: BTreeSet<&ResourceKey> =
             records.values().map(|it| &it.known_as).chain(new_names.values()).collect();
-        let (mut subjects, mut successors) = (Vec::new(), BTreeMap::new());
+        let mut subjects = Vec::new();
+        let mut successors = BTreeMap::new();
         for Resource { key, settings, .. } in resources {
             if new_names.contains_key(key) && found.get(key) == Some(&Inspection::Absent) {
                 for name in self
@@ -329,7 +330,8 @@ struct Gaps {
 
 impl Gaps {
     fn new(records: &Records, inspections: &Inspections) -> Self {
-        let (mut unknown, mut unchecked) = (Vec::new(), Vec::new());
+        let mut unknown = Vec::new();
+        let mut unchecked = Vec::new();
         let mut reasons: BTreeMap<(&Pair, &str), usize> = BTreeMap::new();
         let new = inspections
             .iter()

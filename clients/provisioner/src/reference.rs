@@ -15,7 +15,8 @@ enum Part<'t> {
 }
 
 fn parts(text: &str) -> Result<Vec<Part<'_>>, String> {
-    let (mut parts, mut rest) = (Vec::new(), text);
+    let mut parts = Vec::new();
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once("${{") {
         let (inside, after) = after.split_once("}}").ok_or("`${{` has no matching `}}`")?;
         let named = inside

@@ -42,8 +42,9 @@ impl Provisioner {
         secrets: Arc<Secrets>,
         options: &Options,
     ) -> Self {
-        let (mut client, polling, progress) =
-            ((options.connect)(&known.provisioner), options.polling, options.progress.clone());
+        let mut client = (options.connect)(&known.provisioner);
+        let polling = options.polling;
+        let progress = options.progress.clone();
         if let Some(Ok(token)) = &known.token {
             // The client follows no redirects, so no other server gets the token. This one could
             // repeat it in a text.

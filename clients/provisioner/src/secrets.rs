@@ -158,7 +158,8 @@ pub(crate) fn digest(value: &Value) -> String {
 
 /// Replaces each text in double quotes. A quotation that was cut off reaches to the end.
 pub(crate) fn replace_quotations(text: &str, replacement: &str) -> String {
-    let (mut replaced, mut characters) = (String::new(), text.chars());
+    let mut replaced = String::new();
+    let mut characters = text.chars();
     while let Some(character) = characters.next() {
         if character != '"' {
             replaced.push(character);

@@ -49,7 +49,8 @@ impl ControlPlane {
         let earlier = earlier.ok_or_else(|| {
             refused("it is not among those that `state versions` lists".to_owned())
         })?;
-        let (present, mut wanted) = (self.records().await?, self.sealed(earlier));
+        let present = self.records().await?;
+        let mut wanted = self.sealed(earlier);
         let mut forgotten = Vec::new();
         for (key, record) in &present {
             if record.operation.is_some() {

@@ -94,7 +94,8 @@ pub fn expand<'p>(
     mut open: Vec<Part<'p>>,
     next: impl Fn(&Part<'p>) -> Vec<Part<'p>>,
 ) -> Vec<Part<'p>> {
-    let (mut parts, mut visited) = (Vec::new(), HashSet::new());
+    let mut parts = Vec::new();
+    let mut visited = HashSet::new();
     while let Some(part) = open.pop() {
         if visited.insert(ptr::from_ref(part.schema)) {
             open.extend(next(&part));

@@ -94,7 +94,8 @@ impl Build {
     /// Those of [`language`](Self::language), versions in different languages, and options that
     /// have no effect on the language. Errors in a contract are diagnostics of the result.
     pub fn diff(&self, old: &Self) -> Result<Diff, UsageError> {
-        let (old_language, language) = (old.language()?, self.language()?);
+        let old_language = old.language()?;
+        let language = self.language()?;
         if old_language != language {
             return Err(UsageError(format!("{old_language} cannot be compared with {language}")));
         }
@@ -116,7 +117,8 @@ pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Di
     let mut old = Loaded::<S>::new(language, old, &mut sources);
     let mut new = Loaded::<S>::new(language, new, &mut sources);
     let report = old.contract().zip(new.contract()).map(|(old, new)| S::judge(old, new));
-    let (old, new) = (old.finish(), new.finish());
+    let old = old.finish();
+    let new = new.finish();
     let verdict = report.map(|mut report| {
         add_broken_references(&mut report, &old, &new);
         Verdict::new(report, old.version.as_deref(), new.version.as_deref())

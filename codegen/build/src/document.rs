@@ -90,7 +90,8 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let workspace =
             Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
         let version = workspace

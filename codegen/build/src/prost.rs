@@ -180,8 +180,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
             Err(without_effect("[prost]", &language))
         };
     }
-    let (mut messages, mut known) =
-        (rpc::malformed_settings(&build.prost.settings()), BTreeMap::new());
+    let mut messages = rpc::malformed_settings(&build.prost.settings());
+    let mut known = BTreeMap::new();
     for (name, path) in build.extern_paths() {
         if let Some(other) = known.insert(name, path).filter(|other| *other != path) {
             messages

@@ -81,7 +81,8 @@ impl Publisher {
 
 fn publish_document(document: &Path, product: &mut Product) -> io::Result<Publication> {
     let Some(contract) = &product.contract else { return Ok(Publication::Rejected) };
-    let (place, version) = (contract.origin.span, contract.version.text.clone());
+    let place = contract.origin.span;
+    let version = contract.version.text.clone();
     if !check_file_name(&version, place, product) {
         return Ok(Publication::Rejected);
     }

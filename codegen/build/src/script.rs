@@ -68,7 +68,8 @@ impl Build {
         for path in self.watched(generation.as_ref().ok(), folder) {
             println!("cargo::rerun-if-changed={}", path.display());
         }
-        let (product, input) = (generation?.into_product(), self.first_input().display());
+        let product = generation?.into_product();
+        let input = self.first_input().display();
         if product.has_errors() {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(format!("{input} has errors\n{text}"));
@@ -83,7 +84,8 @@ impl Build {
     /// The lines that cargo shows. The other diagnostics would be too many, and are left to
     /// `counterpart check`.
     fn warnings(&self, product: &Product) -> Vec<String> {
-        let (input, mut warnings) = (self.first_input().display(), Vec::new());
+        let input = self.first_input().display();
+        let mut warnings = Vec::new();
         let skipped = product.count(Severity::Skipped);
         if skipped > 0 {
             warnings.push(format!(

@@ -38,7 +38,8 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
     let language = Language::of(first)?;
     for other in others {
         let found = Language::of(other)?;
-        let (first, other) = (first.display(), other.display());
+        let first = first.display();
+        let other = other.display();
         if found != language {
             return Err(UsageError(format!(
                 "`{first}` and `{other}` cannot be one contract; generate {language} and {found} \

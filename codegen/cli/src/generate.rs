@@ -36,7 +36,8 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
 /// Goes on after a broken crate, so that one run reports the problems of all.
 fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
     let crates = config::saved_crates(Path::new("."))?;
-    let (mut failed, mut has_wrong_usage) = (Vec::new(), false);
+    let mut failed = Vec::new();
+    let mut has_wrong_usage = false;
     for saved in &crates {
         let shown = format!("`{}`", saved.folder.display());
         anstream::eprintln!("generating {shown}");

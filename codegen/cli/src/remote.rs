@@ -62,8 +62,8 @@ pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> 
         url.path(),
         if url.path().ends_with('/') { "index" } else { "" }
     ));
-    let (document, overlays) =
-        (RefCell::new(Some(body)), RefCell::new(input.overlays.iter().peekable()));
+    let document = RefCell::new(Some(body));
+    let overlays = RefCell::new(input.overlays.iter().peekable());
     // The loader reads the document, then each overlay once, and then the targets of references. So
     // a reference cannot reach the disk even if it has the path of an overlay.
     let files = |path: &Path| -> io::Result<Vec<u8>> {
@@ -160,7 +160,8 @@ impl Origin {
         let left = self.deadline.checked_duration_since(Instant::now()).ok_or_else(late)?;
         let mut request = Request::new("GET", &url[Position::BeforePath..Position::AfterQuery]);
         request.headers.push(("Accept".to_owned(), ACCEPT.to_owned()));
-        let (client, (sender, receiver)) = (self.client.clone(), mpsc::channel());
+        let client = self.client.clone();
+        let (sender, receiver) = mpsc::channel();
         std::thread::spawn(move || drop(sender.send(client.send(&request))));
         receiver.recv_timeout(left).map_err(|_| late())?.map_err(|error| error.to_string())
     }

@@ -245,8 +245,8 @@ impl Reader<'_> {
             stored.is_some() || nodes().any(|node| flag(node, "served") != Some(false));
         let mut versions: Vec<KindVersion> = Vec::new();
         for (index, node) in nodes().enumerate() {
-            let (is_served, is_stored) =
-                (flag(node, "served") != Some(false), stored == Some(index));
+            let is_served = flag(node, "served") != Some(false);
+            let is_stored = stored == Some(index);
             if has_any_in_use && !is_served && !is_stored {
                 continue;
             }

@@ -51,7 +51,8 @@ fn inspect(file: &Path) -> io::Result<bool> {
         return Ok(false);
     }
     let text = String::from_utf8_lossy(&bytes);
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let source = sources.add(file.display().to_string(), text);
     Ok(!parts(source, &sources, &mut diagnostics).is_empty() || diagnostics.has_errors())
 }

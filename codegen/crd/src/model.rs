@@ -52,7 +52,8 @@ pub fn load(
     sources: &mut Sources,
     diagnostics: &mut Diagnostics,
 ) -> Option<Model> {
-    let (mut found, mut findings) = (Diagnostics::default(), Findings::default());
+    let mut found = Diagnostics::default();
+    let mut findings = Findings::default();
     let mut definitions: Vec<Definition> = Vec::new();
     for path in files {
         let Some(source) = read_source(path, &Disk, sources, &mut found) else { continue };

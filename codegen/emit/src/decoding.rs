@@ -411,8 +411,8 @@ fn decode_array(array: &Array, scope: &mut Scope<'_>) -> Decoding {
 }
 
 fn items_literal(array: &Array, scope: &mut Scope<'_>) -> String {
-    let (items, unique) =
-        (scope.decoding_name("counterpart::Items"), scope.decoding_name("counterpart::Unique"));
+    let items = scope.decoding_name("counterpart::Items");
+    let unique = scope.decoding_name("counterpart::Unique");
     let mut fields = Vec::new();
     fields.extend(array.min_items.map(|min| format!("min: {}", length_limit(Some(min), "0"))));
     fields.extend(

@@ -172,7 +172,8 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
 
 /// The features that a module needs.
 fn condition(module: &str, sides: Sides) -> Option<&'static str> {
-    let (client, server) = ("feature = \"client\"", "feature = \"server\"");
+    let client = "feature = \"client\"";
+    let server = "feature = \"server\"";
     match (module, sides) {
         ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => {
             Some(client)

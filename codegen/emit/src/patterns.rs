@@ -55,7 +55,8 @@ impl Patterns {
         sorted.sort_by_key(|(_, names)| names.first());
         for (pattern, names) in sorted {
             let Some((first, others)) = names.split_first() else { continue };
-            let (ecma, rust) = (string(&pattern.ecma), string(&pattern.rust));
+            let ecma = string(&pattern.ecma);
+            let rust = string(&pattern.rust);
             let declaration = format!("static {first}: {ty} = {ty}::new({ecma}, {rust});");
             let imports = others.iter().map(|other| format!("use self::{first} as {other};"));
             for item in std::iter::once(declaration).chain(imports) {

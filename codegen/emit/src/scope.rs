@@ -188,7 +188,8 @@ impl<'a> Scope<'a> {
             Type::Tuple(tuple) => self.tuple_type(tuple),
             Type::Map(map) if self.is_free_form(map) => self.import("counterpart::JsonObject"),
             Type::Map(map) => {
-                let (key, values) = (self.prelude("String"), self.ty(&map.values));
+                let key = self.prelude("String");
+                let values = self.ty(&map.values);
                 format!("{}<{key}, {values}>", self.import("std::collections::BTreeMap"))
             }
             Type::Named(id) => self.named(*id),

@@ -83,7 +83,8 @@ fn a_crate_without_a_client_has_no_operations_that_only_clients_have() {
 #[test]
 fn the_page_shows_pass_through_operations() {
     let mut contract = bundles();
-    let (rest, methods) = ("path".to_owned(), counterpart_model::PassedMethods::Any);
+    let rest = "path".to_owned();
+    let methods = counterpart_model::PassedMethods::Any;
     contract.operations[0].policy.pass_through =
         Some(counterpart_model::PassThrough { rest, methods });
     let page = crate::page(&contract);

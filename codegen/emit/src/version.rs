@@ -76,7 +76,8 @@ fn print_version(text: &str, rust: &str, sheet: &mut Sheet) {
 
 fn print_bound(bound: &Bound<'_>, contract: &Versioned<'_>, sheet: &mut Sheet) {
     let current = &contract.version.rust;
-    let (name, text) = (without_braces(contract.name), without_braces(&contract.version.text));
+    let name = without_braces(contract.name);
+    let text = without_braces(&contract.version.text);
     let message =
         format!("contract `{name}` is now {text}, but {} is written for `{{Self}}`", bound.subject);
     let advice =

@@ -136,8 +136,10 @@ fn sender_file(modules: &Modules<'_>) -> File {
 
 fn print_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let names = &webhook.names;
-    let (method, request, response, error) =
-        (&names.method, &names.request, &names.response, &names.error);
+    let method = &names.method;
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
     let future = scope.import("counterpart::client::CallFuture");
     let docs = Paragraphs::of(&webhook.docs);
     sheet.blank();

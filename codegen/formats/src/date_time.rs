@@ -87,7 +87,8 @@ fn parse_time(bytes: &[u8]) -> Option<Time> {
 #[inline]
 fn parse_offset(bytes: &[u8]) -> Option<i64> {
     let [sign @ (b'+' | b'-'), h0, h1, b':', m0, m1] = *bytes else { return None };
-    let (hour, minute) = (number(h0, h1)?, number(m0, m1)?);
+    let hour = number(h0, h1)?;
+    let minute = number(m0, m1)?;
     let seconds = i64::from(hour * 3600 + minute * 60);
     (hour <= 23 && minute <= 59).then_some(if sign == b'+' { seconds } else { -seconds })
 }
@@ -131,7 +132,8 @@ pub fn days_since_1970(year: u32, month: u32, day: u32) -> i64 {
 #[inline]
 pub fn date_from_days(days: i64) -> (i64, i64, i64) {
     let days = days + 719_468;
-    let (era, day_of_era) = (days.div_euclid(146_097), days.rem_euclid(146_097));
+    let era = days.div_euclid(146_097);
+    let day_of_era = days.rem_euclid(146_097);
     let year = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
     let day_of_year = day_of_era - (365 * year + year / 4 - year / 100);
     let month_from_march = (5 * day_of_year + 2) / 153;

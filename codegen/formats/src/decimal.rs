@@ -162,7 +162,8 @@ fn exponent_of(text: &str) -> i64 {
 
 /// Calculates `10^exponent mod modulus`.
 fn power_of_ten(mut exponent: u64, modulus: u128) -> u128 {
-    let (mut power, mut base) = (1 % modulus, 10 % modulus);
+    let mut power = 1 % modulus;
+    let mut base = 10 % modulus;
     while exponent > 0 {
         if exponent & 1 == 1 {
             power = power * base % modulus;

@@ -47,7 +47,8 @@ impl Duration {
     /// Adds numbers with their units. The first unit is any of the given ones; each further one is
     /// the next smaller one.
     fn add(&mut self, text: &str, units: &[Unit]) -> Option<()> {
-        let (mut rest, mut units) = (text, units.iter());
+        let mut rest = text;
+        let mut units = units.iter();
         while !rest.is_empty() {
             let (number, after) =
                 rest.split_at_checked(rest.bytes().take_while(u8::is_ascii_digit).count())?;

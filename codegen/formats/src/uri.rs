@@ -175,7 +175,8 @@ fn consists_of(part: &str, plain: &ByteSet, characters: Characters) -> bool {
 
 /// Whether the percent-encoded bytes of a text form whole characters.
 fn escapes_are_utf8(text: &str) -> bool {
-    let (mut pending, mut length) = ([0; 4], 0);
+    let mut pending = [0; 4];
+    let mut length = 0;
     for escape in text.split('%').skip(1) {
         let Some(byte) = escape.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok())
         else {

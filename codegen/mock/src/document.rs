@@ -61,7 +61,8 @@ impl Document {
         if let Some(errors) = loaded.errors() {
             return Err(errors);
         }
-        let (diagnostics, sources) = (&loaded.diagnostics, &loaded.sources);
+        let diagnostics = &loaded.diagnostics;
+        let sources = &loaded.sources;
         let gaps = gaps::find(&loaded.resolver(), &loaded.contract, diagnostics, sources);
         let omissions = gaps::omissions(&gaps, diagnostics, sources);
         let mut seen = HashSet::new();
@@ -73,7 +74,8 @@ impl Document {
                 report: render::text_of(found, sources, Style::Plain),
             })
             .collect();
-        let (rules, formats) = (Derived::new(), Derived::new());
+        let rules = Derived::new();
+        let formats = Derived::new();
         Ok(Self { loaded, gaps, omissions, broken, rules, formats })
     }
 

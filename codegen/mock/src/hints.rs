@@ -47,7 +47,8 @@ pub(crate) fn similar_path<'c>(contract: &'c Contract, sent: &str) -> Option<&'c
 /// prefix may be wrong.
 fn likeness(template: &str, sent: &str) -> Option<usize> {
     let mut sent = sent.rsplit('/').filter(|segment| !segment.is_empty());
-    let (mut fixed, mut parameters) = (0, 0);
+    let mut fixed = 0;
+    let mut parameters = 0;
     for own in template.rsplit('/').filter(|segment| !segment.is_empty()) {
         match sent.next()? {
             _ if own.contains('{') => parameters += 1,

@@ -150,7 +150,8 @@ impl Mock {
 
     fn new(document: Document) -> Self {
         let (surface, routes) = surface(&document);
-        let (prefixes, pages) = (prefixes(&document.contract), Pages::new(&document.contract));
+        let prefixes = prefixes(&document.contract);
+        let pages = Pages::new(&document.contract);
         Self {
             document: Arc::new(document),
             service: service(surface),
@@ -187,7 +188,8 @@ impl Mock {
 
     /// Responds to a request. It must be called within a runtime of tokio.
     pub async fn respond(&self, mut request: Request<Body>) -> Response<Body> {
-        let (method, sent) = (request.method().clone(), request.uri().clone());
+        let method = request.method().clone();
+        let sent = request.uri().clone();
         if let Some(page) = self.pages.respond(&self.document, &method, sent.path()) {
             return page;
         }
@@ -290,8 +292,10 @@ impl Mock {
 /// and other ignored parts.
 impl fmt::Display for Mock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (contract, mocked) = (&self.document.contract, self.operations());
-        let (title, version) = (escape(&contract.title), escape(&contract.version.text));
+        let contract = &self.document.contract;
+        let mocked = self.operations();
+        let title = escape(&contract.title);
+        let version = escape(&contract.version.text);
         write!(
             f,
             "{title} {version}: {mocked} of {} operations are mocked",

@@ -83,7 +83,9 @@ pub(crate) fn quoted(value: &str) -> String {
 
 /// Splits `code=404, example="a, b"`. Semicolons separate pairs too.
 fn pairs(line: &str) -> Vec<(String, String)> {
-    let (mut pieces, mut piece, mut is_quoted) = (Vec::new(), String::new(), false);
+    let mut pieces = Vec::new();
+    let mut piece = String::new();
+    let mut is_quoted = false;
     let mut characters = line.chars();
     while let Some(character) = characters.next() {
         match character {

@@ -94,7 +94,8 @@ impl Server {
     /// The files are watched until the sender is dropped.
     fn start(self) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
         let source = lock(&self.mock).source.clone();
-        let (server, (watching, stop)) = (Arc::new(self), mpsc::channel());
+        let server = Arc::new(self);
+        let (watching, stop) = mpsc::channel();
         if let Some((input, stamps)) = source {
             let server = server.clone();
             thread::Builder::new()
@@ -117,7 +118,8 @@ impl Server {
     }
 
     async fn respond(&self, request: Request<Body>) -> Response<Body> {
-        let (method, target) = (request.method().clone(), request.uri().clone());
+        let method = request.method().clone();
+        let target = request.uri().clone();
         let access = Access::of(request.headers(), &self.origins);
         let mock = lock(&self.mock).clone();
         let preflight = access.preflight(&request);

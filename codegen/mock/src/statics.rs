@@ -29,7 +29,8 @@ pub(crate) fn texts(texts: &[String]) -> &'static [&'static str] {
 /// A pattern that is compiled at its first use, and only once.
 pub(crate) fn pattern(pattern: &counterpart_model::Pattern) -> &'static Pattern {
     static PATTERNS: Mutex<BTreeMap<&'static str, &'static Pattern>> = Mutex::new(BTreeMap::new());
-    let (ecma, rust) = (text(&pattern.ecma), text(&pattern.rust));
+    let ecma = text(&pattern.ecma);
+    let rust = text(&pattern.rust);
     lock(&PATTERNS).entry(ecma).or_insert_with(|| one(Pattern::new(ecma, rust)))
 }
 

@@ -99,7 +99,8 @@ impl<'t> Comparison<'t> {
     }
 
     fn type_declares_more(&mut self, declaring: &'t Type, dropping: &'t Type) -> bool {
-        let (declaring, dropping) = (self.types.behind(declaring), self.types.behind(dropping));
+        let declaring = self.types.behind(declaring);
+        let dropping = self.types.behind(dropping);
         let ids =
             |ty: &Type| if let Type::Named(id) | Type::Boxed(id) = ty { Some(*id) } else { None };
         if declaring == dropping || ids(declaring).is_some_and(|id| ids(dropping) == Some(id)) {
@@ -108,7 +109,8 @@ impl<'t> Comparison<'t> {
         if self.depth >= DEEPEST {
             return true;
         }
-        let (declaring, dropping) = (self.containers(declaring), self.containers(dropping));
+        let declaring = self.containers(declaring);
+        let dropping = self.containers(dropping);
         self.depth += 1;
         let found =
             declaring.iter().any(|one| dropping.iter().any(|other| self.declares_more(one, other)));
@@ -118,7 +120,9 @@ impl<'t> Comparison<'t> {
 
     /// The type itself, or the variants of a union.
     fn containers(&self, ty: &'t Type) -> Vec<Container<'t>> {
-        let (mut found, mut waiting, mut seen) = (Vec::new(), vec![ty], BTreeSet::new());
+        let mut found = Vec::new();
+        let mut waiting = vec![ty];
+        let mut seen = BTreeSet::new();
         while let Some(ty) = waiting.pop() {
             match self.types.behind(ty) {
                 Type::Array(array) => found.push(Container::Array(&array.items)),

@@ -138,7 +138,8 @@ impl Types {
     /// Resolves aliases, newtypes, unions and `null`. Each definition is visited once, since unions
     /// can contain themselves.
     fn alternatives<'t>(&'t self, mut waiting: Vec<&'t Type>) -> Vec<&'t Type> {
-        let (mut found, mut visited) = (Vec::new(), BTreeSet::new());
+        let mut found = Vec::new();
+        let mut visited = BTreeSet::new();
         while let Some(ty) = waiting.pop() {
             match ty {
                 Type::Null => {}

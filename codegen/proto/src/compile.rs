@@ -77,8 +77,8 @@ pub(crate) fn compile(
         text: file.text.clone(),
         is_imported: file.is_imported,
     });
-    let (declarations, extern_packages) =
-        (declarations.collect(), documents.extern_packages.clone());
+    let declarations = declarations.collect();
+    let extern_packages = documents.extern_packages.clone();
     Some(Compiled { pool, encoded, places, roots: roots.to_vec(), declarations, extern_packages })
 }
 

@@ -16,7 +16,8 @@ pub(crate) fn pascal(name: &str) -> String {
 /// The name of a variant, without the prefix of the enum: `NotFound` for `ERROR_CODE_NOT_FOUND` of
 /// `ErrorCode`.
 pub(crate) fn variant(enumeration: &str, value: &str) -> String {
-    let (prefix, name) = (pascal(enumeration), pascal(value));
+    let prefix = pascal(enumeration);
+    let name = pascal(value);
     let stripped = name.strip_prefix(&prefix).filter(|rest| rest.starts_with(char::is_uppercase));
     sanitized(stripped.unwrap_or(&name).to_owned())
 }

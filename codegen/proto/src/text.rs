@@ -68,7 +68,9 @@ impl Text {
 
     /// The first place with more than `most` levels: open brackets, and dots in the name there.
     pub(crate) fn deeper_than(&self, most: usize) -> Option<usize> {
-        let (mut at, mut brackets, mut dots) = (0, 0_usize, 0);
+        let mut at = 0;
+        let mut brackets = 0_usize;
+        let mut dots = 0;
         loop {
             at += self.text.get(at..)?.find(|character| "/\"'{}<>[].=;,:".contains(character))?;
             let rest = self.text.get(at..)?;

@@ -63,8 +63,10 @@ pub(crate) fn expect_kind<K: Resource<DynamicType = ()>>(
     version: Option<&str>,
     kind: Option<&str>,
 ) -> Result<(), String> {
-    let (own_version, own_kind) = (K::api_version(&()), K::kind(&()));
-    let (version, kind) = (version.unwrap_or(&own_version), kind.unwrap_or(&own_kind));
+    let own_version = K::api_version(&());
+    let own_kind = K::kind(&());
+    let version = version.unwrap_or(&own_version);
+    let kind = kind.unwrap_or(&own_kind);
     if version == own_version && kind == own_kind {
         return Ok(());
     }

@@ -14,7 +14,8 @@ use crate::kind::{Kind, to_json};
 /// `before` is usually the object as it was read. If it is `Default::default()`, the patch has the
 /// fields of the object and of its `spec` that are not empty in `after`.
 pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
-    let (mut old, mut new) = (to_json(before), to_json(after));
+    let mut old = to_json(before);
+    let mut new = to_json(after);
     // Nothing is known about the `spec` in the cluster then, so the empty values of required fields
     // must not look new.
     if before.has_placeholder_spec()

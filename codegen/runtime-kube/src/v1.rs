@@ -51,7 +51,8 @@ impl<'a, S: Serialize, T: Serialize> Outgoing<'a, S, T> {
         status: &'a Option<T>,
         serializer: W,
     ) -> Result<W::Ok, W::Error> {
-        let (api_version, kind) = (K::api_version(&()).into_owned(), K::kind(&()).into_owned());
+        let api_version = K::api_version(&()).into_owned();
+        let kind = K::kind(&()).into_owned();
         Self { api_version, kind, metadata, spec, status }.serialize(serializer)
     }
 }

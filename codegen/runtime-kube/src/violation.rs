@@ -23,7 +23,8 @@ pub(crate) enum Step<'v> {
 
 impl Violation {
     pub(crate) fn new(steps: &[Step<'_>], message: String, value: &Value) -> Self {
-        let (mut path, mut hasher) = (String::new(), DefaultHasher::new());
+        let mut path = String::new();
+        let mut hasher = DefaultHasher::new();
         for step in steps {
             match step {
                 Step::Property(name) => {

@@ -96,7 +96,8 @@ fn version_number(version: Version) -> Option<&'static str> {
 
 /// Some services have a key in the path of their base URL, so that path is redacted too.
 fn full_url(base: &Uri, template: &str) -> String {
-    let (scheme, host) = (base.scheme_str().unwrap_or("http"), base.host().unwrap_or_default());
+    let scheme = base.scheme_str().unwrap_or("http");
+    let host = base.host().unwrap_or_default();
     let port = base.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
     let prefix = if base.path().len() > 1 { format!("/{REDACTED}") } else { String::new() };
     format!("{scheme}://{host}{port}{prefix}{}", redacted(template))

@@ -337,7 +337,8 @@ impl Gathered {
         self.first.len() + self.more.capacity()
     }
     pub(crate) fn take(&mut self) -> Bytes {
-        let (first, more) = (std::mem::take(&mut self.first), std::mem::take(&mut self.more));
+        let first = std::mem::take(&mut self.first);
+        let more = std::mem::take(&mut self.more);
         if more.is_empty() { first } else { more.into() }
     }
 }

@@ -39,7 +39,8 @@ pub fn serialize<S: Serializer>(value: &dyn Encode, serializer: S) -> Result<S::
     if w.has_unfit {
         return Err(S::Error::custom("a value cannot be written in the format of the contract"));
     }
-    let (is_exact, text) = (w.has_exact_number, w.into_text());
+    let is_exact = w.has_exact_number;
+    let text = w.into_text();
     let tape = Tape::new(text.as_bytes()).map_err(S::Error::custom)?;
     if is_exact && Value::root(&tape).has_long_number() {
         return Err(S::Error::custom(

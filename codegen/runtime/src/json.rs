@@ -108,7 +108,8 @@ impl Json {
 
 /// Removes white space between tokens.
 fn compact(raw: &str) -> String {
-    let (mut quoted, mut escaped) = (false, false);
+    let mut quoted = false;
+    let mut escaped = false;
     let significant = |c: &char| {
         let kept = quoted || !matches!(c, ' ' | '\n' | '\r' | '\t');
         quoted ^= *c == '"' && !escaped;

@@ -67,9 +67,12 @@ impl Value<'_> {
             };
         }
         let set_aside = self.tag_set_aside();
-        let (mut map, mut count, has_rules) = (BTreeMap::new(), 0, names.has_rules());
+        let mut map = BTreeMap::new();
+        let mut count = 0;
+        let has_rules = names.has_rules();
         for key in self.tape.keys(self.node) {
-            let (name, value) = (self.at(key).string()?, self.at(key + 1));
+            let name = self.at(key).string()?;
+            let value = self.at(key + 1);
             if set_aside == Some(&*name) {
                 continue;
             }

@@ -28,7 +28,8 @@ impl Writer {
 
 /// `None` if a text is nested too deeply.
 fn merged(first: &str, second: &str) -> Option<String> {
-    let (one, other) = (Tape::new(first.as_bytes()).ok()?, Tape::new(second.as_bytes()).ok()?);
+    let one = Tape::new(first.as_bytes()).ok()?;
+    let other = Tape::new(second.as_bytes()).ok()?;
     let mut w = Writer::default();
     merge(Value::root(&one), Some(Value::root(&other)), &mut w);
     Some(w.into_text())

@@ -142,7 +142,8 @@ impl Notes {
     /// Repeats an attempt and returns its violations.
     pub(crate) fn reasons(&self, attempt: impl FnOnce()) -> List {
         let depth = self.reasons.get();
-        let (faults, outer) = (self.faults.get(), self.list.take());
+        let faults = self.faults.get();
+        let outer = self.list.take();
         self.reasons.set(depth + 1);
         attempt();
         self.reasons.set(depth);
@@ -169,7 +170,8 @@ impl Tape<'_> {
     }
     /// The pointer from a value to one inside it.
     pub(crate) fn pointer_within(&self, from: u32, to: u32, member: Option<&str>) -> String {
-        let (mut pointer, mut at) = (String::new(), from);
+        let mut pointer = String::new();
+        let mut at = from;
         while at < to && pointer.len() < MAX_POINTER {
             let object = u32::from(self.byte(at) == b'{');
             let children = if object == 1 {
@@ -211,7 +213,8 @@ impl Tape<'_> {
         let mut place =
             Placing { tape: self, left: notes.into_iter().peekable(), violations: Vec::new() };
         place.within(0, &mut String::new());
-        let (more_shape, more_constraint) = (more(shape), more(constraint));
+        let more_shape = more(shape);
+        let more_constraint = more(constraint);
         Invalid { violations: place.violations, more_shape, more_constraint, is_tolerable: false }
     }
 }
@@ -239,7 +242,8 @@ impl Placing<'_, '_> {
             self.violations.push(violation);
         }
         let object = self.tape.byte(node) == b'{';
-        let (mut child, mut index) = (node + 1, 0);
+        let mut child = node + 1;
+        let mut index = 0;
         while self.left.peek().is_some_and(|note| note.node < end) && child < end {
             let value = child + u32::from(object);
             let after = self.tape.after(value);

@@ -107,7 +107,8 @@ fn short_decimal(mut rest: &[u8]) -> Option<f64> {
     if rest.len() > POWERS.len() {
         return None;
     }
-    let (mut digits, mut places) = (0_i64, 0);
+    let mut digits = 0_i64;
+    let mut places = 0;
     while let [byte, after @ ..] = rest {
         match byte {
             b'0'..=b'9' => digits = digits * 10 + i64::from(byte - b'0'),

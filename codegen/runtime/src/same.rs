@@ -8,7 +8,9 @@ use std::hash::{BuildHasher, DefaultHasher, Hash, Hasher, RandomState};
 impl Value<'_> {
     /// Whether two values are equal as defined by JSON Schema.
     pub(crate) fn is_same(self, other: Value<'_>) -> bool {
-        let (kind, tape, others) = (self.kind(), self.tape, other.tape);
+        let kind = self.kind();
+        let tape = self.tape;
+        let others = other.tape;
         if kind != other.kind() {
             return false;
         }
@@ -17,7 +19,8 @@ impl Value<'_> {
             Kind::Boolean => self.byte() == other.byte(),
             Kind::String => tape.str(self.node) == others.str(other.node),
             Kind::Number => {
-                let (left, right) = (tape.scalar(self.node), others.scalar(other.node));
+                let left = tape.scalar(self.node);
+                let right = others.scalar(other.node);
                 left == right || Decimal::parse(left) == Decimal::parse(right)
             }
             Kind::Array => {
@@ -35,7 +38,8 @@ impl Value<'_> {
     }
 
     fn same_members(self, other: Value<'_>) -> bool {
-        let (left, right) = (self.sorted_keys(), other.sorted_keys());
+        let left = self.sorted_keys();
+        let right = other.sorted_keys();
         left.len() == right.len()
             && left.into_iter().zip(right).all(|((left, at), (right, other_at))| {
                 left == right && self.at(at + 1).is_same(other.at(other_at + 1))

@@ -74,7 +74,8 @@ fn first_special(chunk: &[u8; 16]) -> Option<usize> {
     // The compiler turns this loop into five vector instructions, provided that `black_box` keeps
     // the marks in memory. The crate `wide` needs three instructions less for each chunk, but takes
     // many seconds to compile.
-    let (mut marks, mut lane) = ([0; 16], 0);
+    let mut marks = [0; 16];
+    let mut lane = 0;
     while lane < 16 {
         let byte = chunk[lane];
         // Flipping one bit makes the quote the byte after the control characters.
@@ -207,7 +208,8 @@ fn hex(bytes: &[u8], at: usize) -> Option<u32> {
 /// Resolves the escapes of a string that has been validated.
 #[inline(never)]
 pub(crate) fn unescape(text: &str) -> String {
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some((plain, special)) = rest.split_at_checked(len_to(rest.as_bytes(), b'\\')) {
         out += plain;
         let (c, len) = match special.as_bytes() {

@@ -41,7 +41,8 @@ impl Value<'_> {
             }
             return self.tape.notes.faults() == faults;
         }
-        let (keys, count) = (RandomState::new(), items().count());
+        let keys = RandomState::new();
+        let count = items().count();
         if parts.count > 1 && self.firsts_differ(parts, count, &keys) {
             return true;
         }
@@ -89,7 +90,8 @@ impl<'t, F: Fn(Value<'t>, usize) -> Option<Value<'t>>> Parts<F> {
     }
     /// Hashes the first parts of an item; `None` if it has none of them.
     fn hash(&self, item: Value<'t>, count: usize, keys: &RandomState) -> Option<u64> {
-        let (mut hasher, mut compared) = (keys.build_hasher(), false);
+        let mut hasher = keys.build_hasher();
+        let mut compared = false;
         for part in (0..count).map(|index| (self.part)(item, index)) {
             compared |= part.is_some();
             match part {
@@ -120,7 +122,8 @@ impl Earlier {
         reason = "the lower half of a hash is one place, the upper half a mark"
     )]
     fn meets(&mut self, hash: u64, item: u32, is_alike: impl Fn(u32) -> bool) -> bool {
-        let (mark, last) = ((hash >> 32) as u32, self.places.len() - 1);
+        let mark = (hash >> 32) as u32;
+        let last = self.places.len() - 1;
         let mut at = hash as usize & last;
         while let Some(place) = self.places.get_mut(at) {
             match *place {

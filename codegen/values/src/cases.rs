@@ -148,7 +148,8 @@ impl Probe<'_, '_> {
     /// Searches for the limit of values that grow with a number. Adds the last valid value and the
     /// first invalid one.
     fn grow(&mut self, pointer: &str, most: u64, grown: &dyn Fn(u64) -> Value) {
-        let (mut valid, mut invalid) = (0, 1);
+        let mut valid = 0;
+        let mut invalid = 1;
         while self.is_valid(pointer, grown(invalid)) {
             if invalid >= most {
                 return;

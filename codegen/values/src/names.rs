@@ -2,7 +2,8 @@
 
 /// The words of a name in lower case: `owner` and `id` for `ownerId`, `owner_id` and `Owner-ID`.
 pub fn words(name: &str) -> Vec<String> {
-    let (mut spaced, mut after_lower) = (String::new(), false);
+    let mut spaced = String::new();
+    let mut after_lower = false;
     for c in name.chars() {
         if c.is_uppercase() && after_lower {
             spaced.push(' ');

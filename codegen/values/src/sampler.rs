@@ -38,7 +38,8 @@ impl<'c> Sampler<'c> {
 
     /// Creates a generator of values in requests or in responses.
     pub fn for_side(types: &'c Types, side: Side, seed: u64) -> Self {
-        let (validator, random) = (Validator::new(types, side), Random::new(seed));
+        let validator = Validator::new(types, side);
+        let random = Random::new(seed);
         Self { validator, patterns: HashMap::new(), random, steps: 0 }
     }
 
@@ -77,8 +78,10 @@ impl<'c> Sampler<'c> {
 
     /// A number without a fraction if possible.
     fn number(&mut self, limits: &Number) -> Option<Value> {
-        let (min, max) = (limits.minimum.as_ref(), limits.maximum.as_ref());
-        let (low, high) = (min.map(|bound| bound.value), max.map(|bound| bound.value));
+        let min = limits.minimum.as_ref();
+        let max = limits.maximum.as_ref();
+        let low = min.map(|bound| bound.value);
+        let high = max.map(|bound| bound.value);
         let middle = match (low, high) {
             (Some(low), Some(high)) => f64::midpoint(low, high),
             (Some(low), None) => low + 1.0,
@@ -125,7 +128,8 @@ impl<'c> Sampler<'c> {
 
     /// A text for the length and the first pattern, or else for the format.
     fn simple_text(&mut self, limits: &Text, position: usize) -> Option<String> {
-        let (min, max) = (limits.min_length.unwrap_or(0), limits.max_length.unwrap_or(u64::MAX));
+        let min = limits.min_length.unwrap_or(0);
+        let max = limits.max_length.unwrap_or(u64::MAX);
         if min > LONGEST {
             return None;
         }
@@ -274,7 +278,8 @@ fn example(format: Format, position: usize, random: &mut Random) -> String {
 
 /// A random UUID of version 4.
 pub fn uuid(random: &mut Random) -> String {
-    let (high, low) = (random.number(), random.number());
+    let high = random.number();
+    let low = random.number();
     format!(
         "{:08x}-{:04x}-4{:03x}-a{:03x}-{:012x}",
         high >> 32,

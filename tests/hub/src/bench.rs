@@ -79,7 +79,8 @@ async fn measure(providers: usize, kubeconfig: &str, plane_process: u32) {
     .await;
     let bindings = providers * BINDINGS_PER_PROVIDER;
     let enable = for_each(bindings, async |number| {
-        let (tenant, offset) = (number % providers, number / providers);
+        let tenant = number % providers;
+        let offset = number / providers;
         world
             .enable(("acme", &format!("w{tenant}")), &format!("p{}", (tenant + offset) % providers))
             .await;

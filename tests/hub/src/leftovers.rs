@@ -71,7 +71,8 @@ struct Workspace {
 
 /// Parents come before their children.
 async fn descendants(admin: &Account, root: &str) -> Vec<Workspace> {
-    let (mut found, mut parents) = (Vec::new(), vec![root.to_owned()]);
+    let mut found = Vec::new();
+    let mut parents = vec![root.to_owned()];
     while let Some(parent) = parents.pop() {
         for name in admin.names(&workspaces(&parent)).await {
             parents.push(format!("{parent}:{name}"));

@@ -97,7 +97,8 @@ impl World {
 
     async fn on_host(host: Host) -> Self {
         let text = &host.kubeconfig();
-        let (folder, relay) = (tempfile::tempdir().unwrap(), Relay::start(text).await);
+        let folder = tempfile::tempdir().unwrap();
+        let relay = Relay::start(text).await;
         let kubeconfig = folder.path().join("kubeconfig");
         std::fs::write(&kubeconfig, relay.kubeconfig("")).unwrap();
         std::fs::write(folder.path().join("secret"), SECRET).unwrap();
@@ -352,7 +353,8 @@ pub fn can_restart() -> bool {
 
 /// A token of the identity provider.
 pub fn token(subject: &str) -> String {
-    let (from, ttl) = (SystemTime::now(), Duration::from_mins(10));
+    let from = SystemTime::now();
+    let ttl = Duration::from_mins(10);
     let grant = Grant { subject, principal_type: PrincipalType::User, from, ttl };
     mint(&Secret::parse(SECRET).unwrap(), &expected(), &grant)
 }

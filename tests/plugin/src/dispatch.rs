@@ -33,7 +33,8 @@ pub enum Failure {
 
 impl<E: MethodError<Detail = OperationError>> From<CallError<E>> for Failure {
     fn from(error: CallError<E>) -> Self {
-        let (outcome, retryable) = (error.outcome(), error.is_retryable());
+        let outcome = error.outcome();
+        let retryable = error.is_retryable();
         match error {
             CallError::Problem(problem) => {
                 let code = problem.code().name;

@@ -26,7 +26,8 @@ impl Generated {
 
     /// The crate that `bench-step` has written for a document.
     pub(super) fn document(name: &str) -> Outcome<Self> {
-        let (package, folder) = (crate_name(name), folder(name));
+        let package = crate_name(name);
+        let folder = folder(name);
         let empty = folder.with_extension("dependencies");
         let fault = |error: std::io::Error| format!("{}: {error}", empty.display());
         std::fs::create_dir_all(empty.join("src")).map_err(fault)?;

@@ -34,7 +34,9 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         "{:<18} {:>7} {:>14} {:>16} {:>16}  aim of check",
         "document", "lines", "generate", "cargo check", "cargo build"
     );
-    let (mut left_out, mut met, mut faults) = (0, Vec::new(), Vec::new());
+    let mut left_out = 0;
+    let mut met = Vec::new();
+    let mut faults = Vec::new();
     for subject in subjects(arguments)? {
         if arguments.only.as_ref().is_some_and(|only| !subject.name.contains(only.as_str())) {
             left_out += 1;

@@ -40,7 +40,8 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
             let mut command = Command::new(programs.join(host));
             command.arg(programs.join(provider)).args([CALLS.to_string(), EVENTS.to_string()]);
             let [call, events, cpu] = best_seconds(&mut command, rounds)?;
-            let (call, rate) = (call * 1e6, f64::from(EVENTS) / events);
+            let call = call * 1e6;
+            let rate = f64::from(EVENTS) / events;
             println!(
                 "{host_language:<5} {provider_language:<9} {call:>8.0} µs {rate:>18.0} \
                  {cpu:>15.2} s"

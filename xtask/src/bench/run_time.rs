@@ -89,8 +89,8 @@ fn program(selection: &[&str], arguments: &Arguments) -> Command {
 
 /// Builds the handwritten server with sonic-rs in a new project, and returns its program.
 fn build_sonic_server() -> Outcome<PathBuf> {
-    let (source, project) =
-        (root().join("tests/toolkit/cost/sonic/main.rs"), target().join("bench/sonic"));
+    let source = root().join("tests/toolkit/cost/sonic/main.rs");
+    let project = target().join("bench/sonic");
     // A string of JSON is also one of TOML.
     let path = serde_json::Value::from(source.to_string_lossy());
     let manifest = format!("{SONIC_MANIFEST}\n[[bin]]\nname = \"sonic\"\npath = {path}\n");
@@ -111,7 +111,8 @@ fn build_sonic_server() -> Outcome<PathBuf> {
 
 /// Generates a server for the same contract in a new Go module, and returns its program.
 fn build_ogen_server(go: &Path) -> Outcome<PathBuf> {
-    let (sources, module) = (root().join("tests/toolkit/cost"), target().join("bench/ogen"));
+    let sources = root().join("tests/toolkit/cost");
+    let module = target().join("bench/ogen");
     let prepared = fs::create_dir_all(&module)
         .and_then(|()| {
             fs::write(

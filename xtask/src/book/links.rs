@@ -36,7 +36,8 @@ impl<'l> Destination<'l> {
 /// Passes the destination of each link and image to `replace`, and replaces it if that returns
 /// another.
 pub(super) fn rewrite(markdown: &str, mut replace: impl FnMut(&str) -> Option<String>) -> String {
-    let (mut rewritten, mut copied) = (String::new(), 0);
+    let mut rewritten = String::new();
+    let mut copied = 0;
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
         let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event else {
             continue;

@@ -60,7 +60,8 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if let Some(path) = &arguments.expect {
         table::expect(path, &text)?;
     }
-    let (pagers, least) = (table::pagers(&rows), arguments.least_pagers);
+    let pagers = table::pagers(&rows);
+    let least = arguments.least_pagers;
     if pagers < least {
         Err(format!("only {pagers} operations have a pager; expected {least}"))
     } else {
@@ -75,7 +76,8 @@ fn all(arguments: &Arguments, names: &[&String]) -> Outcome<Vec<document::Row>> 
     let rows: Mutex<BTreeMap<usize, Outcome<document::Row>>> = Mutex::default();
     std::thread::scope(|scope| {
         for _ in 0..arguments.jobs.unwrap_or_else(processors).max(1) {
-            let (next, rows) = (&next, &rows);
+            let next = &next;
+            let rows = &rows;
             scope.spawn(move || {
                 // From last to first: an index lists the largest documents last, and those should
                 // begin early.

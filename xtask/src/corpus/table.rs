@@ -85,7 +85,8 @@ pub(super) fn expect(path: &Path, text: &str) -> Outcome {
     // The file has no crate that fails to compile, so one that was not compiled differs in no other
     // way.
     let found = text.replace(&format!("\t{NOT_TRIED}\t"), "\tyes\t");
-    let (expected, found) = (lines(&expected), lines(&found));
+    let expected = lines(&expected);
+    let found = lines(&found);
     let gone = expected.iter().filter(|line| !found.contains(line)).map(|line| format!("- {line}"));
     let new = found.iter().filter(|line| !expected.contains(line)).map(|line| format!("+ {line}"));
     let differences: Vec<String> = gone.chain(new).collect();

@@ -19,7 +19,8 @@ pub(super) fn check() -> Outcome {
 fn check_step(released: &str, next: &str, changelog: &str) -> Outcome {
     let parse =
         |text: &str| Version::parse(text).map_err(|error| format!("version `{text}`: {error}"));
-    let (released, next) = (parse(released)?, parse(next)?);
+    let released = parse(released)?;
+    let next = parse(next)?;
     if next <= released {
         return Err(format!(
             "the last release has the version {released}: increase it in `Cargo.toml`"

@@ -14,7 +14,8 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
         .map(|(count, label)| format!("{count} {label}"))
         .collect();
     if !counts.is_empty() {
-        let (elapsed, cpu) = (duration(result.duration), duration(result.cpu));
+        let elapsed = duration(result.duration);
+        let cpu = duration(result.cpu);
         println!(
             "[{number:>3}/{total}] {elapsed:>11}, CPU {cpu:>11}  {name}: {}",
             counts.join(", ")

@@ -42,7 +42,9 @@ pub(super) fn run_all(
     let results = std::thread::scope(|scope| {
         let (sender, receiver) = mpsc::channel();
         for sender in std::iter::repeat_n(sender, jobs) {
-            let (suites, started, logs) = (&suites, &started, &logs);
+            let suites = &suites;
+            let started = &started;
+            let logs = &logs;
             scope.spawn(move || {
                 while let Some(suite) = suites.get(started.fetch_add(1, Ordering::Relaxed)) {
                     let result = suite.run(arguments.filter.as_deref(), variables, logs);

@@ -46,7 +46,8 @@ pub(super) fn wait_unless_silent(
 
 /// Returns `false` as soon as the program has ended, which closes the channel.
 fn falls_silent(log: &Path, limit: Duration, ended: &Receiver<()>) -> bool {
-    let (mut known_length, mut last_output) = (0, Instant::now());
+    let mut known_length = 0;
+    let mut last_output = Instant::now();
     while ended.recv_timeout(PAUSE) == Err(RecvTimeoutError::Timeout) {
         let length = fs::metadata(log).map_or(0, |log| log.len());
         if length != known_length {

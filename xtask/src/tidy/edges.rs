@@ -74,7 +74,8 @@ pub(super) fn check(packages: &[Package]) -> Vec<String> {
 
 /// The reason why a package must not depend on another, by their folders.
 fn forbidden(from: &str, to: &str, is_for_tests: bool) -> Option<&'static str> {
-    let (part, target) = (Part::of(from), Part::of(to));
+    let part = Part::of(from);
+    let target = Part::of(to);
     if from.starts_with("server/") && to.starts_with("clients/") {
         return Some("servers do not depend on clients");
     }

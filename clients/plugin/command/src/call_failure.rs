@@ -22,7 +22,8 @@ pub(crate) struct CallFailure {
 
 impl<E: MethodError> From<CallError<E>> for CallFailure {
     fn from(error: CallError<E>) -> Self {
-        let (is_retryable, retry_after) = (error.is_retryable(), error.retry_after());
+        let is_retryable = error.is_retryable();
+        let retry_after = error.retry_after();
         let outcome = if E::METHOD.effect == Effect::Mutate {
             error.outcome()
         } else {

@@ -113,7 +113,8 @@ impl Host {
 impl Project {
     /// The environment with this name, or with this name of its stack.
     pub(crate) fn environment(&self, name: &str) -> Result<&Environment, Failure> {
-        let (environments, stack) = (&self.configuration.environments, self.stack_name(name));
+        let environments = &self.configuration.environments;
+        let stack = self.stack_name(name);
         environments.iter().find(|environment| environment.envelope.stack == stack).ok_or_else(
             || {
                 let names: Vec<&str> =

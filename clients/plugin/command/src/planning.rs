@@ -157,8 +157,8 @@ pub(crate) fn planned_ownership(
     let present = record.and_then(Record::ownership).cloned().unwrap_or_default();
     let generation =
         present.generation.saturating_add(u64::from(present.owner != environment.owner));
-    let (owner, change_reference) =
-        (environment.owner.clone(), environment.change_reference.clone());
+    let owner = environment.owner.clone();
+    let change_reference = environment.change_reference.clone();
     (generation > 0).then_some(PreviewOwnership { owner, generation, change_reference })
 }
 
@@ -185,7 +185,8 @@ pub(crate) fn require_readable_state(
 ) -> Result<(), Failure> {
     let Some(plan) = plan else { return Ok(()) };
     let description = session.provider.description();
-    let (provider, version) = (&description.provider_id, &description.provider_version);
+    let provider = &description.provider_id;
+    let version = &description.provider_version;
     let stack = plan.envelope.as_ref().map_or("", |envelope| &envelope.stack);
     if plan.provider_id != *provider {
         let owner = &plan.provider_id;

@@ -68,7 +68,8 @@ impl Secrets {
         let found = self.values.iter().flat_map(|value| text.match_indices(value.as_str()));
         let mut found: Vec<_> = found.map(|(start, value)| start..start + value.len()).collect();
         found.sort_by_key(|range| range.start);
-        let (mut rest, mut end) = (String::new(), 0);
+        let mut rest = String::new();
+        let mut end = 0;
         for range in found {
             if let Some(between) = text.get(end..range.start) {
                 rest.extend([between, "[redacted]"]);

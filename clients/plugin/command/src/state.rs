@@ -138,7 +138,8 @@ impl Project {
     fn rescue_advice(&self, unsettled: &Unsettled) -> Option<String> {
         let path =
             rescued(&self.host.folder(), &unsettled.id).filter(|_| unsettled.was_interrupted())?;
-        let (operation, path) = (&unsettled.operation, path.display());
+        let operation = &unsettled.operation;
+        let path = path.display();
         Some(format!(
             "the result of the last `{operation}` could not be stored; run `state import {path} \
              --replace`"

@@ -109,8 +109,8 @@ impl Launcher {
     pub async fn signer(&self, path: &Path) -> Result<Signer, ProviderError> {
         let failed = |reason: Reason| reason.about(path.display());
         let content = self.fetcher.fetch(&Location::Path(path.to_owned())).await.map_err(failed)?;
-        let (root, file) =
-            (self.trust_root.clone(), signed(&self.fetcher, content).await.map_err(failed)?);
+        let root = self.trust_root.clone();
+        let file = signed(&self.fetcher, content).await.map_err(failed)?;
         let signer = blocking(move || {
             let signer = file
                 .signature()
@@ -195,13 +195,16 @@ impl Launcher {
         id: &ProviderId,
         entry: &Entry,
     ) -> Result<Arc<Program>, ProviderError> {
-        let (launcher, provider, entry) = (self.clone(), id.clone(), entry.clone());
+        let launcher = self.clone();
+        let provider = id.clone();
+        let entry = entry.clone();
         let checked = blocking(move || launcher.check(&provider, &entry)).await;
         checked.map_err(|reason| reason.of_installed_files().about(id))
     }
 
     fn check(&self, id: &ProviderId, entry: &Entry) -> Result<Arc<Program>, Reason> {
-        let (required, place) = (locked_digest(entry)?, self.fetcher.place);
+        let required = locked_digest(entry)?;
+        let place = self.fetcher.place;
         let file = self.store().read_file(id, &required, place)?;
         // An archive is searched for the digest, so only a bare executable can have another one.
         let offered = Digest::from(file.copy.digest);

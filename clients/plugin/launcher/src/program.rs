@@ -212,7 +212,8 @@ mod tests {
     #[test]
     fn a_copy_in_a_folder_lives_as_long_as_its_guard() {
         let copy = Program::read(&b"first"[..], Place::Folder).unwrap();
-        let (path, guard) = (copy.path.clone(), copy.guard());
+        let path = copy.path.clone();
+        let guard = copy.guard();
         drop(copy);
         assert!(path.exists());
         drop(guard);

@@ -55,7 +55,8 @@ pub fn redact(text: &str) -> String {
 }
 
 fn redact_named(text: &str) -> String {
-    let (mut redacted, mut rest) = (String::new(), text);
+    let mut redacted = String::new();
+    let mut rest = text;
     while let Some(found) = NAME.captures(rest) {
         let whole = found.get_match();
         redacted.push_str(&rest[..whole.start()]);

@@ -68,7 +68,8 @@ pub(crate) async fn start(
     let steps = Steps { end: Instant::now() + limit, limit };
     match connect(&identity, stdout, sink, steps).await {
         Ok((channel, client, description)) => {
-            let (provider, helpers) = (provider.to_owned(), process.members());
+            let provider = provider.to_owned();
+            let helpers = process.members();
             Ok(Connection {
                 provider,
                 client,

@@ -96,7 +96,8 @@ mod tests {
     const BUNDLE: &str = include_str!("../tests/cosign/blob.txt.sigstore.json");
 
     fn check(bundle: &str) {
-        let (root, bundle) = (TrustRoot::sigstore(), &Signature::parse(bundle).unwrap());
+        let root = TrustRoot::sigstore();
+        let bundle = &Signature::parse(bundle).unwrap();
         let digest = sha256(include_bytes!("../tests/cosign/blob.txt"));
         let signer = root.signer(bundle, digest).unwrap();
         assert_eq!(signer.issuer, "https://github.com/login/oauth");

@@ -99,7 +99,8 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
              `state import`), or if there is none, pass `--take-over`"
         )));
     }
-    let (mut questions, warnings) = (proposal.questions(), proposal.warnings());
+    let mut questions = proposal.questions();
+    let warnings = proposal.warnings();
     let agreement = match (questions.is_empty(), warnings.is_empty()) {
         (false, _) => Agreement::Required,
         (true, false) => Agreement::OnTerminal,

@@ -231,8 +231,8 @@ impl PlanningFlags {
 
 impl From<PollingFlags> for Polling {
     fn from(flags: PollingFlags) -> Self {
-        let (interval, limit): (Duration, Duration) =
-            (flags.poll_interval.into(), flags.operation_limit.into());
+        let interval: Duration = flags.poll_interval.into();
+        let limit: Duration = flags.operation_limit.into();
         let on_failure = if flags.keep_polling { OnFailure::Continue } else { OnFailure::Fail };
         Self { interval, limit, on_failure }
     }

@@ -83,7 +83,8 @@ pub(super) async fn run(
             } else {
                 control.import_state(&document, Existing::Refuse).await.map_err(failure)?;
             }
-            let (count, location) = (control.records().await?.len(), control.location().await);
+            let count = control.records().await?.len();
+            let location = control.location().await;
             output.show(&json!({ "resources": count }), |_| {
                 format!("imported {count} resources into {location}\n")
             })

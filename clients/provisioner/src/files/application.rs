@@ -85,7 +85,8 @@ impl Application {
         catalogue: Option<&mut Catalogue>,
     ) -> Option<(Self, Lifecycle)> {
         let file: ApplicationFile = document.decode()?;
-        let (mut found, mut protections) = (Found::new(), Protections::default());
+        let mut found = Found::new();
+        let mut protections = Protections::default();
         for (index, entry) in file.resources.into_iter().enumerate() {
             let at = format!("/resources/{index}");
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type.clone() };
@@ -273,7 +274,8 @@ fn references_of(
 /// Orders resources so that each comes after those that it refers to.
 fn sort(document: &mut Document, found: Found) -> Vec<Resource> {
     let mut open: Vec<(Resource, String)> = found.into_values().collect();
-    let (mut sorted, mut placed) = (Vec::new(), BTreeSet::new());
+    let mut sorted = Vec::new();
+    let mut placed = BTreeSet::new();
     while !open.is_empty() {
         let (ready, waiting): (Vec<_>, Vec<_>) =
             open.into_iter().partition(|(resource, _)| resource.uses.is_subset(&placed));

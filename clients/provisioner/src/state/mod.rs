@@ -237,8 +237,8 @@ impl State {
     }
 
     async fn writer(&mut self) -> Result<Writer<'_>, JournalError> {
-        let (application, is_file) =
-            (self.application.clone(), matches!(self.location, Location::File(_)));
+        let application = self.application.clone();
+        let is_file = matches!(self.location, Location::File(_));
         let mut transaction = self.create().await?.change().await?;
         if is_file {
             // A replaced row may have a setting that was not marked as sensitive when it was

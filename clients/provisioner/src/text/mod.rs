@@ -46,7 +46,9 @@ pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> Strin
 /// `tools` is the number of resources that cannot be inspected.
 pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
     let mut text = String::new();
-    let (mut drifted, mut unknown, mut unfinished) = (0, 0, 0);
+    let mut drifted = 0;
+    let mut unknown = 0;
+    let mut unfinished = 0;
     for Inspected { record, inspection, drift } in inspected {
         let (count, sentence) = match inspection {
             Inspection::Unknown(reason) => (&mut unknown, format!("is unknown: {reason}")),

@@ -23,14 +23,16 @@ pub(super) fn value(value: &Value) -> String {
 
 /// `from → to`
 pub(super) fn change(from: &Value, to: &Value) -> String {
-    let (from, to) = (characters(from), characters(to));
+    let from = characters(from);
+    let to = characters(to);
     if from.len().max(to.len()) <= LONGEST_WHOLE || from == to {
         return format!("{} → {}", shorten(&from), shorten(&to));
     }
     let before = from.iter().zip(&to).take_while(|(from, to)| from == to).count();
     let ends = from[before..].iter().rev().zip(to[before..].iter().rev());
     let after = ends.take_while(|(from, to)| from == to).count();
-    let (before, after) = (before.saturating_sub(CONTEXT), after.saturating_sub(CONTEXT));
+    let before = before.saturating_sub(CONTEXT);
+    let after = after.saturating_sub(CONTEXT);
     let gap = |omitted: usize| if omitted > 0 { "…" } else { "" };
     let part = |text: &[char]| {
         format!("{}{}{}", gap(before), shorten(&text[before..text.len() - after]), gap(after))

@@ -55,8 +55,10 @@ async fn random_edits_remove_exactly_when_nothing_else_fails() {
         ("c", "kind: deployment, type: web"),
         ("d", "kind: tool, type: pipeline"),
     ];
-    let (scene, mut random) = (Scene::new(""), fastrand::Rng::with_seed(1));
-    let (mut held_back, mut made) = (0, 0);
+    let scene = Scene::new("");
+    let mut random = fastrand::Rng::with_seed(1);
+    let mut held_back = 0;
+    let mut made = 0;
     for step in 0..80 {
         let mut declared = String::new();
         for (id, kind) in RESOURCES {
@@ -66,13 +68,14 @@ async fn random_edits_remove_exactly_when_nothing_else_fails() {
             }
         }
         scene.declare(&declared);
-        let (path, (id, _)) =
-            (random.choice(["/plan", "/apply"]).unwrap(), random.choice(RESOURCES).unwrap());
+        let path = random.choice(["/plan", "/apply"]).unwrap();
+        let (id, _) = random.choice(RESOURCES).unwrap();
         fail(&scene, path, id);
         scene.forget_requests();
         scene.apply().await;
 
-        let (planned, sent) = (changes_sent_to(&scene, "/plan"), changes_sent_to(&scene, "/apply"));
+        let planned = changes_sent_to(&scene, "/plan");
+        let sent = changes_sent_to(&scene, "/apply");
         let [wanted, removed] =
             [&planned, &sent].map(|changes| changes.iter().filter(|it| is_removal(it)).count());
         let has_error = planned

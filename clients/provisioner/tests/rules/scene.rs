@@ -98,8 +98,9 @@ impl Scene {
             requests: Arc::default(),
             hanging: Arc::default(),
         };
-        let (folder, polling, printed) =
-            (tempfile::tempdir().unwrap(), Polling::default(), Printed::default());
+        let folder = tempfile::tempdir().unwrap();
+        let polling = Polling::default();
+        let printed = Printed::default();
         let scene = Self { folder, provisioner, polling, printed };
         std::fs::write(scene.file("catalogue.yaml"), CATALOGUE).unwrap();
         scene.declare(resources);

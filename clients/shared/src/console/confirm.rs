@@ -22,7 +22,8 @@ impl YesFlag {
     ///
     /// If there is no terminal to ask on.
     pub fn confirm(self, question: &str) -> Result<bool, Failure> {
-        let (input, mut output) = (std::io::stdin(), std::io::stderr());
+        let input = std::io::stdin();
+        let mut output = std::io::stderr();
         if self.yes {
             return Ok(true);
         }
@@ -85,7 +86,8 @@ mod tests {
         use std::io::BufReader;
 
         let pair = nix::pty::openpty(None, None).unwrap();
-        let (mut keyboard, terminal) = (File::from(pair.master), File::from(pair.slave));
+        let mut keyboard = File::from(pair.master);
+        let terminal = File::from(pair.slave);
         keyboard.write_all(b"yes\n").unwrap();
         // The echo shows that the line has arrived.
         BufReader::new(&keyboard).read_line(&mut String::new()).unwrap();

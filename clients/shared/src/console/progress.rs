@@ -137,7 +137,8 @@ mod tests {
     fn without_a_terminal_each_change_is_a_line() {
         let written = Written::default();
         let progress = Progress::plain(written.clone());
-        let (orders, users) = (progress.line("orders"), progress.line("users"));
+        let orders = progress.line("orders");
+        let users = progress.line("users");
         orders.update("waiting");
         orders.update("waiting");
         users.update("waiting");

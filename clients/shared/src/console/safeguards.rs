@@ -141,7 +141,8 @@ mod tests {
         let none = RiskFlags::default();
         let unknown = RiskFlags { allow_unknown_effect: true, ..none };
         let missing = RiskFlags { allow_missing: true, ..none };
-        let (warn, stop) = (UnknownEffects::Warn, UnknownEffects::Stop);
+        let warn = UnknownEffects::Warn;
+        let stop = UnknownEffects::Stop;
         for (is_protected, unknown_effects, flags, expected) in [
             (false, warn, none, [Some(OnTerminal), Some(Required), Some(Required), Some(Required)]),
             (false, stop, none, [Some(Required), Some(Required), Some(Required), Some(Required)]),

@@ -73,7 +73,8 @@ async fn own_tables_and_entries_change_together_or_not_at_all() {
 #[tokio::test]
 async fn one_process_at_a_time_works_on_a_subject() {
     let folder = Folder::new();
-    let (mut first, mut second) = (folder.open().await, folder.open().await);
+    let mut first = folder.open().await;
+    let mut second = folder.open().await;
     let lock = first.lock("shop").await.unwrap();
     let refused = second.lock("shop").await.unwrap_err();
     assert!(matches!(&refused, JournalError::Busy(subject) if subject == "shop"), "{refused}");

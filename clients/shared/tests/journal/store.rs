@@ -70,8 +70,8 @@ pub(crate) async fn export(store: &mut Store, subject: &str) -> Export {
 
 async fn check_two_processes(location: &Location) {
     assert!(Store::find(location, &PROGRAM).await.unwrap().is_none());
-    let (mut first, mut second) =
-        (open(location).await, Store::find(location, &PROGRAM).await.unwrap().unwrap());
+    let mut first = open(location).await;
+    let mut second = Store::find(location, &PROGRAM).await.unwrap().unwrap();
     let lock = first.lock("shop").await.unwrap();
     assert!(matches!(second.lock("shop").await, Err(JournalError::Busy(_))));
     assert!(second.is_locked("shop").await.unwrap() && !second.is_locked("blog").await.unwrap());
@@ -121,7 +121,8 @@ async fn a_holder_survives_a_crash_of_the_server() {
 async fn a_state_moves_to_a_server_and_back() {
     let Some((_postgres, location)) = server() else { return };
     let folder = tempfile::tempdir().unwrap();
-    let (mut local, mut shared) = (open(&file(&folder)).await, open(&location).await);
+    let mut local = open(&file(&folder)).await;
+    let mut shared = open(&location).await;
     // The entries get other numbers on the server.
     write(&mut shared, "blog", &[9]).await.unwrap();
     write(&mut local, "shop", &[1]).await.unwrap();

@@ -38,7 +38,8 @@ fn member(postgres: &Postgres, name: &str) -> Location {
 #[tokio::test]
 async fn all_members_of_the_owning_role_can_use_and_migrate_the_state() {
     let Some((postgres, owner)) = server() else { return };
-    let (ada, bob) = (member(&postgres, "ada"), member(&postgres, "bob"));
+    let ada = member(&postgres, "ada");
+    let bob = member(&postgres, "bob");
     write(&mut open(&ada).await, "shop", &[1]).await.unwrap();
     write(&mut Store::open(&bob, &WITH_AUTHORS).await.unwrap(), "shop", &[2]).await.unwrap();
     assert_eq!(read(&mut Store::open(&owner, &WITH_AUTHORS).await.unwrap(), "shop").await.0, [2]);
@@ -80,8 +81,9 @@ async fn a_lock_takes_itself_again_until_another_process_has_had_it() {
 async fn a_lock_outlives_the_limit_of_a_pooler_for_idle_transactions() {
     let Some(program) = component("COUNTERPART_PGBOUNCER") else { return };
     let Some((postgres, _)) = server() else { return };
-    let (folder, direct, pooled) =
-        (tempfile::tempdir().unwrap(), postgres.address(), reserve_address());
+    let folder = tempfile::tempdir().unwrap();
+    let direct = postgres.address();
+    let pooled = reserve_address();
     let settings = format!(
         "[databases]\nstate = host={} port={} user=team password=hunter2\n[pgbouncer]\nlisten_addr = {}\nlisten_port = {}\n\
          unix_socket_dir =\nauth_type = any\npool_mode = transaction\nidle_transaction_timeout = 2\n",
@@ -102,7 +104,8 @@ async fn a_lock_outlives_the_limit_of_a_pooler_for_idle_transactions() {
     assert!(log.any(|line| line.contains(&format!("listening on {pooled}"))));
 
     let location: Location = format!("postgres://team@{pooled}/state").parse().unwrap();
-    let (mut holder, mut other) = (open(&location).await, open(&location).await);
+    let mut holder = open(&location).await;
+    let mut other = open(&location).await;
     let lock = holder.lock("shop").await.unwrap();
     // A transaction that began later shows that the limit has passed.
     let idle = other.change().await.unwrap();
@@ -127,7 +130,8 @@ async fn check_waiting(location: &Location) {
         "{error}"
     );
 
-    let (lock, notes) = (Mutex::new(Some(lock)), Arc::new(Mutex::new(String::new())));
+    let lock = Mutex::new(Some(lock));
+    let notes = Arc::new(Mutex::new(String::new()));
     let written = Arc::clone(&notes);
     second.set_lock_wait(LockWait::new(LockFlag { lock_timeout: Some(PATIENCE) }, move |note| {
         written.lock().unwrap().push_str(note);

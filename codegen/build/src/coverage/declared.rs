@@ -35,7 +35,8 @@ impl Declared {
             return Ok(None);
         }
         let generation = language.load(&Build { inputs: build.inputs(), ..build.clone() });
-        let (name, product) = (build.contract_name(), &generation.product);
+        let name = build.contract_name();
+        let product = &generation.product;
         if product.has_errors() {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(UsageError(format!(

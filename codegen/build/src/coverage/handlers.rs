@@ -83,7 +83,8 @@ fn type_arguments(name: &str) -> Vec<&str> {
     let Some(list) = name.split_once('<').and_then(|(_, list)| list.strip_suffix('>')) else {
         return Vec::new();
     };
-    let (mut depth, mut previous) = (0, ' ');
+    let mut depth = 0;
+    let mut previous = ' ';
     let is_separator = |character: char| {
         match character {
             '<' | '(' | '[' => depth += 1,

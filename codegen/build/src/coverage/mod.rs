@@ -117,7 +117,8 @@ impl Coverage {
 
     fn compare(&self, contract: &Declared, records: &Records) -> ContractReport {
         let mut pairs = Vec::new();
-        let (mut counted, mut ignored) = (BTreeSet::new(), BTreeSet::new());
+        let mut counted = BTreeSet::new();
+        let mut ignored = BTreeSet::new();
         for operation in &contract.operations {
             let mut sent = BTreeSet::new();
             let of_operation =

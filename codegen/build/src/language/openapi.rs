@@ -235,7 +235,8 @@ fn lower(
     let is_judged = build.is_judged || subject == Subject::Compared;
     let remainder =
         if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
-    let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
+    let unselected = lowered.unselected.len();
+    let unknown_selections = lowered.unknown_selections;
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
     Some(OpenApi {

@@ -107,7 +107,8 @@ impl Stages for Protos {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
-        let (contract, descriptors) = (self.0.contract(), self.0.descriptors());
+        let contract = self.0.contract();
+        let descriptors = self.0.descriptors();
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
         product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
         if let Layout::Crate(_) = options.layout {

@@ -98,7 +98,8 @@ fn publish_document(document: &Path) -> (Vec<String>, Publication) {
 #[test]
 fn a_document_of_several_files_is_published_with_all_of_them() {
     let folder = folder("several");
-    let (document, pet) = (folder.join("api/pets.yaml"), folder.join("common/pet.yaml"));
+    let document = folder.join("api/pets.yaml");
+    let pet = folder.join("common/pet.yaml");
     write(&document, PETS);
     write(&pet, "{ type: string, maxLength: 40 }\n");
     assert!(

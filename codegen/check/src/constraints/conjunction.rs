@@ -56,7 +56,8 @@ impl Constraints {
 
     /// Returns true if certainly no value is valid.
     pub fn is_contradictory(&self) -> bool {
-        let (types, all) = (self.types(), self.with_consequences());
+        let types = self.types();
+        let all = self.with_consequences();
         let excludes_all = |one: &Constraint| {
             one.subject().includes(types) && all.iter().any(|it| one.contradicts(it))
         };
@@ -67,7 +68,8 @@ impl Constraints {
 
     /// The least and the greatest integer that the limits allow, within those of `i128`.
     pub fn integer_range(&self) -> std::ops::RangeInclusive<i128> {
-        let (mut least, mut greatest) = (i128::MIN, i128::MAX);
+        let mut least = i128::MIN;
+        let mut greatest = i128::MAX;
         for constraint in self.with_consequences() {
             match constraint {
                 Constraint::Minimum(limit) => {

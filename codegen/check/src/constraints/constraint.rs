@@ -201,7 +201,8 @@ impl Limit {
     /// An integer that differs from the value by less than 1, found by bisection.
     fn near_integer(&self) -> Option<i128> {
         const RANGE: i128 = 1 << 65;
-        let (mut low, mut high) = (-RANGE, RANGE);
+        let mut low = -RANGE;
+        let mut high = RANGE;
         if !(Decimal::from(low)..Decimal::from(high)).contains(&self.value) {
             return None;
         }

@@ -75,7 +75,8 @@ fn search(wide: &str, narrow: &[&str]) -> Option<bool> {
     let first =
         (wide.start()?, narrow.iter_mut().map(Automaton::start).collect::<Option<Vec<State>>>()?);
     // Breadth first, since most differences show in short strings.
-    let (mut seen, mut waiting) = (HashSet::from([first.clone()]), VecDeque::from([first]));
+    let mut seen = HashSet::from([first.clone()]);
+    let mut waiting = VecDeque::from([first]);
     while let Some((in_wide, in_narrow)) = waiting.pop_front() {
         let mut all_match = true;
         for (automaton, state) in narrow.iter_mut().zip(&in_narrow) {

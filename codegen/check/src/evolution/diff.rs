@@ -107,13 +107,15 @@ pub(super) fn pair_operations(
 pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<Change> {
     let common = old.components.intersection(&new.components).copied().collect();
     let mut comparison = Comparison::new(graph, common);
-    let (mut changes, mut judge) = (Changes::default(), Judge::default());
+    let mut changes = Changes::default();
+    let mut judge = Judge::default();
     let pairing = pair_operations(graph, old, new);
     let partners: BTreeMap<usize, usize> =
         pairing.pairs.iter().map(|[old, new]| (*new, *old)).collect();
     for (at, operation) in new.operations.iter().enumerate() {
         let node = graph.node(operation.node);
-        let (is_http, is_webhook) = (node.has(Topic::Method), node.has(Topic::Webhook));
+        let is_http = node.has(Topic::Method);
+        let is_webhook = node.has(Topic::Webhook);
         let Some(earlier) = partners.get(&at).and_then(|at| old.operations.get(*at)) else {
             let concerns_clients = !is_http || is_webhook;
             changes.add(Change { concerns_clients, ..operation.change("operation was added") });

@@ -40,7 +40,8 @@ pub enum Step {
 /// name.
 pub fn changes(old: &BTreeMap<&str, Outline>, new: &BTreeMap<&str, Outline>) -> Vec<Change> {
     let names: BTreeSet<&str> = old.keys().chain(new.keys()).copied().collect();
-    let (mut graph, empty) = (Graph::default(), Outline::default());
+    let mut graph = Graph::default();
+    let empty = Outline::default();
     let roots = |name| [old, new].map(|side| add(side.get(name).unwrap_or(&empty), &mut graph));
     let roots: Vec<[NodeId; 2]> = names.iter().copied().map(roots).collect();
     let mut comparison = Comparison::new(&graph, BTreeSet::new());

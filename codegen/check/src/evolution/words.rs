@@ -81,7 +81,8 @@ pub(super) fn dependent(old: &Facts, new: &Facts) -> Vec<Difference> {
 /// Describes the difference of a fact that both nodes have.
 pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Difference> {
     let changed = |text: String| {
-        let (old, new) = (owned(&before.texts()), owned(&after.texts()));
+        let old = owned(&before.texts());
+        let new = owned(&after.texts());
         vec![Difference { topic: topic.clone(), verb: Verb::Changed, old, new, text }]
     };
     match (before, after) {
@@ -114,7 +115,8 @@ pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Differe
 
 /// Describes a fact that only one node has.
 fn whole(topic: &Topic, fact: &Fact, verb: Verb) -> Option<Difference> {
-    let (values, time) = (fact.texts(), if verb == Verb::Added { "now" } else { "no longer" });
+    let values = fact.texts();
+    let time = if verb == Verb::Added { "now" } else { "no longer" };
     match fact {
         // `int64` equals no format, so "was removed" would mislead where it replaces `int32`.
         Fact::Values(_) if *topic == Topic::Keyword(Keyword::Format) && values == ["int32"] => {

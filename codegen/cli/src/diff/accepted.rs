@@ -56,7 +56,8 @@ impl Accepted {
             std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
         let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
-        let (mut entries, mut exemptions) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut exemptions = Vec::new();
         for (line, text) in lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')) {
             let located = |message: String| format!("{file}:{line}: {}", escape(&message));
             if let Some(exemption) = Exemption::parse(line, text) {

@@ -64,7 +64,8 @@ impl Exemption {
             return Ok(Self { needs_sunset: true, ..self });
         }
         let (name, pattern) = condition.split_once('=').unwrap_or((condition, ""));
-        let (name, pattern) = (name.to_ascii_lowercase(), pattern.trim_matches(DECORATION));
+        let name = name.to_ascii_lowercase();
+        let pattern = pattern.trim_matches(DECORATION);
         let (slot, pattern) = match name.as_str() {
             "rule" if !pattern.is_empty() => (&mut self.rule, known_rule(pattern)?),
             "path" if !pattern.is_empty() => (&mut self.path, pattern.to_owned()),
@@ -158,7 +159,8 @@ impl Moment {
 
 /// The rules of all languages count, so that one file can serve all contracts of a repository.
 fn known_rule(written: &str) -> Result<String, String> {
-    let (pattern, ids) = (written.to_ascii_lowercase(), rules::ids());
+    let pattern = written.to_ascii_lowercase();
+    let ids = rules::ids();
     if ids.iter().any(|id| wildcard::is_match(&pattern, id)) {
         return Ok(pattern);
     }

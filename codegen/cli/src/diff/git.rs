@@ -209,7 +209,8 @@ impl Export {
 
     /// Writes a file, or creates a folder without its content. A link becomes a copy of its target.
     fn copy(&self, path: &Path) -> io::Result<Object> {
-        let (object, target) = (self.tree.object(path)?, self.folder.join(path));
+        let object = self.tree.object(path)?;
+        let target = self.folder.join(path);
         match &object {
             Object::File(content) => write(&target, content)?,
             Object::Folder(_) => std::fs::create_dir_all(target)?,

@@ -89,7 +89,8 @@ pub(super) fn sentence(text: &str) -> String {
     if !can_be_split(&text) {
         return code(&text);
     }
-    let (mut written, mut pending) = (String::new(), String::new());
+    let mut written = String::new();
+    let mut pending = String::new();
     let mut add = |code_part: &str, plain: &str| {
         // Adjacent spans are joined, since their backticks would run together.
         pending += code_part;
@@ -119,7 +120,8 @@ fn can_be_split(sentence: &str) -> bool {
         if at % 2 == 1 {
             return !part.is_empty();
         }
-        let (is_first, is_last) = (at == 0, at + 1 == parts.len());
+        let is_first = at == 0;
+        let is_last = at + 1 == parts.len();
         let follows_name =
             part.starts_with([' ', ',', '.', ';', ':', ')']) || (is_last && part.is_empty());
         // Values are JSON, so an open quotation mark means that the next backtick is a part of a

@@ -123,7 +123,8 @@ fn is_match(pattern: &[String], path: &[String]) -> bool {
 }
 
 fn is_name_match(pattern: &str, name: &str) -> bool {
-    let (mut rest, mut characters) = (pattern.chars(), name.chars());
+    let mut rest = pattern.chars();
+    let mut characters = name.chars();
     match (rest.next(), characters.next()) {
         (Some('*'), first) => {
             is_name_match(rest.as_str(), name)

@@ -135,7 +135,8 @@ fn a_truncated_yaml_document_ends_cleanly() {
         // A YAML document that ends between two properties is complete.
         let output = folder.check("cut.yaml", cut);
         let text = String::from_utf8_lossy(&output.stderr).into_owned();
-        let (code, length) = (output.status.code(), cut.len());
+        let code = output.status.code();
+        let length = cut.len();
         assert!(matches!(code, Some(0 | 1)), "{length}: {:?}\n{}", output.status, start(&text));
         assert!(
             code == Some(0) || text.contains("CP"),

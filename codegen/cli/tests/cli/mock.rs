@@ -39,7 +39,8 @@ fn it_serves_and_logs_until_it_is_interrupted() {
     let mut program = Program::start(&mut mock(&file("mock-served.yaml", DOCUMENT), "0"));
     let address = program.read_address().unwrap();
     assert!(address.starts_with("127.0.0.1:"), "{address}");
-    let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+    let mut connection = TcpStream::connect(&address).unwrap();
+    let mut response = String::new();
     connection
         .write_all(b"GET /pets HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
         .unwrap();
@@ -77,7 +78,8 @@ fn conform_reads_a_document_and_its_overlay_like_the_mock() {
              {name}: {{ type: string }} }} }}"
         )
     };
-    let (pet, dog) = (closed("name"), closed("breed"));
+    let pet = closed("name");
+    let dog = closed("breed");
     let document = format!(
         "openapi: 3.0.0
 x-generator: NSwag v14.0.0.0
@@ -100,8 +102,8 @@ actions:
             '200': { description: '', content: { application/json: { schema: { $ref: '#/components/schemas/Dog' } } } }
   - { target: $.pahts, remove: true }
 ";
-    let (document, overlay) =
-        (file("mock-nswag.yaml", &document), file("mock-nswag-overlay.yaml", overlay));
+    let document = file("mock-nswag.yaml", &document);
+    let overlay = file("mock-nswag-overlay.yaml", overlay);
     let mut program = Program::start(mock(&document, "0").arg("--overlay").arg(&overlay));
     let url = format!("http://{}", program.read_address().unwrap());
     let mut conform = Command::new(env!("CARGO_BIN_EXE_counterpart"));
@@ -135,8 +137,8 @@ fn it_accepts_the_port_flags_of_prism() {
 #[test]
 fn it_names_the_reason_why_it_cannot_start() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
-    let (taken, valid) =
-        (taken.local_addr().unwrap().to_string(), file("mock-refused.yaml", DOCUMENT));
+    let taken = taken.local_addr().unwrap().to_string();
+    let valid = file("mock-refused.yaml", DOCUMENT);
     for (document, listen, expected) in [
         (&valid, taken.as_str(), "is already in use; choose another port with `--listen`"),
         (&valid, "somewhere", "expected an IP address and a port"),
@@ -158,7 +160,8 @@ fn a_proto_is_served_as_rest() {
     let mut program = Program::start(&mut command);
     let address = program.read_address().unwrap();
     let get = |target: &str| {
-        let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+        let mut connection = TcpStream::connect(&address).unwrap();
+        let mut response = String::new();
         write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
             .unwrap();
         connection.read_to_string(&mut response).unwrap();

@@ -71,7 +71,8 @@ fn mocked<const N: usize>(arguments: &[&str], targets: [&str; N]) -> [String; N]
     let mut program = Program::start(&mut command);
     let address = program.read_address().unwrap();
     targets.map(|target| {
-        let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+        let mut connection = TcpStream::connect(&address).unwrap();
+        let mut response = String::new();
         write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
             .unwrap();
         connection.read_to_string(&mut response).unwrap();
@@ -106,8 +107,8 @@ fn references_and_servers_are_relative_to_the_url_after_redirects() {
 #[test]
 fn a_remote_document_cannot_refer_to_a_local_file() {
     let local = "{ description: '', content: { text/plain: { example: from-disk } } }";
-    let (file, overlay) =
-        (folder().join("remote-local.yaml"), folder().join("remote-overlay.yaml"));
+    let file = folder().join("remote-local.yaml");
+    let overlay = folder().join("remote-overlay.yaml");
     std::fs::write(&file, local).unwrap();
     let actions = "[{ target: $.paths, update: { /added: { get: { responses: { '204': { description: '' } } } } } }]";
     let info = "{ title: Fixes, version: 1.0.0 }";

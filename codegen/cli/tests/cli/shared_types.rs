@@ -75,8 +75,8 @@ fn fingerprints_differ_for_the_types_that_an_option_changes() {
         let api = project("shared-fingerprints", PRICE, &format!("{options}\n{SHARING}"));
         run(api.parent().unwrap(), "generate common.yaml --output common --only types", 0);
         run(&api, "generate", 0);
-        let (declared, types) =
-            (read(&api, "../common/src/fingerprints.rs"), read(&api, "src/types.rs"));
+        let declared = read(&api, "../common/src/fingerprints.rs");
+        let types = read(&api, "src/types.rs");
         let agrees = |name: &str| {
             let (_, rest) =
                 types.split_once(&format!("::common::fingerprints::{name} == ")).unwrap();

@@ -53,8 +53,9 @@ fn colours_are_only_for_terminals_unless_requested() {
         assert_eq!(output.status.code(), Some(1));
         String::from_utf8(output.stderr).unwrap()
     };
-    let (plain, never, always) =
-        (check(&[]), check(&["--color", "never"]), check(&["--color", "always"]));
+    let plain = check(&[]);
+    let never = check(&["--color", "never"]);
+    let always = check(&["--color", "always"]);
     assert!(plain.contains("CP0016") && !plain.contains('\u{1b}'), "{plain}");
     assert_eq!(plain, never);
     assert!(always.contains("\u{1b}[") && always.contains("CP0016"), "{always:?}");

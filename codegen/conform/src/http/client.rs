@@ -265,7 +265,8 @@ impl Client {
         {
             return response.take(MAX_BODY + 1).read_to_end(&mut body).map(|_| body);
         }
-        let (since, mut lines) = (Instant::now(), BufReader::new(response.take(MAX_BODY + 1)));
+        let since = Instant::now();
+        let mut lines = BufReader::new(response.take(MAX_BODY + 1));
         // Half of the limit leaves room for the last line.
         while since.elapsed() < self.timeout && (body.len() as u64) < MAX_BODY / 2 {
             let mut line = Vec::new();

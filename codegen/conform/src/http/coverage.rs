@@ -58,7 +58,8 @@ impl Reach {
             ErrorKind::Coded(id) => Some(contract.problems.get(id.0 as usize)?.code.clone()),
             _ => None,
         });
-        let (statuses, codes) = (Tally::new(statuses.map(status_name)), Tally::new(codes));
+        let statuses = Tally::new(statuses.map(status_name));
+        let codes = Tally::new(codes);
         Self {
             id: title(operation),
             has_succeeded: false,

@@ -85,10 +85,12 @@ impl<'c> Layout<'c> {
     }
 
     fn with_body(operation: &'c Operation, media: &'c Media) -> Option<Self> {
-        let (body, mut layout) = (operation.body.as_ref()?, Self::without_body(operation));
+        let body = operation.body.as_ref()?;
+        let mut layout = Self::without_body(operation);
         layout.media = Some(media);
         let Content::Multipart(parts) = &media.content else {
-            let (ty, origin) = (content_type(&media.content)?, Some(&body.origin));
+            let ty = content_type(&media.content)?;
+            let origin = Some(&body.origin);
             layout.inputs.push(Input {
                 name: "",
                 ty,

@@ -37,7 +37,8 @@ pub(super) struct Link {
 
 impl Hints {
     pub(super) fn collect(resolver: &Resolver<'_>, contract: &Contract) -> Self {
-        let (reader, mut hints) = (Reader { resolver, contract }, Self::default());
+        let reader = Reader { resolver, contract };
+        let mut hints = Self::default();
         for (source, operation) in contract.operations.iter().enumerate() {
             let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
             for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {

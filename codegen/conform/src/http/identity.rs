@@ -51,7 +51,8 @@ impl Identity {
         let mut all: Vec<(String, &Value)> =
             shown.chain(members(sent)).map(|(name, value)| (stem(name), value)).collect();
         // The `"code": 200` of an envelope is a status.
-        let (code, is_number) = (stem("code"), |text: String| text.parse::<i64>().is_ok());
+        let code = stem("code");
+        let is_number = |text: String| text.parse::<i64>().is_ok();
         all.retain(|(name, value)| {
             *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number)
         });

@@ -63,7 +63,8 @@ impl ItemPath {
 
 /// The templates that are only the start of an address, such as `/repos/{}` before `/repos/{}/{}`.
 pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
-    let (mut partial, mut whole) = (HashSet::new(), HashSet::new());
+    let mut partial = HashSet::new();
+    let mut whole = HashSet::new();
     for (own, paths) in contract.operations.iter().map(walk) {
         for ItemPath { template, noun, key, .. } in paths {
             // `/buckets/{bucket}/{key}` has a bucket, even if no operation addresses it.
@@ -92,7 +93,9 @@ pub(super) fn item_paths(operation: &Operation) -> Vec<ItemPath> {
 }
 
 fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
-    let (mut template, mut noun, mut items) = (String::new(), String::new(), Vec::new());
+    let mut template = String::new();
+    let mut noun = String::new();
+    let mut items = Vec::new();
     for segment in &operation.path.segments {
         template.push('/');
         for part in &segment.parts {
@@ -103,7 +106,9 @@ fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
                 }
                 PathPart::Parameter(name) => {
                     template += "{}";
-                    let (template, noun, depth) = (template.clone(), noun.clone(), items.len() + 1);
+                    let template = template.clone();
+                    let noun = noun.clone();
+                    let depth = items.len() + 1;
                     items.push(ItemPath {
                         template,
                         noun,
@@ -120,7 +125,8 @@ fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
 
 /// The values of the parameters, if a path without a query matches a template.
 pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
-    let (wanted, found) = (template.split('/'), path.trim_end_matches('/').split('/'));
+    let wanted = template.split('/');
+    let found = path.trim_end_matches('/').split('/');
     if wanted.clone().count() != found.clone().count() {
         return None;
     }

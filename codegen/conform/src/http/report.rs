@@ -275,8 +275,9 @@ impl Report {
 
     /// The report as JUnit XML.
     pub fn junit(&self, name: &str) -> String {
-        let (failures, errors, skipped) =
-            (self.count(Outcome::Fail), self.count(Outcome::Error), self.count(Outcome::Skip));
+        let failures = self.count(Outcome::Fail);
+        let errors = self.count(Outcome::Error);
+        let skipped = self.count(Outcome::Skip);
         let mut xml = format!(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"{}\" tests=\"{}\" \
              failures=\"{failures}\" errors=\"{errors}\" skipped=\"{skipped}\">\n",
@@ -305,8 +306,8 @@ impl Report {
                 xml_text(name),
                 xml_text(title.trim_end())
             );
-            let (message, curl) =
-                (xml_text(&check.message), xml_text(check.curl.as_deref().unwrap_or_default()));
+            let message = xml_text(&check.message);
+            let curl = xml_text(check.curl.as_deref().unwrap_or_default());
             xml += &match check.outcome {
                 Outcome::Pass => String::new(),
                 Outcome::Fail => format!("<failure message=\"{message}\">{curl}</failure>"),

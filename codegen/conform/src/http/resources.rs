@@ -123,7 +123,8 @@ impl Resources {
     }
 
     fn add_collection(&mut self, contract: &Contract, operation: &Operation) {
-        let (own, text) = (template(operation), &operation.path.text);
+        let own = template(operation);
+        let text = &operation.path.text;
         let noun = stem(own.rsplit('/').next().unwrap_or_default());
         let width = |path: &ItemPath| self.leading(path).len() + 1;
         let is_below =
@@ -387,7 +388,8 @@ impl Resources {
 
     /// Takes note of the existing and the deleted resources that a successful response shows.
     pub(super) fn learn(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) {
-        let (operation, ids) = (success.draft.layout.operation, success.draft.ids());
+        let operation = success.draft.layout.operation;
+        let ids = success.draft.ids();
         let target =
             item_paths(operation).pop().filter(|path| path.template == template(operation));
         self.note_values("", &success.body);

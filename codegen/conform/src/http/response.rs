@@ -221,7 +221,8 @@ fn check_header_value(
     field: &HeaderField,
     response: &Response,
 ) -> Result<(), Mismatch> {
-    let (name, status) = (&field.name.wire, response.status);
+    let name = &field.name.wire;
+    let status = response.status;
     let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
     if matches!(field.kind, Kind::Object(..) | Kind::Either(_))
         || is_valid_text(validator, &field.ty, text)
@@ -323,7 +324,8 @@ fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`.
 /// Parameters such as `charset` make no difference.
 pub(super) fn is_in_range(found: &str, declared: &str) -> bool {
-    let (found, declared) = (essence(found), essence(declared));
+    let found = essence(found);
+    let declared = essence(declared);
     match declared.strip_suffix('*') {
         Some("*/") => true,
         Some(prefix) => found.starts_with(prefix),

@@ -56,7 +56,8 @@ impl Results {
     /// A check for each cause, the worst first, with the lines that name its other operations.
     pub(super) fn causes(&self) -> Vec<(Check, Vec<String>)> {
         let shown = |entry: &Entry<'_>| {
-            let (mut check, others) = (entry.check(), entry.operations().split_off(1));
+            let mut check = entry.check();
+            let others = entry.operations().split_off(1);
             if !others.is_empty() {
                 check.id += &format!(" and {} more", others.len());
                 if entry.first.id.is_none() {
@@ -201,7 +202,8 @@ fn grouped<T, K: Eq + Hash>(
     items: impl IntoIterator<Item = T>,
     key: impl Fn(&T) -> K,
 ) -> Vec<Vec<T>> {
-    let (mut indices, mut groups) = (HashMap::new(), Vec::<Vec<T>>::new());
+    let mut indices = HashMap::new();
+    let mut groups = Vec::<Vec<T>>::new();
     for item in items {
         let index = *indices.entry(key(&item)).or_insert(groups.len());
         match groups.get_mut(index) {

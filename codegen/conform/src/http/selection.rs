@@ -34,8 +34,8 @@ impl Selection {
         only: &[String],
         skip: &[String],
     ) -> Result<Self, String> {
-        let (wanted, unwanted) =
-            (matching(document, hints, only)?, matching(document, hints, skip)?);
+        let wanted = matching(document, hints, only)?;
+        let unwanted = matching(document, hints, skip)?;
         let is_selected = |operation: &Operation| {
             (only.is_empty() || wanted.contains(handler(operation)))
                 && !unwanted.contains(handler(operation))

@@ -56,7 +56,8 @@ impl Success<'_, '_> {
     }
 
     pub(super) fn linked_address(&self, link: &Link, target: &Operation) -> Option<Address> {
-        let (paths, own) = (item_paths(target), self.draft.ids());
+        let paths = item_paths(target);
+        let own = self.draft.ids();
         let id = |(at, path): (usize, &ItemPath)| match link
             .values
             .iter()

@@ -180,7 +180,8 @@ impl<'c> Builder<'_, 'c> {
     /// The user's value, or one from an earlier response, for a parameter or property that refers
     /// to the server's data.
     pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {
-        let (resources, operation) = (self.resources, self.operation);
+        let resources = self.resources;
+        let operation = self.operation;
         let collection = resources.collected_by(operation);
         let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name)))
             || stem(name) == "id";

@@ -17,8 +17,9 @@ const BOUNDARY: &str = "counterpart-4f1b7c9e2d";
 pub(super) fn request(draft: &Draft<'_>) -> Option<Request> {
     let operation = draft.layout.operation;
     let mut request = Request::new(operation.method.as_str(), path(draft)?);
-    let (mut query, mut cookies, mut parts) =
-        (operation.path.query.clone(), Vec::new(), String::new());
+    let mut query = operation.path.query.clone();
+    let mut cookies = Vec::new();
+    let mut parts = String::new();
     for (input, value) in draft.present() {
         let name = input.name;
         match input.carrier {
@@ -69,7 +70,8 @@ pub(super) fn remove_from_query(request: &mut Request, name: &str) {
 
 /// The path without the query.
 pub(super) fn path(draft: &Draft<'_>) -> Option<String> {
-    let (mut path, mut inputs) = (String::new(), draft.layout.path.iter());
+    let mut path = String::new();
+    let mut inputs = draft.layout.path.iter();
     for segment in &draft.layout.operation.path.segments {
         path.push('/');
         for part in &segment.parts {

@@ -61,8 +61,8 @@ impl Api {
             }
             paths[path][method.to_lowercase()] = operation;
         }
-        let (info, any) =
-            (json!({ "title": "Test", "version": "1.0.0" }), json!({ "type": "object" }));
+        let info = json!({ "title": "Test", "version": "1.0.0" });
+        let any = json!({ "type": "object" });
         json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": { "schemas": { "Any": any } } })
             .to_string()
     }
@@ -206,7 +206,8 @@ fn a_resource_that_cannot_be_read_is_deleted_by_a_unique_name() {
         .json()
         .parse()
         .unwrap();
-    let (left, old) = (&server.lock().unwrap().resources, Server::new(TEAMS).resources);
+    let left = &server.lock().unwrap().resources;
+    let old = Server::new(TEAMS).resources;
     assert!(left.starts_with(&old), "{left:?}");
     assert_eq!(report["coverage"]["operations"][1]["succeeded"], true);
     assert_eq!(report["leftovers"].as_array().unwrap().len(), left.len() - old.len(), "{report:#}");
@@ -264,7 +265,8 @@ fn a_resource_that_is_read_by_its_id_may_be_deleted_by_its_name() {
     let shared = Arc::clone(&server);
     let url = listen(move |request| shared.lock().unwrap().respond(request));
     let report: Value = run(&url, &api.document(), &[], Plan::new(all())).json().parse().unwrap();
-    let (left, old) = (&server.lock().unwrap().resources, Server::new(api).resources);
+    let left = &server.lock().unwrap().resources;
+    let old = Server::new(api).resources;
     assert!(left.starts_with(&old), "{left:?}");
     assert_eq!(report["coverage"]["operations"][2]["succeeded"], true);
     assert_eq!(report["leftovers"].as_array().unwrap().len(), left.len() - old.len(), "{report:#}");
@@ -358,7 +360,8 @@ fn allocations(time: Duration) -> u64 {
 
 #[test]
 fn a_run_does_little_work_for_a_request_and_none_after_its_time() {
-    let (at_once, whole) = (allocations(Duration::ZERO), allocations(all().time));
+    let at_once = allocations(Duration::ZERO);
+    let whole = allocations(all().time);
     // Reading the document takes 60,000, and each of the 600 requests about 1,000.
     assert!(at_once < 150_000 && whole < 2_000_000, "{at_once} and {whole} allocations");
 }

@@ -64,7 +64,8 @@ fn a_shell_repeats_each_request() {
         let client = Client::new(&url, headers, Duration::from_mins(1)).unwrap();
         for request in requests() {
             client.send(&request).unwrap();
-            let (expected, line) = (essence(receiver.try_recv().unwrap()), client.curl(&request));
+            let expected = essence(receiver.try_recv().unwrap());
+            let line = client.curl(&request);
             assert!(!line.contains("hunter") && !line.contains(char::is_control), "{line}");
             let mut shell = Command::new("sh");
             shell

@@ -316,7 +316,8 @@ fn an_update_avoids_the_names_by_which_the_creation_selects() {
 
 #[test]
 fn an_update_has_the_name_of_its_path_within_a_wrapper() {
-    let (duplicate, source) = (Duplicate::IsReturned, Source::PropertyExample);
+    let duplicate = Duplicate::IsReturned;
+    let source = Source::PropertyExample;
     check(
         Model {
             is_wrapped: true,

@@ -76,8 +76,8 @@ impl Model {
         let properties =
             json!({ "id": { "type": "integer" }, "name": { "type": "string" }, "owner": owner });
         let schema = json!({ "type": "object", "properties": properties });
-        let (info, paths) =
-            (json!({ "title": "Jobs", "version": "1.0.0" }), paths.into_iter().collect::<Value>());
+        let info = json!({ "title": "Jobs", "version": "1.0.0" });
+        let paths = paths.into_iter().collect::<Value>();
         let components = json!({ "schemas": { "Job": schema, "Team": schema } });
         json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": components })
             .to_string()
@@ -101,8 +101,8 @@ impl Model {
             json!({ "type": "object", "required": ["name"], "properties": { "name": name } });
         let body =
             json!({ "required": true, "content": { "application/json": { "schema": schema } } });
-        let (mut collection, mut item) =
-            (json!({}), json!({ "get": { "responses": responses(&[200], &one) } }));
+        let mut collection = json!({});
+        let mut item = json!({ "get": { "responses": responses(&[200], &one) } });
         if self.has_lists {
             collection["get"] = json!({ "responses": responses(&[200], &json!({ "type": "array", "items": one })) });
         }

@@ -106,7 +106,8 @@ fn check_reruns(routes: &[&str]) {
     let labels = Arc::new(Mutex::new(BTreeMap::<String, bool>::new()));
     let shared = Arc::clone(&labels);
     let url = listen(move |request| {
-        let (mut labels, body) = (shared.lock().unwrap(), request.json());
+        let mut labels = shared.lock().unwrap();
+        let body = request.json();
         match (
             request.method.as_str(),
             request.segments().as_slice(),

@@ -66,8 +66,8 @@ fn findings(path: &Path) -> Vec<Finding> {
     let report = check_mock(path);
     let mut findings = Vec::new();
     let mut add = |check: &str, message: String, curl: Option<&str>| {
-        let (document, curl) =
-            (path.file_name().unwrap().display().to_string(), curl.unwrap_or_default().to_owned());
+        let document = path.file_name().unwrap().display().to_string();
+        let curl = curl.unwrap_or_default().to_owned();
         findings.push(Finding { document, check: check.to_owned(), message, curl });
     };
     for check in report.checks().iter().filter(|check| check.outcome != Outcome::Pass) {

@@ -36,7 +36,8 @@ fn run_with(mut add: impl FnMut(&str) -> Reply + Send + 'static) -> Report {
 
 /// The listed leftovers, and the ids of the notes that the run has added.
 fn leftovers(response: fn(usize) -> Value) -> (Vec<Value>, Vec<usize>) {
-    let ((sender, receiver), mut id) = (channel(), 0);
+    let (sender, receiver) = channel();
+    let mut id = 0;
     let report = run_with(move |_| {
         id += 1;
         sender.send(id).unwrap();

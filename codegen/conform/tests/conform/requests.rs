@@ -123,8 +123,8 @@ fn parameters_get_faults_in_each_place() {
         )
     };
     for place in ["path", "query", "header", "cookie"] {
-        let (path, parameter) =
-            (if place == "path" { "/a/{path}" } else { "/a" }, parameter(place));
+        let path = if place == "path" { "/a/{path}" } else { "/a" };
+        let parameter = parameter(place);
         let paths = format!(
             "paths: {{ '{path}': {{ get: {{ parameters: [{parameter}], responses: {{ '204': {{ \
              description: Done. }} }} }} }} }}"

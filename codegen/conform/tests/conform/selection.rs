@@ -37,8 +37,8 @@ fn select(only: &[&str], skip: &[&str]) -> Result<Selection, String> {
 }
 
 fn selected(only: &[&str], skip: &[&str]) -> String {
-    let (selection, contract) =
-        (select(only, skip).unwrap(), Document::parse(PETS).unwrap().contract);
+    let selection = select(only, skip).unwrap();
+    let contract = Document::parse(PETS).unwrap().contract;
     let operations = contract.operations.iter().filter(|operation| selection.contains(operation));
     let mut names: Vec<&str> = operations.map(|operation| operation.names.wire.as_str()).collect();
     names.sort_unstable();

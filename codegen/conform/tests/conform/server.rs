@@ -172,8 +172,8 @@ fn a_stream_that_stays_open_is_a_response() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
         std::thread::spawn(move || {
-            let (start, mut open) =
-                (format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{"), Vec::new());
+            let start = format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{");
+            let mut open = Vec::new();
             for mut stream in listener.incoming().flatten() {
                 BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
                 open.extend(stream.write_all(start.as_bytes()).map(|()| stream));
@@ -219,7 +219,8 @@ fn only_check(method: &str, operation: &Value) -> String {
         json!({ "openapi": "3.1.0", "info": info, "paths": { "/pets": { method: operation } } });
     let client =
         Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
-    let (mut report, options) = (Report::new(Format::Json), all());
+    let mut report = Report::new(Format::Json);
+    let options = all();
     check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report)
         .unwrap();
     let id = format!("{} /pets", method.to_uppercase());

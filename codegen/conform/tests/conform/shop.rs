@@ -47,7 +47,8 @@ fn existing_products() -> BTreeMap<i64, String> {
 impl Shop {
     fn respond(&mut self, request: &Received) -> Reply {
         self.log.push(request.clone());
-        let (method, segments) = (request.method.as_str(), request.segments());
+        let method = request.method.as_str();
+        let segments = request.segments();
         let is_known = match (request.header("authorization"), self.fault) {
             (Some(_), "any token") | (Some("Bearer hunter2"), _) => true,
             (_, "open removal") if method == "DELETE" => true,

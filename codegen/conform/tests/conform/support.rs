@@ -92,7 +92,8 @@ fn receive(stream: &TcpStream) -> std::io::Result<Received> {
     let field = |line: String| {
         line.split_once(':').map(|(name, value)| (name.to_lowercase(), value.trim().to_owned()))
     };
-    let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let method = words.next().unwrap_or_default();
+    let target = words.next().unwrap_or_default();
     let mut request =
         Received { method, target, headers: lines.filter_map(field).collect(), body: Vec::new() };
     request.body =

@@ -82,8 +82,8 @@ fn required_read_only_properties_are_only_required_in_responses() {
     let document =
         Document::parse(&DOCUMENT.replace("required: [name,", "required: [id, name,")).unwrap();
     let value = json!({ "name": "Rex", "kind": "dog", "tags": [] });
-    let (request, response) =
-        (&document.contract.operations[0].body, &document.contract.operations[0].responses[0]);
+    let request = &document.contract.operations[0].body;
+    let response = &document.contract.operations[0].responses[0];
     let json = |media: &[counterpart_model::Media]| match &media[0].content {
         counterpart_model::Content::Json(ty) => ty.clone(),
         _ => panic!("both bodies are JSON"),
@@ -179,8 +179,8 @@ fn trees_of_overlapping_unions_get_their_verdict() {
             Row: {{ type: object, {required} properties: {{ children: {{ type: array, items: @T }}, gap: {{ type: integer }} }} }},
             Grid: {{ type: object, properties: {{ children: {{ type: array, items: @T }}, columns: {{ type: integer }} }} }}"
         );
-        let (valid, invalid) =
-            (json!({ "columns": 2 }), json!({ "columns": "two", "gap": "none" }));
+        let valid = json!({ "columns": 2 });
+        let invalid = json!({ "columns": "two", "gap": "none" });
         let [deep, wide, wrong] = verdicts(
             &schemas,
             [tree(60, 1, valid.clone()), tree(7, 3, valid), tree(60, 1, invalid)],

@@ -27,7 +27,8 @@ const FORMATS: &str = "bsonobjectid byte cidr date datetime duration email hexco
 
 /// The effect that the change of a keyword has on the values of a schema.
 pub(super) fn relation(keyword: Keyword, old: &Schema, new: &Schema) -> Relation {
-    let (before, after) = (constraints(old), constraints(new));
+    let before = constraints(old);
+    let after = constraints(new);
     let may_lose = cases(old).iter().any(|case| compare(keyword, case, &after).may_lose());
     let may_gain = cases(new).iter().any(|case| compare(keyword, &before, case).may_gain());
     Relation::wider_if(!may_lose).and(Relation::narrower_if(!may_gain))

@@ -98,7 +98,8 @@ impl Subject {
 }
 
 pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
-    let (before, after) = (Kind::all_of(old), Kind::all_of(new));
+    let before = Kind::all_of(old);
+    let after = Kind::all_of(new);
     let subject = |name: &String, side, kind: &Kind<'_>| {
         let scopes = before.get(name).map_or_else(|| kind.scopes(name), |old| old.scopes(name));
         Subject { noun: "kind", name: name.clone(), scopes, side, span: kind.first.place }
@@ -131,7 +132,8 @@ pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
 }
 
 fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<Change> {
-    let (before, after) = (old.first, new.first);
+    let before = old.first;
+    let after = new.first;
     let mut changes = Vec::new();
     changes.extend(subject.changed(
         &rules::PLURAL_CHANGED,

@@ -71,8 +71,8 @@ impl Lowering {
     fn array(&mut self, schema: &Schema) -> Option<Type> {
         let items =
             schema.items.as_ref().map_or(Some(Type::Json), |items| self.lower(items, None))?;
-        let (min_items, max_items) =
-            (count(schema, Keyword::MinItems), count(schema, Keyword::MaxItems));
+        let min_items = count(schema, Keyword::MinItems);
+        let max_items = count(schema, Keyword::MaxItems);
         let unique = schema.is(Flag::UniqueItems);
         Some(Type::Array(Box::new(Array {
             items,
@@ -84,8 +84,8 @@ impl Lowering {
     }
 
     fn object(&mut self, schema: &Schema, omitted: Option<&str>) -> Option<Shape> {
-        let (min_members, max_members) =
-            (count(schema, Keyword::MinProperties), count(schema, Keyword::MaxProperties));
+        let min_members = count(schema, Keyword::MinProperties);
+        let max_members = count(schema, Keyword::MaxProperties);
         let is_counted = min_members.is_some() || max_members.is_some();
         let depends_on_all = is_counted || !schema.conditions.is_empty();
         let others = match &schema.others {
@@ -131,7 +131,8 @@ impl Lowering {
             None if is_counted => Additional::Closed,
             _ => Additional::Ignored,
         };
-        let (pins, patterns) = (Vec::new(), Vec::new());
+        let pins = Vec::new();
+        let patterns = Vec::new();
         Some(Shape::Object(Object {
             members,
             pins,
@@ -143,7 +144,9 @@ impl Lowering {
     }
 
     fn member(&self, name: &str, ty: Type, presence: Presence) -> Member {
-        let (name, docs, origin) = (Name::new(name, name), Docs::default(), self.origin.clone());
+        let name = Name::new(name, name);
+        let docs = Docs::default();
+        let origin = self.origin.clone();
         Member {
             name,
             docs,
@@ -192,8 +195,8 @@ fn is_judged_alike(schema: &Schema) -> bool {
 /// `None` if `multipleOf` has a fraction, or no integer is within the limits.
 fn integer(schema: &Schema) -> Option<Type> {
     let range = constraints(schema).integer_range();
-    let (minimum, maximum) =
-        ((*range.start()).max(i64::MIN.into()), (*range.end()).min(i64::MAX.into()));
+    let minimum = (*range.start()).max(i64::MIN.into());
+    let maximum = (*range.end()).min(i64::MAX.into());
     let multiple_of = match limit(schema, Keyword::MultipleOf) {
         Some(Constraint::MultipleOf(step)) => {
             Some(u64::try_from(step.to_integer()?).ok().filter(|step| *step > 0)?)
@@ -221,8 +224,8 @@ fn float(schema: &Schema) -> Type {
 
 /// `None` if no length is within the limits.
 fn text(schema: &Schema) -> Option<Type> {
-    let (min_length, max_length) =
-        (count(schema, Keyword::MinLength), count(schema, Keyword::MaxLength));
+    let min_length = count(schema, Keyword::MinLength);
+    let max_length = count(schema, Keyword::MaxLength);
     let format = checked_format(schema).and_then(|format| format.in_openapi());
     let text = Text {
         format,

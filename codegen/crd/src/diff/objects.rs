@@ -28,8 +28,9 @@ pub fn object_contract(model: &Model) -> Option<Contract> {
         let object = lowering.object_without_status(&version.schema).unwrap_or(Type::Boolean);
         operations.push(operation(index, object, &origin));
     }
-    let (wire, snake, pascal) =
-        (model.name.clone(), model.name.to_snake_case(), model.name.to_pascal_case());
+    let wire = model.name.clone();
+    let snake = model.name.to_snake_case();
+    let pascal = model.name.to_pascal_case();
     let service = Service {
         wire: wire.clone(),
         rust: pascal.clone(),

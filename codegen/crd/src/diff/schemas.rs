@@ -110,7 +110,8 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
     let mut seen = BTreeSet::new();
     let named = old.properties.iter().chain(&new.properties).map(|(name, _)| name);
     for name in named.chain(&old.required).chain(&new.required).filter(|name| seen.insert(*name)) {
-        let (before, after) = (old.property(name), new.property(name));
+        let before = old.property(name);
+        let after = new.property(name);
         let site = site.inner(Segment::Property(name.clone()));
         let site = after.map_or_else(
             || site.at(Side::Old, before.unwrap_or(old)),
@@ -155,13 +156,15 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
 /// A schema can only restrict these properties. They are never dropped, and always there.
 fn built_in(site: &Site<'_>, old: Option<&Schema>, new: Option<&Schema>, report: &mut Report) {
     let plain = Schema { ty: old.or(new).and_then(|schema| schema.ty), ..Schema::default() };
-    let (old, new) = (old.unwrap_or(&plain), new.unwrap_or(&plain));
+    let old = old.unwrap_or(&plain);
+    let new = new.unwrap_or(&plain);
     report.changes.extend(values::changes(site, old, new));
     report.changes.extend(conditions::changes(site, old, new, Role::BuiltIn));
     let names: BTreeSet<&String> =
         old.properties.iter().chain(&new.properties).map(|(name, _)| name).collect();
     for name in names {
-        let (before, after) = (old.property(name), new.property(name));
+        let before = old.property(name);
+        let after = new.property(name);
         let site = site.inner(Segment::Property(name.clone()));
         built_in(
             &after.map_or_else(|| site.clone(), |after| site.at(Side::New, after)),

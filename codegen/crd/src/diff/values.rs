@@ -36,7 +36,9 @@ fn constraint(
     [old, new]: [&Schema; 2],
     shown: impl Fn(&Schema) -> Option<String>,
 ) -> Change {
-    let (name, from, to) = (keyword.name(), shown(old), shown(new));
+    let name = keyword.name();
+    let from = shown(old);
+    let to = shown(new);
     let rest = match (&from, &to) {
         (Some(from), Some(to)) => format!(": `{name}` changed from `{from}` to `{to}`"),
         (None, Some(to)) => format!(": `{name}: {to}` was added"),

@@ -30,7 +30,8 @@ pub(super) fn lower(definition: &Definition, version: &KindVersion) -> Option<Co
     let content = content.get(yaml_documents(content).into_iter().next()?)?;
     let files =
         |path: &Path| Ok(if path.ends_with(ROOT) { &text } else { content }.as_bytes().to_vec());
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(Path::new(ROOT), &files, &mut sources, &mut diagnostics)?;
     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
     let settings =

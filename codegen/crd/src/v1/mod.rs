@@ -58,7 +58,8 @@ pub(crate) fn kinds<'m>(copies: &'m [Copied<'m>], diagnostics: &mut Diagnostics)
 fn candidate<'m>(copied: &'m Copied<'m>) -> Option<Resource<'m>> {
     let Definition { kind, versions, .. } = copied.definition;
     let version = versions.iter().find(|version| version.is_stored)?;
-    let (schema, module) = (&version.schema, module(copied.definition));
+    let schema = &version.schema;
+    let module = module(copied.definition);
     let has_parts =
         schema.requires("spec") && schema.property("spec").and(schema.property("status")).is_some();
     let is_type = kind.starts_with(|first: char| first.is_ascii_uppercase()) && !kind.contains('-');
@@ -91,7 +92,9 @@ impl Kind<'_> {
         } else {
             description.clone()
         });
-        let (version, scope, file) = (&version.name, scope.rust(), &copied.path);
+        let version = &version.name;
+        let scope = scope.rust();
+        let file = &copied.path;
         format!(
             "\ncounterpart_kube::custom_resource! {{\n{docs}    \
              pub struct {kind}: {group:?} {version:?} {plural:?} {scope} {{\n        \

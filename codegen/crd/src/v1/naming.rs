@@ -16,7 +16,9 @@ pub(super) fn rename(contract: &mut Contract, kind: &str) {
         definition.origin.pointer.starts_with("/components/")
             && matches!(definition.shape, Shape::Alias(Type::Named(_)))
     };
-    let (mut types, mut moved, mut names) = (Types::default(), BTreeMap::new(), BTreeSet::new());
+    let mut types = Types::default();
+    let mut moved = BTreeMap::new();
+    let mut names = BTreeSet::new();
     for (id, definition) in old.iter().filter(|(_, definition)| !leads_elsewhere(definition)) {
         let mut definition = definition.clone();
         let name = type_name(kind, &definition.origin.pointer).unwrap_or(definition.name.rust);

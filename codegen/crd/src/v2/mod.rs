@@ -63,7 +63,8 @@ impl<'m> Tree<'m> {
                 for ((resource, kind), name) in own.iter().zip(&kinds).zip(names::of_kinds(&kinds))
                 {
                     let module = kind_modules.get(kind).cloned().unwrap_or_default();
-                    let (group, version) = (group_module.clone(), version_module.clone());
+                    let group = group_module.clone();
+                    let version = version_module.clone();
                     leaves.push(Leaf {
                         resource: *resource,
                         group,

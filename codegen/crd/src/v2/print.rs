@@ -78,7 +78,8 @@ impl Printer<'_> {
         self.text
             .push_str(&format!("\nkind! {{\n{}    pub struct {name} {{\n", doc_comment(&docs, 1)));
         self.fields(fields, &version.schema);
-        let (version, scope) = (&version.name, scope.rust());
+        let version = &version.name;
+        let scope = scope.rust();
         self.text.push_str(&format!(
             "    }}\n    names: {group:?} {version:?} {kind:?} {plural:?} {scope},\n"
         ));

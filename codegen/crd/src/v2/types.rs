@@ -153,7 +153,8 @@ impl<'s> Types<'s> {
             return Type::Known(known);
         }
         let field = |(name, inner): &'s (String, Schema)| {
-            let (ty, presence) = (self.within(name, inner, ""), presence(schema, name, inner));
+            let ty = self.within(name, inner, "");
+            let presence = presence(schema, name, inner);
             let is_nullable = inner.is(Flag::Nullable) && presence == Presence::Required;
             Field {
                 property: name.clone(),

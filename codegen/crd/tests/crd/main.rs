@@ -43,7 +43,8 @@ fn of_folder(files: &[(&str, &[u8])], interface: Interface) -> Output {
     files
         .iter()
         .for_each(|(name, content)| std::fs::write(folder.path().join(name), content).unwrap());
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let settings = Settings { name: "greetings".to_owned(), version: None };
     let model =
         load(&definitions_at(folder.path()).unwrap(), &settings, &mut sources, &mut diagnostics);

@@ -27,8 +27,8 @@ fn each_group_and_each_served_version_has_a_module() {
     let versions = "  versions:
     - { name: v1beta1, served: true, storage: false, schema: { openAPIV3Schema: { type: object } } }
     - { name: v1alpha1, served: false, storage: false, schema: { openAPIV3Schema: { type: object } } }\n";
-    let (one, other) =
-        (edited("  versions:\n", versions), edited("group: example.com", "group: other.com"));
+    let one = edited("  versions:\n", versions);
+    let other = edited("group: example.com", "group: other.com");
     for interface in [Interface::V1, Interface::V2] {
         let output =
             of_folder(&[("a.yaml", one.as_bytes()), ("b.yaml", other.as_bytes())], interface);

@@ -71,7 +71,8 @@ pub fn json_object(members: &[(&str, &str)]) -> String {
 /// Writes the position of a label, beginning with a comma.
 fn place(out: &mut String, label: &Label, sources: &Sources) {
     let source = sources.get(label.span.source);
-    let (start, end) = (source.position(label.span.start), source.position(label.span.end));
+    let start = source.position(label.span.start);
+    let end = source.position(label.span.end);
     out.push_str(",\"file\":");
     string(out, source.name());
     for (name, number) in [

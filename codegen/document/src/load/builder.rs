@@ -167,7 +167,8 @@ impl Builder {
         let Some(node) = self.nodes.get_mut(open.node as usize) else { return };
         node.end = index(end);
         if node.tag == Tag::Object {
-            let (first, count) = (node.first, node.count as usize);
+            let first = node.first;
+            let count = node.count as usize;
             if count >= LARGE {
                 self.sort_members(open.node);
             } else if count > 1 {

@@ -8,7 +8,9 @@ use std::ops::Range;
 /// find them. A syntax error in one document therefore does not hide the others.
 pub fn yaml_documents(text: &str) -> Vec<Range<usize>> {
     let mut documents = Vec::new();
-    let (mut start, mut at, mut has_content) = (0, 0, false);
+    let mut start = 0;
+    let mut at = 0;
+    let mut has_content = false;
     for whole in text.split_inclusive('\n') {
         let line = whole.trim_start_matches('\u{feff}');
         let after = |marker| {

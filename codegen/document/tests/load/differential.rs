@@ -54,7 +54,8 @@ impl Texts {
     }
 
     fn value(&mut self, depth: usize) -> String {
-        let (before, behind) = (self.space(), self.space());
+        let before = self.space();
+        let behind = self.space();
         let value = match self.0.below(if depth == 0 { 4 } else { 7 }) {
             0 => self.0.one_of(&["true", "false", "null"]).to_owned(),
             1 => self.number().to_owned(),
@@ -62,7 +63,8 @@ impl Texts {
             4 | 5 => {
                 let members: Vec<String> = (0..self.0.below(30))
                     .map(|at| {
-                        let (name, space) = (self.string(), self.space());
+                        let name = self.string();
+                        let space = self.space();
                         format!("{space}\"{name}{at}\"{space}:{}", self.value(depth - 1))
                     })
                     .collect();

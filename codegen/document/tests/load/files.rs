@@ -7,7 +7,8 @@ use std::path::Path;
 
 /// Loads a contract. Returns the number of files, and the codes of the diagnostics.
 fn load(files: &dyn Files) -> (usize, Vec<&'static str>) {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(Path::new("0.yaml"), files, &mut sources, &mut diagnostics);
     let codes = diagnostics.iter().map(|diagnostic| diagnostic.code.id).collect();
     (workspace.map_or(0, |workspace| workspace.files().count()), codes)
@@ -19,7 +20,8 @@ fn files_on_disk() {
     std::fs::create_dir_all(folder.join("inner")).unwrap();
     std::fs::write(folder.join("a.yaml"), "openapi: 3.1.0\nA: { $ref: inner/b.yaml }\n").unwrap();
     std::fs::write(folder.join("inner/b.yaml"), "type: object\n").unwrap();
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace =
         Workspace::load(&folder.join("a.yaml"), &Disk, &mut sources, &mut diagnostics).unwrap();
     assert_eq!(workspace.files().count(), 2);

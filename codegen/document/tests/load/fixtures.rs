@@ -200,7 +200,8 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
             None => Err(io::Error::from(ErrorKind::NotFound)),
         }
     };
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let root = Path::new(fixture.files[0].0);
     let names = fixture.files.iter().map(|(name, _)| PathBuf::from(name));
     let overlays: Vec<PathBuf> = names.filter(|name| name.ends_with("overlay.yaml")).collect();

@@ -14,7 +14,8 @@ fn overlaid(document: &str, actions: &str) -> String {
         ("a.yaml".into(), document.into()),
         (PathBuf::from("b.yaml"), overlay.into_bytes()),
     ]);
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load_with_overlays(
         Path::new("a.yaml"),
         &["b.yaml".into()],

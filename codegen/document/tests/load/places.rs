@@ -10,7 +10,8 @@ fn places(read: &Read) -> String {
     let document = read.whole();
     let place = |span: counterpart_diagnostic::Span| {
         let source = read.sources.get(span.source);
-        let (start, end) = (source.position(span.start), source.position(span.end));
+        let start = source.position(span.start);
+        let end = source.position(span.end);
         format!("{}:{}-{}:{}", start.line, start.column, end.line, end.column)
     };
     let mut out = String::new();
@@ -119,7 +120,8 @@ fn the_core_schema() {
 fn a_json_document_is_a_yaml_document() {
     let content = "{\"a\": [1, 2.5e3, \"x\\u00e9\\ud83d\\ude00\\/\\t\"], \"b\": {\"c\": null, \
                    \"d\": [true, false, {}, []]}}";
-    let (json, yaml) = (Read::new("a.json", content), Read::new("a.yaml", content));
+    let json = Read::new("a.json", content);
+    let yaml = Read::new("a.yaml", content);
     assert_eq!(to_json(json.whole().root()), to_json(yaml.whole().root()));
     let spans = |document: &Document| {
         document.nodes().map(|node| (node.span(), node.key_span())).collect::<Vec<_>>()

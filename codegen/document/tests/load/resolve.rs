@@ -21,7 +21,8 @@ impl Contract {
             .iter()
             .map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec()))
             .collect();
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let root = Path::new(files[0].0);
         let workspace = Workspace::load(root, &content, &mut sources, &mut diagnostics)
             .expect("the root is whole");

@@ -26,7 +26,8 @@ impl Loaded {
         );
         let overlays: Vec<PathBuf> =
             files.keys().filter(|path| path.ends_with("overlay.yaml")).cloned().collect();
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let workspace = Workspace::load_with_overlays(
             Path::new("api.yaml"),
             &overlays,
@@ -173,10 +174,10 @@ fn keywords_of_a_parameter_become_its_schema() {
 
 #[test]
 fn an_array_whose_format_has_no_equivalent_is_a_string() {
-    let (string, strings) =
-        (json!({ "type": "string" }), json!({ "type": "array", "items": { "type": "string" } }));
-    let (parameter, part) =
-        ("/parameters/0/schema", "/requestBody/content/multipart~1form-data/schema/properties/n");
+    let string = json!({ "type": "string" });
+    let strings = json!({ "type": "array", "items": { "type": "string" } });
+    let parameter = "/parameters/0/schema";
+    let part = "/requestBody/content/multipart~1form-data/schema/properties/n";
     for (properties, pointer, expected) in [
         ("in: query, collectionFormat: tsv, items: { type: integer }", parameter, &string),
         ("in: header, collectionFormat: ssv, items: { type: integer }", parameter, &string),
@@ -241,8 +242,8 @@ paths:
         204: { description: Done. }
 definitions: { Pet: { description: A pet. } }
 ";
-    let (string, pet) =
-        (json!({ "type": "string" }), json!({ "schema": { "$ref": "#/components/schemas/Pet" } }));
+    let string = json!({ "type": "string" });
+    let pet = json!({ "schema": { "$ref": "#/components/schemas/Pet" } });
     let expected = json!({
         "200": {
             "headers": { "Tags": { "description": "Labels.", "schema": { "type": "array", "items": string } } },
@@ -316,8 +317,8 @@ definitions:
 fn a_missing_target_is_reported_with_the_names_of_the_original() {
     let loaded =
         Loaded::new("definitions:\n  Kennel: { $ref: '#/definitions/Animol' }\n  Animal: {}", &[]);
-    let (resolver, mut found) =
-        (Resolver::new(loaded.workspace(), Version::V3_0), Diagnostics::default());
+    let resolver = Resolver::new(loaded.workspace(), Version::V3_0);
+    let mut found = Diagnostics::default();
     assert_eq!(
         resolver.follow(loaded.node("/components/schemas/Kennel"), Position::Schema, &mut found),
         None
@@ -390,7 +391,8 @@ fn overlays_see_the_original() {
 #[test]
 fn copies_are_limited() {
     let media_types: Vec<String> = (0..200).map(|number| format!("text/t{number}")).collect();
-    let (listed, long) = (media_types.join(", "), "a".repeat(1 << 20));
+    let listed = media_types.join(", ");
+    let long = "a".repeat(1 << 20);
     let large = format!(r#"{{ "schema": {{ "title": "{long}" }} }}"#);
     let content = format!("produces: [{listed}]\nresponses: {{ Large: {{ $ref: large.json }} }}");
     let loaded = Loaded::new(&content, &[("large.json", large.as_str())]);

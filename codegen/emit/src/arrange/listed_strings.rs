@@ -43,7 +43,9 @@ fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion
     if union.rule != UnionRule::AnyOf || !any_string.tags.is_empty() {
         return None;
     }
-    let (mut variants, mut values, mut names) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    let mut variants = Vec::new();
+    let mut values = BTreeSet::new();
+    let mut names = BTreeSet::new();
     for variant in union.variants.iter().filter(|variant| !is_any_string(variant)) {
         let set = inline_enum(contract, &variant.ty)?;
         for listed in &set.variants {
@@ -55,7 +57,8 @@ fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion
             names.insert(listed.rust.as_str()).then_some(())?;
             let describes_value = set.variants.len() == 1 && variant.docs != Docs::default();
             let docs = if describes_value { &variant.docs } else { &listed.docs };
-            let (rust, ty) = (listed.rust.clone(), Type::Literal(listed.value.clone()));
+            let rust = listed.rust.clone();
+            let ty = Type::Literal(listed.value.clone());
             variants.push(UnionVariant { rust, docs: docs.clone(), ty, ..variant.clone() });
         }
     }

@@ -47,7 +47,8 @@ fn merge(member: &mut Member) {
 /// The definitions with a condition that `null` can meet and a missing property cannot, and all
 /// that they contain.
 fn below_conditions(contract: &Contract) -> BTreeSet<TypeId> {
-    let (mut current, mut waiting) = (None, Vec::new());
+    let mut current = None;
+    let mut waiting = Vec::new();
     contract.visit(&mut |node| match node {
         Node::Definition(id, _) => current = Some(id),
         Node::Assertion(

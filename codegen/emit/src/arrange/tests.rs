@@ -101,8 +101,9 @@ fn with_discriminators(contract: &mut Contract) {
     let mut variant = |name: &str| {
         define(contract, name, Shape::Object(object(vec![required("kind", string())])))
     };
-    let (only, shared, several) =
-        (variant("OnlyVariant"), variant("AlsoElsewhere"), variant("SeveralValues"));
+    let only = variant("OnlyVariant");
+    let shared = variant("AlsoElsewhere");
+    let several = variant("SeveralValues");
     let all: [(&str, TypeId, &[&str]); 3] =
         [("Only", only, &["a"]), ("Shared", shared, &["b"]), ("Several", several, &["c", "d"])];
     define(contract, "Union", union(&all));

@@ -125,8 +125,8 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
 /// The body of `new`, which passes the facts about the whole contract to the client of the runtime.
 fn print_construction(modules: &Modules<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
-    let (name, tolerant) =
-        (string(&contract.name.wire), if modules.is_tolerant { ".tolerant()" } else { "" });
+    let name = string(&contract.name.wire);
+    let tolerant = if modules.is_tolerant { ".tolerant()" } else { "" };
     sheet.line(format!("let client = counterpart::client::Client::new(transport){tolerant};"));
     let mut print_names = |method: &str, names: Vec<&str>| {
         if !names.is_empty() {
@@ -162,8 +162,10 @@ fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: 
 
 fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let names = &operation.names;
-    let (method, request, response, error) =
-        (&names.method, &names.request, &names.response, &names.error);
+    let method = &names.method;
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
     let future = scope.import("counterpart::client::CallFuture");
     sheet.blank();
     sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));

@@ -19,7 +19,9 @@ pub(super) fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, s
     // in a response.
     let Some(item) = contract.types.item_at(body.ty, &paging.items) else { return };
     let names = &operation.names;
-    let (request, response, error) = (&names.request, &names.response, &names.error);
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
     let method = derived_method(operation, "pager", contract);
     let pager = scope.import("counterpart::client::Pager");
     let returned = format!("{pager}<'_, {response}, {error}, {}>", scope.ty(item));

@@ -14,8 +14,11 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     let Some((pattern, id)) = page_pattern(operation, scope) else { return };
     let names = &operation.names;
     let pages = scope.import("counterpart::client::Pages");
-    let (request, response, error) = (&names.request, &names.response, &names.error);
-    let (item, position) = (scope.ty(&page.item), scope.ty(&page.cursor.position));
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
+    let item = scope.ty(&page.item);
+    let position = scope.ty(&page.cursor.position);
     let method = derived_method(operation, "pages", scope.contract);
     let returned = format!("{pages}<'_, {request}, {response}, {error}, {item}, {position}>");
     sheet.blank();
@@ -59,7 +62,8 @@ fn items_and_cursor(page: &Page, id: TypeId, scope: &Scope<'_>) -> String {
     let Shape::Object(object) = &scope.contract.types.get(id).shape else { return String::new() };
     let member = |name: &Name| object.members.iter().find(|member| member.name == *name);
     let nullable = |member: &&Member| matches!(scope.resolved(&member.ty), Type::Nullable(_));
-    let (items, next) = (member(&page.items), member(&page.next));
+    let items = member(&page.items);
+    let next = member(&page.next);
     let required = |member: &&Member| member.presence == Presence::Required;
     let items_missing = items.is_some_and(|member| !required(&member));
     let items = format!(

@@ -29,7 +29,9 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
         }
     };
     let polling = scope.import("counterpart::client::Polling");
-    let (request, response, error) = (&names.request, &names.response, &names.error);
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
     let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
     let method = format!("{}_wait", names.method.trim_start_matches("r#"));
     let docs = format!(
@@ -43,7 +45,8 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
         "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, \
          {polled}> {{"
     ));
-    let (interval, wait) = (integer(rule.interval_ms.into()), integer(rule.wait_ms.into()));
+    let interval = integer(rule.interval_ms.into());
+    let wait = integer(rule.wait_ms.into());
     sheet.open("self.0.wait(");
     sheet.line("request,");
     sheet.line(format!("{polling} {{ interval_ms: {interval}, wait_ms: {wait} }},"));

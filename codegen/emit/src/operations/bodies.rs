@@ -85,7 +85,8 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
 
 /// `pub tags: Vec<String> = text("tag", "text/plain") => repeated string`
 fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
-    let (name, media) = (string(&part.name.wire), string(&part.media_type));
+    let name = string(&part.name.wire);
+    let media = string(&part.media_type);
     let (ty, content, decoding) = match &part.content {
         Content::Text(ty) => {
             let kind = content::text_kind(ty, scope);

@@ -76,7 +76,8 @@ fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
     // The type of the problem has the same documentation.
     let docs =
         if case.docs == problem.docs { Paragraphs::default() } else { Paragraphs::of(&case.docs) };
-    let (status, code) = (status::literal(case.status), string(&problem.code));
+    let status = status::literal(case.status);
+    let code = string(&problem.code);
     let left = format!("{status} {code} {}(problem::{})", case.rust, problem.rust);
     Entry::new(docs, left, String::new())
 }

@@ -93,7 +93,8 @@ fn paired_names(
     theirs: &Types,
     schemas: &BTreeMap<TypeId, TypeId>,
 ) -> BTreeMap<String, String> {
-    let (our_requests, their_requests) = (ours.request_types(), theirs.request_types());
+    let our_requests = ours.request_types();
+    let their_requests = theirs.request_types();
     let mut names = BTreeMap::new();
     for (own, other) in schemas {
         names.insert(ours.get(*own).name.rust.clone(), theirs.get(*other).name.rust.clone());
@@ -120,16 +121,20 @@ fn pairs<'t>(
     let roots =
         ours.iter().filter_map(|(id, own)| Some((id, *their_ids.get(names.get(&own.name.rust)?)?)));
     let mut waiting: Vec<(TypeId, TypeId)> = roots.collect();
-    let (mut seen, mut found) = (BTreeSet::new(), Vec::new());
+    let mut seen = BTreeSet::new();
+    let mut found = Vec::new();
     while let Some((own, other)) = waiting.pop() {
         // Inline schemas with the same content are aliases of one of them, which each contract
         // chooses by itself.
-        let (own, other) = (ours.original(own), theirs.original(other));
+        let own = ours.original(own);
+        let other = theirs.original(other);
         if !seen.insert(own) {
             continue;
         }
-        let (own, other) = (ours.get(own), theirs.get(other));
-        let (our_outline, their_outline) = (Outline::new(&own.shape), Outline::new(&other.shape));
+        let own = ours.get(own);
+        let other = theirs.get(other);
+        let our_outline = Outline::new(&own.shape);
+        let their_outline = Outline::new(&other.shape);
         let is_same = our_outline.lines == their_outline.lines;
         if is_same {
             let parts = our_outline.parts.into_iter().zip(their_outline.parts);

@@ -146,7 +146,8 @@ impl Declared {
 
     /// Makes the type that of the values of a map.
     pub(crate) fn within_map(self, scope: &mut Scope<'_>) -> Self {
-        let (map, key) = (scope.import("std::collections::BTreeMap"), scope.prelude("String"));
+        let map = scope.import("std::collections::BTreeMap");
+        let key = scope.prelude("String");
         self.map(|inner| format!("{map}<{key}, {inner}>"))
     }
 

@@ -96,7 +96,8 @@ fn aliases<'t>(types: &'t Types, ty: &Type) -> impl Iterator<Item = TypeId> + us
 
 /// The runtime encodes these values by itself, or generated code looks into them.
 fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'static str> {
-    let (types, policy) = (&contract.types, &operation.policy);
+    let types = &contract.types;
+    let policy = &operation.policy;
     let is_own = |ty: &Type| needs_view(types, ty);
     let mut streams_own = false;
     contract.visit_operation(operation, &mut |node| {
@@ -136,7 +137,8 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
 }
 
 fn has_own_page(types: &Types, operation: &Operation) -> bool {
-    let (page, rows) = (operation.policy.page.as_ref(), operation.policy.rows.as_ref());
+    let page = operation.policy.page.as_ref();
+    let rows = operation.policy.rows.as_ref();
     let Some(items) = page.map(|page| &page.items).or(rows.map(|rows| &rows.items)) else {
         return false;
     };

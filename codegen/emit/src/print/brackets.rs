@@ -95,7 +95,8 @@ struct Mark {
 fn marks(code: &str) -> Vec<Mark> {
     let bytes = code.as_bytes();
     let mut marks = Vec::new();
-    let (mut at, mut depth) = (0, 0_usize);
+    let mut at = 0;
+    let mut depth = 0_usize;
     // The last character that is not a space: a `|` behind a bracket or a comma begins the
     // parameters of a closure.
     let mut before = b'(';
@@ -132,8 +133,8 @@ fn marks(code: &str) -> Vec<Mark> {
 
 /// The position of the quote that ends the string literal beginning at `start`.
 fn end_of_string(code: &str, start: usize) -> usize {
-    let (before, rest) =
-        (code.get(..start).unwrap_or_default(), code.get(start + 1..).unwrap_or_default());
+    let before = code.get(..start).unwrap_or_default();
+    let rest = code.get(start + 1..).unwrap_or_default();
     let hashes = before.len() - before.trim_end_matches('#').len();
     let end = if before.trim_end_matches('#').ends_with('r') {
         let fence = format!("\"{}", "#".repeat(hashes));

@@ -16,7 +16,8 @@ pub(crate) fn constant_name(text: &str) -> String {
 
 /// The first of `NAME`, `NAME_2`, `NAME_3` and so on that is not taken.
 pub(crate) fn first_free(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let (mut candidate, mut number) = (name.to_owned(), 1);
+    let mut candidate = name.to_owned();
+    let mut number = 1;
     while is_taken(&candidate) {
         number += 1;
         candidate = format!("{name}_{number}");

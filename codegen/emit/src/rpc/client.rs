@@ -109,10 +109,8 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
         Sent::One(_) => ("request", message),
         Sent::Stream(_) => ("messages", format!("impl RequestStream<{message}>")),
     };
-    let (response, error) = (
-        rust_type::message(method.output.message()),
-        format!("operations::{}Error", method.pascal),
-    );
+    let response = rust_type::message(method.output.message());
+    let error = format!("operations::{}Error", method.pascal);
     let (kind, success) = match &method.output {
         Output::One(_) => ("unary", response),
         Output::Stream(_) => ("stream", format!("MessageStream<{response}, {error}>")),

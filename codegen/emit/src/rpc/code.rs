@@ -27,6 +27,7 @@ fn declaration(code: &Code) -> String {
         RetryRule::IfUnchanged => "IfUnchanged",
         RetryRule::Reads => "Reads",
     };
-    let (name, wire) = (&code.upper, string(&code.name.wire));
+    let name = &code.upper;
+    let wire = string(&code.name.wire);
     format!("{name} {wire} = {}, status {}, retry {retry};", code.number, code.status)
 }

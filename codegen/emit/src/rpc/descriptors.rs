@@ -64,8 +64,8 @@ fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
             for binding in &method.bindings {
                 let request =
                     format!("{} {}", string(&binding.http_method), string(&binding.template));
-                let (body, response) =
-                    (part("body", &binding.body), part("response", &binding.response_body));
+                let body = part("body", &binding.body);
+                let response = part("response", &binding.response_body);
                 sheet.line(format!("{request} => {path}{body}{response},"));
             }
         }

@@ -24,7 +24,8 @@ pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
 }
 
 fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
-    let (name, rpc) = (&method.pascal, &method.upper);
+    let name = &method.pascal;
+    let rpc = &method.upper;
     let detail = rust_type::message(&service.problems.detail.message);
     sheet.blank();
     sheet.open("counterpart_grpc::errors! {");

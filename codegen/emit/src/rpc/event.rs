@@ -52,8 +52,9 @@ fn print_shape(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     sheet.blank();
     sheet.open("counterpart_grpc::event! {");
     sheet.open(format!("{} {{", rust_type::message(&events.message)));
-    let (ty, sequence, at) =
-        (rust_type::message(&head.message), &head.sequence.rust, &head.at.rust);
+    let ty = rust_type::message(&head.message);
+    let sequence = &head.sequence.rust;
+    let at = &head.at.rust;
     sheet.line(format!("{}: {ty} {{ {sequence}, {at} }},", head.member.rust));
     sheet.line(format!("{}: types::{},", events.member.rust, events.kind));
     sheet.line(format!("done {}({done})", events.done.variant));
@@ -65,7 +66,8 @@ fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     sheet.blank();
     feature_gate(input, "server", sheet);
     sheet.open("counterpart_grpc::event_sender! {");
-    let (sender, message) = (&events.sender, rust_type::message(&events.message));
+    let sender = &events.sender;
+    let message = rust_type::message(&events.message);
     let docs = format!(
         "Sends events of `{}`. The last one is sent when the handler returns.",
         short(events)

@@ -113,7 +113,8 @@ fn unused_types(contract: &Contract, set: &FileDescriptorSet) -> Vec<String> {
 fn details(contract: &Contract) -> String {
     let mut text = String::new();
     for message in &contract.messages {
-        let (rust, name) = (&message.name.rust, literal::string(&message.name.wire));
+        let rust = &message.name.rust;
+        let name = literal::string(&message.name.wire);
         text += &format!("impl ::counterpart_grpc::standard::details::Detail for {rust} {{\n");
         text += &format!("    const NAME: &'static str = {name};\n}}\n");
     }

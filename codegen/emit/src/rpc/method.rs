@@ -13,8 +13,8 @@ pub(super) fn method_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
     let mut sheet = sheet(input, "Deadline, effect and error codes of each method.");
     folder.print_uses(&["code"], &[], &mut sheet);
     sheet.open("counterpart_grpc::methods! {");
-    let (service, domain) =
-        (string(&folder.service.name.wire), string(&folder.service.problems.domain));
+    let service = string(&folder.service.name.wire);
+    let domain = string(&folder.service.problems.domain);
     sheet.line(format!("{service} in {domain}"));
     for method in &folder.service.methods {
         sheet.blank();
@@ -30,9 +30,11 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
         Effect::Mutate => "Mutate",
         Effect::Negotiate => "Negotiate",
     };
-    let (name, wire, operation) =
-        (&method.upper, string(&method.name.wire), string(&method.operation));
-    let ((major, minor), seconds) = (method.version, method.timeout.as_secs());
+    let name = &method.upper;
+    let wire = string(&method.name.wire);
+    let operation = string(&method.operation);
+    let (major, minor) = method.version;
+    let seconds = method.timeout.as_secs();
     let codes: Vec<&str> = folder.service.codes(method).map(|code| code.upper.as_str()).collect();
     sheet.docs(&Paragraphs::sentence(format!(
         "`{}/{}`",

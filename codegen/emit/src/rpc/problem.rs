@@ -31,8 +31,9 @@ fn print_detail(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let members = [&detail.code, &detail.text, &detail.retryable, &detail.retry_after];
     let members: Vec<&str> = members.into_iter().map(|member| member.rust.as_str()).collect();
     let outcomes = detail.outcomes;
-    let (nothing, partly, unknown) =
-        (outcomes.nothing_changed, outcomes.partly_changed, outcomes.unknown);
+    let nothing = outcomes.nothing_changed;
+    let partly = outcomes.partly_changed;
+    let unknown = outcomes.unknown;
     let lists = detail.others.iter().filter(|field| field.cardinality == Cardinality::Repeated);
     let lists: Vec<&str> = lists.map(|field| field.name.rust.as_str()).collect();
     sheet.blank();

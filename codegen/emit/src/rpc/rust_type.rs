@@ -94,7 +94,8 @@ fn scalar(scalar: Scalar) -> &'static str {
 
 /// Returns true if a message contains another one at any depth, lists and maps not counted.
 fn leads_to(contract: &Contract, from: &str, to: &str) -> bool {
-    let (mut seen, mut open) = (BTreeSet::new(), vec![from.to_owned()]);
+    let mut seen = BTreeSet::new();
+    let mut open = vec![from.to_owned()];
     while let Some(next) = open.pop() {
         if next == to {
             return true;

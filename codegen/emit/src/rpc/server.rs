@@ -84,14 +84,16 @@ fn handler(contract: &Contract, method: &Method) -> String {
             rust_type::event(contract, &events.message.wire, &events.done),
         ),
     };
-    let (name, error) = (&method.name.rust, format!("operations::{}Error", method.pascal));
+    let name = &method.name.rust;
+    let error = format!("operations::{}Error", method.pascal);
     let outcome = format!("impl Future<Output = Result<{success}, {error}>> + Send");
     format!("fn {name}(&self, call: Call, {request}{sender}) -> {outcome};")
 }
 
 fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    let (name, module) = (&service.name.rust, transport::module(service, "server"));
+    let name = &service.name.rust;
+    let module = transport::module(service, "server");
     let tonic = format!("{module}::{}Server", service.transport);
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Serves an implementation of `{name}` over gRPC.")));

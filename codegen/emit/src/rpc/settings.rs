@@ -199,7 +199,9 @@ fn unusable_extern_types(contract: &Contract) -> Vec<String> {
             .filter(|name| READ_BY_RUNTIME.contains(&name.wire.as_str()));
         let replaced = read.filter(|name| !name.rust.starts_with("::prost_types::"));
         for name in own.filter(|name| name.rust.starts_with("::")).chain(replaced) {
-            let (service, wire, rust) = (&service.name.wire, &name.wire, &name.rust);
+            let service = &service.name.wire;
+            let wire = &name.wire;
+            let rust = &name.rust;
             messages.push(format!(
                 "the strict service `{service}` cannot use `{rust}` for `{wire}`; remove that \
                  extern path"

@@ -40,10 +40,8 @@ fn print_authenticator(
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let (requirement, caller) = (
-        scope.import("counterpart::server::SecurityRequirement"),
-        scope.import("counterpart::server::Caller"),
-    );
+    let requirement = scope.import("counterpart::server::SecurityRequirement");
+    let caller = scope.import("counterpart::server::Caller");
     let unauthenticated = scope.import("counterpart::server::Unauthenticated");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Authenticates callers."));

@@ -33,7 +33,8 @@ pub(super) fn print_match<'o>(
 ) {
     sheet.open("match exchange.operation() {");
     for operation in operations {
-        let (name, method) = (string(&operation.names.wire), &operation.names.method);
+        let name = string(&operation.names.wire);
+        let method = &operation.names.method;
         let policy = &operation.policy;
         let arguments =
             if policy.pass_through.is_some() { "call, request, original" } else { "call, request" };

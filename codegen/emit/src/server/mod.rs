@@ -136,7 +136,8 @@ fn print_problem_bodies(
         let served = modules.contract.operations.iter().filter(|operation| operation.is_served());
         served.flat_map(|operation| problem_bodies(operation, scope)).map(|(_, id)| id).collect()
     };
-    let (own, others) = (listed(modules), other.map(listed).unwrap_or_default());
+    let own = listed(modules);
+    let others = other.map(listed).unwrap_or_default();
     let (shared, bodies): (Vec<TypeId>, Vec<TypeId>) =
         own.into_iter().partition(|id| others.contains(id));
     if !shared.is_empty() && other.is_some_and(Modules::has_features) {

@@ -76,7 +76,8 @@ pub(super) fn print_router(
 }
 
 fn fields(modules: &Modules<'_>, needs: Needs, scope: &mut Scope<'_>) -> Vec<Field> {
-    let (contract, is_split) = (modules.contract, modules.is_split());
+    let contract = modules.contract;
+    let is_split = modules.is_split();
     let several = contract.services.len() > 1;
     let mut fields: Vec<Field> = Vec::new();
     for (index, service) in contract.services.iter().enumerate() {
@@ -270,8 +271,10 @@ pub(super) fn print_dispatcher(
     let Some(service) = contract.services.get(index) else { return };
     let [exchange, future, unimplemented] = ["Exchange", "HandlerFuture", "Unimplemented"]
         .map(|name| scope.import(&format!("counterpart::server::{name}")));
-    let (name, dispatcher) = (&service.rust, dispatcher_name(service));
-    let (mut lifetimes, mut audit) = ("'a".to_owned(), "");
+    let name = &service.rust;
+    let dispatcher = dispatcher_name(service);
+    let mut lifetimes = "'a".to_owned();
+    let mut audit = "";
     if takes_audit(contract, index) {
         let bound = own_name("Audit", contract);
         scope.module("super", &bound);

@@ -84,7 +84,9 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
     if is_recorded(operation) {
         response = format!("{}<{response}>", scope.import("counterpart::server::Recorded"));
     }
-    let (method, request, error) = (&names.method, &names.request, &names.error);
+    let method = &names.method;
+    let request = &names.request;
+    let error = &names.error;
     let failure = legacy::handler_error(error, scope);
     let outcome = format!("impl Future<Output = Result<{response}, {failure}>> + Send");
     let original = operation

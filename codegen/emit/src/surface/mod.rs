@@ -65,7 +65,8 @@ fn surface_scope(contract: &Contract) -> Scope<'_> {
 }
 
 fn part_text(contract: &Contract, tables: &Tables, part: &Part<'_, '_>, root: &str) -> String {
-    let (mut scope, mut body) = (surface_scope(contract), Sheet::default());
+    let mut scope = surface_scope(contract);
+    let mut body = Sheet::default();
     body.open("pub(super) const OPERATIONS: &[Operation] = &[");
     print_operations(tables, part, root, &mut scope, &mut body);
     body.close("];");
@@ -95,7 +96,8 @@ fn print_operations(
         sheet.open("Operation {");
         let fields = operation_fields(operation, tables, scope);
         fields.iter().for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
-        let (request, response) = (&operation.names.request, &operation.names.response);
+        let request = &operation.names.request;
+        let response = &operation.names.response;
         sheet.code(format!("..Operation::of::<operations::{request}, operations::{response}>()"));
         sheet.close("},");
     }
@@ -207,17 +209,20 @@ fn policies(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
             GateId::Path(name) => path_parameter("GateId", name, operation, scope),
             GateId::Const(id) => format!("GateId::Const({})", string(id)),
         };
-        let (object, permission) = (string(&gate.object.wire), string(&gate.permission.wire));
+        let object = string(&gate.object.wire);
+        let permission = string(&gate.permission.wire);
         ("gate", format!("GateRule {{ object: {object}, id: {id}, permission: {permission} }}"))
     }));
     fields.extend(policy.rows.as_ref().map(|rows| {
-        let (object, permission) = (string(&rows.object.wire), string(&rows.permission.wire));
+        let object = string(&rows.object.wire);
+        let permission = string(&rows.permission.wire);
         ("rows", format!("RowsRule {{ object: {object}, permission: {permission} }}"))
     }));
     fields.extend(policy.page.as_ref().map(|page| ("cursor", cursor(&page.cursor, scope))));
     fields.extend(policy.audit.as_ref().map(|audit| {
-        let (relation, when, place) =
-            (string(&audit.relation), audit_when(audit.when), audit_place(audit.place));
+        let relation = string(&audit.relation);
+        let when = audit_when(audit.when);
+        let place = audit_place(audit.place);
         let rule =
             format!("relation: {relation}, when: AuditWhen::{when}, place: AuditPlace::{place}");
         ("audit", format!("AuditRule {{ {rule} }}"))
@@ -272,7 +277,8 @@ fn cursor(cursor: &Cursor, scope: &Scope<'_>) -> String {
         };
         format!("Bind::{bind}")
     };
-    let (parameter, bind) = (string(&cursor.parameter.wire), list(cursor.bind.iter().map(bind)));
+    let parameter = string(&cursor.parameter.wire);
+    let bind = list(cursor.bind.iter().map(bind));
     format!(
         "CursorRule {{ parameter: {parameter}, bind: {bind}, length: {} }}",
         integer(length.into())

@@ -41,7 +41,8 @@ fn variants(assertion: &Assertion, scope: &mut Scope<'_>) -> Vec<String> {
 fn with_rules(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
     let (variant, content) = match assertion {
         Assertion::Contains { items, min, max } => {
-            let (min, max) = (length_limit(Some(*min), "0"), length_limit(*max, "usize::MAX"));
+            let min = length_limit(Some(*min), "0");
+            let max = length_limit(*max, "usize::MAX");
             return format!(
                 "Contains {{ rules: {}, min: {min}, max: {max} }}",
                 rule_list(items, scope)
@@ -113,8 +114,8 @@ fn members(
         variants.push(format!("PatternProperties({})", list(pairs)));
     }
     if !additional.is_empty() {
-        let (named, rules) =
-            (list(named.iter().map(|(name, _)| string(name))), rule_list(additional, scope));
+        let named = list(named.iter().map(|(name, _)| string(name)));
+        let rules = rule_list(additional, scope);
         let patterns = list(statics);
         variants.push(format!(
             "AdditionalProperties {{ named: {named}, patterns: {patterns}, rules: {rules} }}"

@@ -10,7 +10,8 @@ use crate::scope::{Scope, repr};
 /// The value as an expression, and the type of that expression: `i32` and `50`, `&str` and `"asc"`.
 pub(crate) fn typed_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> (String, String) {
     if needs_view(&scope.contract.types, ty) {
-        let (json, read) = (string(&value.to_json()), decode_value(ty, scope).closure());
+        let json = string(&value.to_json());
+        let read = decode_value(ty, scope).closure();
         return (
             scope.ty(ty),
             format!("counterpart::__private::from_contract_with({json}, {read})"),

@@ -27,8 +27,8 @@ pub(crate) fn declare_object(
         head = format!("{head}, pins({pins})");
     }
     if object.min_members.is_some() || object.max_members.is_some() {
-        let (min, max) =
-            (length_limit(object.min_members, "0"), length_limit(object.max_members, "usize::MAX"));
+        let min = length_limit(object.min_members, "0");
+        let max = length_limit(object.max_members, "usize::MAX");
         head = format!("{head}, members({min}, {max})");
     }
     let mut entries: Vec<Entry> =

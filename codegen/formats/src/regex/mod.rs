@@ -12,7 +12,8 @@ use std::str::Chars;
 
 /// Whether a string is a regular expression.
 pub fn is_regex(text: &str) -> bool {
-    let (rest, references) = (text.chars().peekable(), References::default());
+    let rest = text.chars().peekable();
+    let references = References::default();
     let parser = Parser {
         rest,
         enclosing: Vec::new(),
@@ -132,7 +133,8 @@ impl Parser<'_> {
 
     /// Parses the flags of a group: `i-ms:`.
     fn flags(&mut self) -> Option<()> {
-        let (mut seen, mut removes) = (Vec::new(), false);
+        let mut seen = Vec::new();
+        let mut removes = false;
         loop {
             match self.rest.next()? {
                 flag @ ('i' | 'm' | 's') if !seen.contains(&flag) => seen.push(flag),

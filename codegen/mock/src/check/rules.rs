@@ -22,7 +22,8 @@ pub(crate) struct DefinitionRules {
 impl DefinitionRules {
     pub(super) fn of(definition: &Definition) -> Self {
         let mut builder = Builder { types: Vec::new() };
-        let (mut rules, mut selector) = (builder.rules(&definition.assertions).to_vec(), None);
+        let mut rules = builder.rules(&definition.assertions).to_vec();
+        let mut selector = None;
         match &definition.shape {
             Shape::Object(object) => rules.extend(builder.without_fields(object)),
             Shape::Newtype(Type::Tuple(tuple)) => {
@@ -95,8 +96,8 @@ impl Builder {
                 .iter()
                 .map(|member| &member.name.wire)
                 .chain(object.pins.iter().map(|pin| &pin.wire));
-            let (named, patterns) =
-                (list(declared.map(|name| text(name))), list(patterns.iter().map(|(one, _)| *one)));
+            let named = list(declared.map(|name| text(name)));
+            let patterns = list(patterns.iter().map(|(one, _)| *one));
             rules.push(Rule::AdditionalProperties { named, patterns, rules: &[Rule::Never] });
         }
         rules

@@ -167,8 +167,8 @@ fn pin(value: &Literal) -> Pin {
 }
 
 fn enumeration(values: &Enum, value: Value<'_>) -> Option<()> {
-    let (literals, units) =
-        (values.variants.iter().map(|variant| &variant.value), vec![(); values.variants.len()]);
+    let literals = values.variants.iter().map(|variant| &variant.value);
+    let units = vec![(); values.variants.len()];
     if let Some(names) = literals.clone().map(Literal::as_str).collect::<Option<Vec<_>>>() {
         return value.string_enum(&names, &units);
     }
@@ -195,8 +195,8 @@ fn integer(limits: &Integer, value: Value<'_>) -> Option<()> {
             .i64_multiple(minimum, maximum, i64::try_from(factor).unwrap_or(i64::MAX))
             .map(drop);
     }
-    let (minimum, maximum) =
-        (limits.minimum.try_into().unwrap_or(0), limits.maximum.try_into().unwrap_or(u64::MAX));
+    let minimum = limits.minimum.try_into().unwrap_or(0);
+    let maximum = limits.maximum.try_into().unwrap_or(u64::MAX);
     value.u64_multiple(minimum, maximum, factor).map(drop)
 }
 
@@ -264,7 +264,8 @@ fn map(map: &Map, value: Value<'_>) -> Option<()> {
         return value.value::<JsonObject>().map(drop);
     }
     let keys = map.keys.as_ref().map_or(counterpart::Text::ANY, text);
-    let (min, max) = (size(map.min_members.unwrap_or(0)), map.max_members.map_or(usize::MAX, size));
+    let min = size(map.min_members.unwrap_or(0));
+    let max = map.max_members.map_or(usize::MAX, size);
     with_types([map.values.clone()], || {
         value.map_where(&Names { min, max, text: &keys, patterns: &[] }, FIRST)
     })

@@ -43,7 +43,8 @@ pub(super) fn media<'d>(
     let document = composer.document;
     let format = document.formats.of(media, || format(&document.contract.types, &media.content));
     let schema = offer.media_node().and_then(|node| node.get("schema"));
-    let (place, media_type) = (Place::new("", schema), text(&media.media_type));
+    let place = Place::new("", schema);
+    let media_type = text(&media.media_type);
     let examples =
         if composer.context.examples == Examples::Used { offer.examples.as_slice() } else { &[] };
     if let Some(serialized) =

@@ -88,7 +88,8 @@ fn operation(contract: &model::Contract, operation: &model::Operation) -> Operat
 /// An operation that accepts every request. That of a gap has to, so that its response can name the
 /// reason.
 fn accepting(method: &str, path: &str) -> Operation {
-    let (method, path) = (text(method), text(path));
+    let method = text(method);
+    let path = text(path);
     let request =
         one(RequestSpec { name: "", method, path, rivals: &[], security: &[], fields: &[] });
     Operation { request, security: &[&[]], ..Operation::of::<CheckedRequest, Reply>() }

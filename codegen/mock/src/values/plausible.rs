@@ -97,8 +97,10 @@ impl Words {
 
     /// `format` is one that the model does not check, such as `int64` on a string.
     pub(super) fn text(&self, format: Option<&str>, random: &mut Random) -> String {
-        let (word, number) = (random.word(WORDS), random.within(1000, 9999));
-        let (first, last) = (random.word(FIRST_NAMES), random.word(LAST_NAMES));
+        let word = random.word(WORDS);
+        let number = random.within(1000, 9999);
+        let first = random.word(FIRST_NAMES);
+        let last = random.word(LAST_NAMES);
         match format
             .filter(|format| ["int32", "int64", "uint64", "decimal", "url"].contains(format))
             .unwrap_or(self.last())

@@ -37,7 +37,8 @@ impl<'d> Composer<'_, 'd> {
         let words = Words::of(place.name);
         let format =
             examples::keyword(self.resolver, place.source.schema, "format").and_then(Node::as_str);
-        let (context, random) = (&self.context, self.sampler.random());
+        let context = &self.context;
+        let random = self.sampler.random();
         Some(match ty {
             Type::Boolean => Literal::Boolean(
                 words.boolean(context) && (context.examples == Examples::Used || random.once_in(2)),

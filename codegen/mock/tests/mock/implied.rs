@@ -75,7 +75,8 @@ fn multipart(name: &str, value: &str) -> String {
 /// Like OpenAI's SDK, the requests accept only JSON.
 #[tokio::test]
 async fn the_property_stream_selects_the_stream() {
-    let (mock, events) = (mock(CHAT), "data: {\"text\":\"a\"}\n\n".repeat(3));
+    let mock = mock(CHAT);
+    let events = "data: {\"text\":\"a\"}\n\n".repeat(3);
     let json = |body: &str| format!("Content-Type: application/json\n\n{body}");
     for (target, rest, body) in [
         ("/", json(r#"{"stream":true}"#), events.as_str()),
@@ -100,7 +101,8 @@ async fn the_property_stream_selects_the_stream() {
 async fn a_request_that_equals_an_example_gets_the_example_of_that_name() {
     let mock = mock(BOOKS);
     let post = |body: &str| format!("POST /books\nContent-Type: application/json\n\n{body}");
-    let (reordered, other) = (post(r#"{"price":90.0,"title":"A"}"#), post(r#"{"price":90}"#));
+    let reordered = post(r#"{"price":90.0,"title":"A"}"#);
+    let other = post(r#"{"price":90}"#);
     let form = format!("POST /books\n{}", multipart("title", "B"));
     for (request, status, body) in [
         ("GET /books/1", 200, "one"),

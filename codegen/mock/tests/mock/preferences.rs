@@ -31,7 +31,8 @@ components: { examples: { Two: { value: two } } }
 
 #[tokio::test]
 async fn preferences_select_status_example_and_problem() {
-    let (mock, late) = (mock(PETS), json!({ "code": "reserved", "message": "Too late." }));
+    let mock = mock(PETS);
+    let late = json!({ "code": "reserved", "message": "Too late." });
     for (request, status, body) in [
         ("GET /\nPrefer: respond-async, wait=5", 200, json!("cat")),
         ("GET /\nPrefer: example=\"a, b\"", 200, json!("two")),

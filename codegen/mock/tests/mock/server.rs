@@ -23,7 +23,8 @@ async fn only_local_pages_and_listed_origins_may_call() {
     let mock =
         responding("204: { description: '', headers: { X-Left: { schema: { type: integer } } } }");
     let server = Server::new(mock).with_origins(vec!["https://App.example.com/".parse().unwrap()]);
-    let (url, client) = (format!("http://{}/", serve(server).await), client());
+    let url = format!("http://{}/", serve(server).await);
+    let client = client();
     let allowed = [
         "http://localhost:5173",
         "https://app.localhost",
@@ -90,7 +91,8 @@ async fn the_log_has_the_reason_of_a_rejection_and_no_values() {
             responses: { 204: { description: '' }, 400: { description: '' } } } } }",
     );
     let (server, log) = logging(Server::new(mock));
-    let (address, client) = (serve(server).await, client());
+    let address = serve(server).await;
+    let client = client();
     for query in ["key=1", "key=secret"] {
         client.get(format!("http://{address}/pets?{query}")).send().await.unwrap();
     }
@@ -122,7 +124,8 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
     save("a.yaml", &response("one"));
     let (server, log) =
         logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap().without_checks()));
-    let (url, client) = (format!("http://{}/", serve(server).await), client());
+    let url = format!("http://{}/", serve(server).await);
+    let client = client();
     let responds =
         async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
     let failures =

@@ -20,7 +20,8 @@ async fn responses_are_delayed_and_the_documentation_is_not() {
 #[tokio::test]
 async fn without_checks_an_invalid_request_gets_the_usual_response() {
     let document = CHAT.replace("[{ key: [] }, {}]", "[{ key: [] }]");
-    let (strict, lenient) = (mock(&document), mock(&document).without_checks());
+    let strict = mock(&document);
+    let lenient = mock(&document).without_checks();
     let events = "data: {\"text\":\"a\"}\n\n".repeat(3);
     let post =
         |media_type: &str, body: &str| format!("POST /\nContent-Type: {media_type}\n\n{body}");

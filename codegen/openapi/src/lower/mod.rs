@@ -230,7 +230,8 @@ fn contract<'a>(
     drafts: Vec<Draft<'a>>,
     settings: &Settings,
 ) -> (Lowered<'a>, Diagnostics) {
-    let (root, resolver) = (lowering.root, lowering.resolver);
+    let root = lowering.root;
+    let resolver = lowering.resolver;
     let info = root.get("info").unwrap_or(root);
     let name = document::name(&settings.name);
     let title = lowering.text(info, "title").unwrap_or(&settings.name).to_owned();
@@ -294,9 +295,11 @@ fn contract<'a>(
     } else {
         contract.prune_components();
     }
-    let (unknown_selections, unselected) = (Vec::new(), Vec::new());
+    let unknown_selections = Vec::new();
+    let unselected = Vec::new();
     let omissions = Omissions::new(unenforced, &diagnostics, is_whole);
-    let (selected_webhooks, pages) = (0, PageReport::default());
+    let selected_webhooks = 0;
+    let pages = PageReport::default();
     (
         Lowered {
             contract,
@@ -362,7 +365,8 @@ fn finish<'a>(
     };
     let mut prepared =
         faults::Prepared { violations: lowering.notation.violations, ..Default::default() };
-    let (mut operations, mut webhooks) = (Vec::new(), Vec::new());
+    let mut operations = Vec::new();
+    let mut webhooks = Vec::new();
     for draft in drafts {
         let root =
             lowering.notation.faults.as_deref().filter(|_| !draft.is_webhook).unwrap_or_default();
@@ -388,7 +392,8 @@ fn finish<'a>(
     }
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     diagnostics.sort();
-    let (answers, registry) = (prepared.all, lowering.notation.registry);
+    let answers = prepared.all;
+    let registry = lowering.notation.registry;
     (
         problems,
         Finished {

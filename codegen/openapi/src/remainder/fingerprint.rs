@@ -45,7 +45,8 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
     /// The hash of some values and of everything that they refer to.
     pub(super) fn of(&mut self, nodes: &[Node<'w>]) -> u64 {
         let mut hasher = DefaultHasher::new();
-        let (mut seen, mut waiting) = (HashSet::new(), nodes.to_vec());
+        let mut seen = HashSet::new();
+        let mut waiting = nodes.to_vec();
         while let Some(node) = waiting.pop() {
             if seen.insert(node.identity()) {
                 let local = self.local(node);
@@ -60,7 +61,8 @@ impl<'r, 'w> Fingerprints<'r, 'w> {
         if let Some(known) = self.known.get(&node.identity()) {
             return Rc::clone(known);
         }
-        let (mut hasher, mut targets) = (DefaultHasher::new(), Vec::new());
+        let mut hasher = DefaultHasher::new();
+        let mut targets = Vec::new();
         self.write(node, &mut hasher, &mut targets);
         let local = Rc::new(Local { hash: hasher.finish(), targets });
         self.known.insert(node.identity(), Rc::clone(&local));

@@ -16,7 +16,8 @@ impl<'w> Reader<'_, 'w> {
     /// details.
     pub(super) fn keywords(&mut self, start: Node<'w>) -> Details {
         let mut details = Details::default();
-        let (mut seen, mut waiting) = (Vec::new(), vec![start]);
+        let mut seen = Vec::new();
+        let mut waiting = vec![start];
         while let Some(node) = waiting.pop().filter(|_| seen.len() < MOST_SCHEMAS) {
             for schema in targets(self.resolver, node, Position::Schema) {
                 if !seen.contains(&schema) {
@@ -35,7 +36,8 @@ impl<'w> Reader<'_, 'w> {
         inner: &mut Vec<Node<'w>>,
     ) {
         for member in schema.members() {
-            let (name, value) = (member.name, member.value);
+            let name = member.name;
+            let value = member.value;
             let is_about_content = matches!(name, "contentMediaType" | "contentSchema");
             if is_about_content || self.omissions.unenforced.contains(&value.identity()) {
                 let hash = || format!("#{:08x}", self.fingerprints.of(&[value]) >> 32);

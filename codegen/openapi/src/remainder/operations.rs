@@ -52,7 +52,8 @@ impl<'w> Reader<'_, 'w> {
                     .filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
                 for member in operations.filter(|member| !generated.contains(&member.value.place()))
                 {
-                    let (node, method) = (member.value, member.name.to_ascii_uppercase());
+                    let node = member.value;
+                    let method = member.name.to_ascii_uppercase();
                     let name = text(node, "operationId")
                         .map_or_else(|| format!("{method} {key}"), str::to_owned);
                     let content = self.operation_fingerprint(node, &items);

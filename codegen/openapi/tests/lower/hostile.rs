@@ -35,7 +35,8 @@ fn recursive_schemas() {
 
 #[test]
 fn exponentially_large_schemas() {
-    let (mut objects, mut unions) = (String::new(), String::new());
+    let mut objects = String::new();
+    let mut unions = String::new();
     for level in 0..12 {
         let next = format!("{{ $ref: '#/components/schemas/S{}' }}", level + 1);
         let members: Vec<String> = (0..12).map(|member| format!("m{member}: {next}")).collect();

@@ -65,7 +65,8 @@ fn lowered_from(path: &Path, files: &dyn Files) -> Lowered {
 }
 
 fn lowered_with(path: &Path, files: &dyn Files, options: &Options) -> Lowered {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
     let Some(workspace) = workspace else {
         return Lowered { contract: None, diagnostics, sources, expanded: None };

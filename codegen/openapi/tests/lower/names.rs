@@ -196,7 +196,8 @@ fn to_value(node: Node<'_>) -> Value {
 
 /// A document on disk, unless it refers to other files.
 fn read(path: &Path) -> Option<Value> {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics)?;
     let is_alone = workspace.documents().count() == 1;
     (is_alone && workspace.root().get("paths").is_some()).then(|| to_value(workspace.root()))
@@ -243,7 +244,8 @@ fn report<'n>(document: &str, names: impl Iterator<Item = &'n String>, failures:
 
 #[test]
 fn the_order_of_a_document_changes_no_name() {
-    let (mut random, mut failures) = (Random::new(7), String::new());
+    let mut random = Random::new(7);
+    let mut failures = String::new();
     for (name, document) in documents() {
         let expected = names(&lower(&document.to_string()));
         for _ in 0..3 {
@@ -357,7 +359,8 @@ fn published_names_are_kept() {
         extend(&mut document);
         let mut next = lower(&document.to_string());
         keep_names(&mut next, &published);
-        let (before, after) = (names(&published), names(&next));
+        let before = names(&published);
+        let after = names(&next);
         report(&name, before.difference(&after), &mut failures);
         let types: BTreeSet<&String> =
             next.types.iter().map(|(_, definition)| &definition.name.rust).collect();

@@ -189,7 +189,8 @@ fn invalid_pass_through() {
             "  {path}:\n    post: {{ {parameters}, {more}, x-counterpart: {{ {policies} }} }}\n"
         )
     };
-    let (string, rest) = ("schema: { type: string }", "pass-through: { rest: p }");
+    let string = "schema: { type: string }";
+    let rest = "pass-through: { rest: p }";
     let empty = "responses: { '200': { description: Any. }, '403': { description: No. }, '503': { description: Later. } }";
     let content = "content: { text/plain: {} }";
     let operations = [

@@ -115,7 +115,8 @@ impl<'a> Schemas<'a> {
         let media =
             response.media.iter().find(|media| is_json(media)).or_else(|| response.media.first());
         let Some(media) = media else { return Some(Body::Empty) };
-        let (name, written) = (&operation.names.wire, media.media_type.as_str());
+        let name = &operation.names.wire;
+        let written = media.media_type.as_str();
         let mut say = |diagnostic: Diagnostic, label: &str| {
             self.diagnostics.push(diagnostic.at(response.origin.span, label));
         };

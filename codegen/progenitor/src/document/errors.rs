@@ -156,7 +156,8 @@ impl<'a> Schemas<'a> {
         let exact: Option<Vec<StatusCode>> = with.iter().copied().map(exactly).collect();
         let own = exact.filter(|_| without().next().is_some());
         for (case, _) in without() {
-            let (name, variant) = (&operation.names.wire, &case.rust);
+            let name = &operation.names.wire;
+            let variant = &case.rust;
             let (code, how) = match &own {
                 Some(_) => (codes::progenitor::STATUS, "an unexpected response"),
                 None => (codes::progenitor::ERROR_BODIES, "a payload that cannot be read"),

@@ -43,7 +43,8 @@ pub fn document(contract: &Contract) -> Lowered {
     schemas.security_schemes();
     schemas.problem_headers();
     schemas.accepted();
-    let (mut components, mut omitted) = (schemas.components, schemas.diagnostics);
+    let mut components = schemas.components;
+    let mut omitted = schemas.diagnostics;
     let document = OpenAPI {
         openapi: "3.0.3".to_owned(),
         info: Info { description: make::prose(&contract.docs), ..info(contract, &mut omitted) },

@@ -77,7 +77,9 @@ impl<'a> Schemas<'a> {
         let body = operation.body.as_ref().map(|body| self.request_body(operation, body));
         let mut answers = self.successes(operation);
         let failures = answers.as_mut().map(|answers| self.failures(operation, answers));
-        let (path, parameters, responses) = (path?, parameters?, answers?);
+        let path = path?;
+        let parameters = parameters?;
+        let responses = answers?;
         let body = if let Some(body) = body { Some(body?) } else { None };
         method?;
         failures??;

@@ -125,8 +125,8 @@ impl<'a> Schemas<'a> {
                         "`allowReserved` is set here",
                     );
                 }
-                let (style, allow_empty_value) =
-                    (QueryStyle::Form, parameter.allow_empty.then_some(true));
+                let style = QueryStyle::Form;
+                let allow_empty_value = parameter.allow_empty.then_some(true);
                 let allow_reserved = parameter.allow_reserved;
                 openapiv3::Parameter::Query {
                     parameter_data,
@@ -257,7 +257,8 @@ impl LeftOut {
             Self::Style(what) => (codes::progenitor::PARAMETER_STYLE, what.to_owned()),
             Self::Type(UnsupportedType(why)) => (codes::progenitor::PARAMETER_STYLE, why),
         };
-        let (wire, name) = (&parameter.name.wire, &operation.names.wire);
+        let wire = &parameter.name.wire;
+        let name = &operation.names.wire;
         let message = match parameter.presence {
             Presence::Required => {
                 format!("progenitor cannot write `{wire}`, which `{name}` demands")

@@ -61,8 +61,10 @@ impl<'a> Schemas<'a> {
         let mut claims = Claims::default();
         let keys =
             contract.types.iter().map(|(_, definition)| claims.claim(key(definition))).collect();
-        let (components, diagnostics) = (Components::default(), Diagnostics::default());
-        let (error_media, hoisted) = (BTreeSet::new(), Vec::new());
+        let components = Components::default();
+        let diagnostics = Diagnostics::default();
+        let error_media = BTreeSet::new();
+        let hoisted = Vec::new();
         let mut schemas =
             Self { contract, components, diagnostics, error_media, claims, keys, hoisted };
         for (id, definition) in contract.types.iter() {

@@ -138,7 +138,8 @@ fn operations() -> Fixtures {
     let mut may_be_missing = sent(json(Type::Json));
     may_be_missing.operations[0].body.iter_mut().for_each(|body| body.required = false);
     let passing = one(Method::Get, |_, operation| {
-        let (rest, methods) = ("path".to_owned(), counterpart_model::PassedMethods::Own);
+        let rest = "path".to_owned();
+        let methods = counterpart_model::PassedMethods::Own;
         operation.policy.pass_through = Some(counterpart_model::PassThrough { rest, methods });
     });
     vec![

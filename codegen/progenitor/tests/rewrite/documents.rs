@@ -9,7 +9,8 @@ use counterpart_model::Contract;
 use counterpart_openapi::{Settings, lower};
 
 pub(crate) fn load(name: &str, path: &Path) -> Option<(Contract, Sources, Diagnostics)> {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics)?;
     let version = Version::of(workspace.root(), &mut diagnostics)?;
     let resolver = Resolver::new(&workspace, version);

@@ -90,7 +90,8 @@ fn each_setting_has_an_option() {
         "convert": [{ "schema": { "type": "string", "format": "money" }, "type": "a::Money", "impls": ["FromStr"] }],
         "unknown-crates": "allow", "crates": { "mine": "known@*" },
     });
-    let (contract, text) = (samples::bare(), shop().to_string());
+    let contract = samples::bare();
+    let text = shop().to_string();
     let expected = expected(&serde_json::from_str(&text).unwrap(), &all_settings(), "sdk");
     for part in
         ["::mine::Thing", "::unknown::Thing", "a::Money", "a::Sku", "a::Map<", "struct Purchase"]
@@ -132,7 +133,8 @@ fn wrong_settings_neither_panic_nor_skip_operations() {
         |settings| settings.with_replacement("Sku", "a sku", std::iter::empty()),
         |settings| settings.with_patch("Sku", TypePatch::default().with_rename("Order")),
     ];
-    let (contract, text) = (samples::bare(), shop().to_string());
+    let contract = samples::bare();
+    let text = shop().to_string();
     for mistake in mistakes {
         let mut settings = GenerationSettings::new();
         mistake(&mut settings);

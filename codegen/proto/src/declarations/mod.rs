@@ -119,7 +119,8 @@ impl Declarations {
 
     fn add_version(&mut self, file: &Parsed, diagnostics: &mut Diagnostics) {
         let Some(version) = &file.content.version else { return };
-        let (text, span) = (version.get_ref().clone(), file.span(version));
+        let text = version.get_ref().clone();
+        let span = file.span(version);
         match &self.version {
             Some(first) if first.text != text => diagnostics.push(
                 Diagnostic::error(codes::proto::DECLARATIONS, "the contract has two versions")

@@ -30,7 +30,8 @@ pub(super) fn service_differences(
                         .values(format!("{property} {from}"), to),
                 )
             };
-            let (from, to) = (&old.problems, &new.problems);
+            let from = &old.problems;
+            let to = &new.problems;
             differences.extend(versions(subject, [old.protocol, new.protocol]));
             differences.extend(protocol("error domain", [from.domain.clone(), to.domain.clone()]));
             // The name of the message is sent, in the URL of its type.
@@ -62,7 +63,8 @@ pub(super) fn method_differences(
     subject: &Subject,
     [before, after]: [&MethodDescriptor; 2],
 ) -> Vec<Difference> {
-    let (old, new) = (comparison.old.contract, comparison.new.contract);
+    let old = comparison.old.contract;
+    let new = comparison.new.contract;
     let mut differences = Vec::new();
     let (timeouts, errors) = if let Some((from, to)) =
         strict_method(old, before).zip(strict_method(new, after))
@@ -141,8 +143,8 @@ pub(super) fn field_differences(
     [before, after]: [&MessageDescriptor; 2],
     fields: [&Field; 2],
 ) -> Vec<Difference> {
-    let (old, new) =
-        (lowered(&comparison.old, before, fields[0]), lowered(&comparison.new, after, fields[1]));
+    let old = lowered(&comparison.old, before, fields[0]);
+    let new = lowered(&comparison.new, after, fields[1]);
     let Some((old, new)) = old.zip(new) else { return Vec::new() };
     let subject = subject_of(fields[1]);
     let keeps_type =

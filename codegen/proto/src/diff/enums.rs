@@ -17,7 +17,8 @@ pub(super) fn differences(
     old: &EnumDescriptor,
     new: &EnumDescriptor,
 ) -> Vec<Difference> {
-    let (before, after) = (Values::new(old, &comparison.old), Values::new(new, &comparison.new));
+    let before = Values::new(old, &comparison.old);
+    let after = Values::new(new, &comparison.new);
     let reserved = [before.reserved(), after.reserved()];
     let mut unnamed: BTreeMap<i32, Vec<&EnumValueDescriptor>> = BTreeMap::new();
     for value in after.all.iter().filter(|value| old.get_value_by_name(value.name()).is_none()) {

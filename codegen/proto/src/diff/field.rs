@@ -135,7 +135,8 @@ pub(super) fn pair_fields<'f>(old: &'f [Field], new: &'f [Field]) -> Pairs<'f> {
         old.iter().map(|field| by_name.remove(field.name.as_str())).collect();
     let mut by_number: BTreeMap<u32, &Field> =
         by_name.into_values().map(|field| (field.number, field)).collect();
-    let (mut kept, mut removed) = (Vec::new(), Vec::new());
+    let mut kept = Vec::new();
+    let mut removed = Vec::new();
     for (field, named) in old.iter().zip(named) {
         match named.or_else(|| by_number.remove(&field.number)) {
             Some(successor) => kept.push([field, successor]),

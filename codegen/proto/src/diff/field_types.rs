@@ -48,7 +48,8 @@ pub(super) fn difference(
         }
         () => return None,
     };
-    let (from, to) = (old.written_type(), new.written_type());
+    let from = old.written_type();
+    let to = new.written_type();
     // A message can become an enum of the same name.
     let now =
         Type::of(new.value_kind()).filter(|_| from == to).map(|one| format!("the {} ", one.noun()));

@@ -15,8 +15,8 @@ pub(super) fn differences(
     old: &MessageDescriptor,
     new: &MessageDescriptor,
 ) -> Vec<Difference> {
-    let (before, after) =
-        (Field::all_of(old, &comparison.old), Field::all_of(new, &comparison.new));
+    let before = Field::all_of(old, &comparison.old);
+    let after = Field::all_of(new, &comparison.new);
     let pairs = pair_fields(&before, &after);
     let position = comparison.new.position(&new.parent_file(), new.path());
     let subject = Subject { noun: "message", name: new.full_name().to_owned(), position };
@@ -108,8 +108,8 @@ fn added(field: &Field) -> Difference {
 }
 
 fn removed(field: &Field, reserved: &Reserved) -> Difference {
-    let (has_number, has_name) =
-        (reserved.has_number(field.number.into()), reserved.has_name(&field.name));
+    let has_number = reserved.has_number(field.number.into());
+    let has_name = reserved.has_name(&field.name);
     let json = if has_name { Breaks::NOTHING } else { Breaks::JSON };
     match (has_number, has_name) {
         (false, _) => {
@@ -225,7 +225,8 @@ fn cardinality(subject: &Subject, labels @ [old, new]: [Label; 2]) -> Difference
 }
 
 fn default(subject: &Subject, [old, new]: [&Field; 2]) -> Option<Difference> {
-    let (before, after) = (default_text(old)?, default_text(new)?);
+    let before = default_text(old)?;
+    let after = default_text(new)?;
     let is_zero = |text: &str| ["0", "false", "\"\""].contains(&text);
     if is_zero(&before) && is_zero(&after) {
         return None;

@@ -46,7 +46,8 @@ fn package(
     old: &FileDescriptor,
     new: &FileDescriptor,
 ) -> Option<Difference> {
-    let (from, to) = (old.package_name(), new.package_name());
+    let from = old.package_name();
+    let to = new.package_name();
     if from == to {
         return None;
     }

@@ -144,7 +144,8 @@ impl Matching {
                 );
             }
             let (Type::Message(old), Type::Message(new)) = (old, new) else { continue };
-            let (old, new) = (Field::all_of(&old, versions[0]), Field::all_of(&new, versions[1]));
+            let old = Field::all_of(&old, versions[0]);
+            let new = Field::all_of(&new, versions[1]);
             for [old, new] in pair_fields(&old, &new).kept {
                 self.rename(
                     versions,

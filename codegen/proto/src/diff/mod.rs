@@ -79,7 +79,8 @@ struct Comparison<'m> {
 
 impl<'m> Comparison<'m> {
     fn new(old: &'m Model, new: &'m Model) -> Self {
-        let (old, new) = (Version::new(old, Side::Old), Version::new(new, Side::New));
+        let old = Version::new(old, Side::Old);
+        let new = Version::new(new, Side::New);
         Self {
             matching: Matching::new(&old, &new),
             packages: Packages::new(old.pool, new.pool),
@@ -120,9 +121,12 @@ impl<'m> Comparison<'m> {
     }
 
     fn renamed_type(&self, old: &Type, new: &Type) -> Option<Difference> {
-        let (noun, from, to) = (old.noun(), old.full_name(), new.full_name());
+        let noun = old.noun();
+        let from = old.full_name();
+        let to = new.full_name();
         let (rule, sentence, values) = if from == to {
-            let (before, after) = (self.old.rust_path(old)?, self.new.rust_path(new)?);
+            let before = self.old.rust_path(old)?;
+            let after = self.new.rust_path(new)?;
             let sentence =
                 format!("{noun} `{from}`: path in Rust changed from `{before}` to `{after}`");
             (before != after).then_some((&rules::RUST_PATH_CHANGED, sentence, [before, after]))?
@@ -161,7 +165,8 @@ impl<'m> Comparison<'m> {
     /// Adds the effect of a type that takes the place of another: that of all their differences, at
     /// any depth.
     fn resolve(&self, mut difference: Difference) -> Difference {
-        let (mut waiting, mut seen) = (std::mem::take(&mut difference.replaced), BTreeSet::new());
+        let mut waiting = std::mem::take(&mut difference.replaced);
+        let mut seen = BTreeSet::new();
         let mut reason = None;
         while let Some([old, new]) = waiting.pop() {
             if !seen.insert([old.full_name().to_owned(), new.full_name().to_owned()]) {

@@ -107,7 +107,8 @@ pub(super) fn extension_ranges(
 ) -> Vec<Difference> {
     let [old, new] =
         messages.map(|message| message.extension_ranges().map(widened).collect::<Vec<_>>());
-    let (closed, opened) = (without(old.clone(), new.clone()), without(new, old));
+    let closed = without(old.clone(), new.clone());
+    let opened = without(new, old);
     let mut differences =
         of_numbers(owner, &rules::EXTENSION_RANGE_REMOVED, closed, "no longer open to extensions");
     differences.extend(of_numbers(
@@ -126,7 +127,8 @@ fn of_numbers(
     state: &str,
 ) -> Vec<Difference> {
     let describe = |range: Range<i64>| {
-        let (first, last) = (range.start, range.end - 1);
+        let first = range.start;
+        let last = range.end - 1;
         let numbers = if first == last {
             format!("the number {first} is")
         } else {

@@ -16,7 +16,8 @@ pub(super) struct Packages {
 
 impl Packages {
     pub(super) fn new(old: &DescriptorPool, new: &DescriptorPool) -> Self {
-        let (mut names, mut by_file) = (BTreeSet::new(), BTreeMap::new());
+        let mut names = BTreeSet::new();
+        let mut by_file = BTreeMap::new();
         for file in new.files().chain(old.files()) {
             names.insert(file.package_name().to_owned());
             by_file.insert(file.name().to_owned(), file.package_name().to_owned());

@@ -17,7 +17,8 @@ use crate::options::flag;
 /// Groups of differences, each with the direction in which its data is sent.
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
     let Comparison { old, new, matching, .. } = comparison;
-    let (mut groups, mut kept) = (Vec::new(), BTreeSet::new());
+    let mut groups = Vec::new();
+    let mut kept = BTreeSet::new();
     for before in &old.services {
         let usage = Usage {
             methods: before.methods().map(|method| path(&method)).collect(),
@@ -110,7 +111,8 @@ fn message(
     role: &str,
     [old, new]: [MessageDescriptor; 2],
 ) -> Option<Difference> {
-    let (from, to) = (old.full_name().to_owned(), new.full_name().to_owned());
+    let from = old.full_name().to_owned();
+    let to = new.full_name().to_owned();
     let fit = fit(comparison, &Kind::Message(old), &Kind::Message(new));
     if matches!(fit, Fit::Same) {
         return None;
@@ -189,7 +191,8 @@ fn route(rule: &DynamicMessage) -> String {
             .and_then(|value| value.as_str().map(str::to_owned))
             .unwrap_or_default()
     };
-    let (mut target, mut bodies) = (String::new(), String::new());
+    let mut target = String::new();
+    let mut bodies = String::new();
     for (field, value) in rule.fields() {
         match (field.name(), value) {
             ("body" | "response_body", Value::String(body)) => {

@@ -114,7 +114,9 @@ impl Uses {
     /// A type in a message that no method reaches, such as an event, counts as being sent both
     /// ways.
     pub(super) fn of(&self, name: &str) -> Usage {
-        let (mut usage, mut waiting, mut seen) = (Usage::default(), vec![name], BTreeSet::new());
+        let mut usage = Usage::default();
+        let mut waiting = vec![name];
+        let mut seen = BTreeSet::new();
         while let Some(name) = waiting.pop() {
             if !seen.insert(name) {
                 continue;

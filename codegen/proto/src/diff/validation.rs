@@ -81,7 +81,8 @@ pub(super) fn differences(
 fn compare(subject: &Subject, old: &Demands, new: &Demands) -> Vec<Difference> {
     let keys: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
     let describe = |key: &String| {
-        let (before, after) = (old.get(key), new.get(key));
+        let before = old.get(key);
+        let after = new.get(key);
         let (is_narrower, clause) = match (before, after) {
             (Some(before), Some(after)) if before.text != after.text => (
                 after.strength.refuses_more_than(&before.strength),

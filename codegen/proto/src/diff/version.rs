@@ -43,7 +43,8 @@ pub(super) enum Type {
 
 impl<'m> Version<'m> {
     pub(super) fn new(model: &'m Model, side: Side) -> Self {
-        let (contract, compiled) = (model.contract(), &model.compiled);
+        let contract = model.contract();
+        let compiled = &model.compiled;
         let pool = &compiled.pool;
         let strict = contract.services.iter().map(|service| &service.name);
         let services = strict.chain(contract.standard_services.iter().map(|service| &service.name));

@@ -50,7 +50,8 @@ enum Origin {
 
 impl<'a> Graph<'a> {
     pub(super) fn new(includes: &'a [Include]) -> Self {
-        let (by_name, by_identity) = (BTreeMap::new(), BTreeMap::new());
+        let by_name = BTreeMap::new();
+        let by_identity = BTreeMap::new();
         Self {
             includes,
             implied_roots: Vec::new(),
@@ -199,7 +200,8 @@ impl<'a> Graph<'a> {
     /// Reports an import whose name another file has taken, since its importer would silently get
     /// the wrong types.
     fn ambiguity(&self, name: &str, importer: Option<usize>, chosen: usize) -> Option<Diagnostic> {
-        let (importer, chosen) = (&self.nodes[importer?], &self.nodes[chosen]);
+        let importer = &self.nodes[importer?];
+        let chosen = &self.nodes[chosen];
         let meant = self.included(name).or_else(|| {
             // Any folder above the importer can be the root, so a file in one of them is no
             // mistake.
@@ -217,8 +219,9 @@ impl<'a> Graph<'a> {
         {
             return None;
         }
-        let (importer, meant, chosen) =
-            (importer.path.display(), meant.display(), chosen.path.display());
+        let importer = importer.path.display();
+        let meant = meant.display();
+        let chosen = chosen.path.display();
         let message = format!(
             "`{importer}` imports `{name}`, which is the name of both `{meant}` and `{chosen}`"
         );
@@ -233,7 +236,9 @@ impl<'a> Graph<'a> {
         diagnostics: &mut Diagnostics,
     ) -> Input {
         self.link(diagnostics);
-        let (mut roots, mut documents, mut files) = (Vec::new(), Files::new(), Vec::new());
+        let mut roots = Vec::new();
+        let mut documents = Files::new();
+        let mut files = Vec::new();
         for set in self.sets {
             roots.extend(set.roots);
             documents.extend(set.files);
@@ -279,7 +284,8 @@ impl Node {
     fn read(path: &Path, name: &str, origin: Origin, has_implied_root: bool) -> Self {
         let content = read(path);
         let document = Document::of_content(name, path.display().to_string(), &content);
-        let (path, name) = (path.to_owned(), name.to_owned());
+        let path = path.to_owned();
+        let name = name.to_owned();
         Self { path, name, content, document, origin, has_implied_root, imported_as: Vec::new() }
     }
 

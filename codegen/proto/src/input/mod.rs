@@ -118,7 +118,8 @@ impl Search {
         let includes: Vec<Include> =
             self.includes.iter().map(|argument| Include::new(argument)).collect();
         let mut graph = Graph::new(&includes);
-        let (mut folders, mut declared) = (Vec::new(), Vec::new());
+        let mut folders = Vec::new();
+        let mut declared = Vec::new();
         for path in &self.paths {
             let shown = path.display().to_string();
             if path.is_dir() {

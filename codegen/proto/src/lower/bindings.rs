@@ -46,8 +46,8 @@ pub(super) fn report(lowering: &Lowering<'_>, diagnostics: &mut Diagnostics) {
         );
     }
     for Conflict { binding, earlier } in &lowering.rest.conflicts {
-        let (request, name) =
-            (format!("{} {}", binding.http_method, binding.template.text), binding.method.name());
+        let request = format!("{} {}", binding.http_method, binding.template.text);
+        let name = binding.method.name();
         let message = format!(
             "`{request}` of `{name}` matches the same requests as a rule of `{}`",
             earlier.name()

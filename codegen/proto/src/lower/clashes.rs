@@ -62,10 +62,12 @@ pub(super) fn check(
 }
 
 fn check_members(message: &Message, diagnostics: &mut Diagnostics) {
-    let (mut members, mut variants, mut functions) =
-        (Scope::default(), Scope::default(), Scope::default());
+    let mut members = Scope::default();
+    let mut variants = Scope::default();
+    let mut functions = Scope::default();
     for field in &message.fields {
-        let (wire, span) = (&field.name.wire, field.origin.span);
+        let wire = &field.name.wire;
+        let span = field.origin.span;
         if let Some(oneof) = field.oneof.and_then(|at| message.oneofs.get(at)) {
             variants.take(&format!("{}::{}", oneof.rust, field.variant), wire, span, diagnostics);
         } else if members.take(&field.name.rust, wire, span, diagnostics) {
@@ -135,7 +137,8 @@ fn check_well_known(field: &Field, diagnostics: &mut Diagnostics) {
 }
 
 fn check_values(enumeration: &Enum, diagnostics: &mut Diagnostics) {
-    let (mut variants, mut numbers) = (Scope::default(), BTreeSet::new());
+    let mut variants = Scope::default();
+    let mut numbers = BTreeSet::new();
     // prost generates only the first of the names that a number has.
     for value in enumeration.values.iter().filter(|value| numbers.insert(value.number)) {
         variants.take(&value.name.rust, &value.name.wire, value.origin.span, diagnostics);

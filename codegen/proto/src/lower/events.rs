@@ -31,7 +31,8 @@ pub(super) fn lower(
             .find(|variant| variant.name.wire == name);
         field.filter(|variant| matches!(variant.kind, FieldKind::Message(_)))
     };
-    let (started, done) = (find("started"), find("done"));
+    let started = find("started");
+    let done = find("done");
     if happened.is_none() {
         lacks.push("one `oneof` with the events");
     } else {

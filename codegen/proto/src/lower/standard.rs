@@ -23,7 +23,8 @@ pub(super) fn lower_service(
     check_method_options(lowering, service, diagnostics);
     let methods: Vec<StandardMethod> =
         service.methods().map(|method| lower_method(lowering, &method)).collect();
-    let (mut functions, mut errors) = (Scope::default(), Scope::default());
+    let mut functions = Scope::default();
+    let mut errors = Scope::default();
     for method in &methods {
         // One diagnostic for each pair of methods is enough.
         let _ =
@@ -79,8 +80,8 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     let option = lowering.options.method(&method.options());
     let seconds = option.as_ref().map(|option| option.timeout_seconds);
     let validation = option.map_or(Validation::Server, |option| option.validation);
-    let (input, output) =
-        (lowering.message_name(&method.input()), lowering.message_name(&method.output()));
+    let input = lowering.message_name(&method.input());
+    let output = lowering.message_name(&method.output());
     StandardMethod {
         name: Name::new(method.name(), name::snake(method.name())),
         client_function: name::client_function(method.name()),

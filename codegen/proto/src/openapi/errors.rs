@@ -84,7 +84,8 @@ impl<'a> Errors<'a> {
                 method.errors.is_none() || EVERYWHERE.contains(&status.wire) || can_be_cut_off;
             if is_possible && !errors.iter().any(|error| error.status == status && is_plain(error))
             {
-                let (name, docs) = (status.rust.to_owned(), Docs::default());
+                let name = status.rust.to_owned();
+                let docs = Docs::default();
                 errors.push(DeclaredError {
                     name,
                     status,
@@ -136,7 +137,8 @@ impl<'a> Errors<'a> {
     }
 
     fn schema(&self, error: &DeclaredError, schemas: &mut Schemas<'_>) -> Value {
-        let (mut demands, mut example) = (Vec::new(), Vec::new());
+        let mut demands = Vec::new();
+        let mut example = Vec::new();
         if let Some(reason) = &error.reason {
             let info = [("reason", Some(reason)), ("domain", error.domain.as_ref())];
             let info = info.into_iter().filter_map(|(name, value)| Some((name, value?.clone())));

@@ -134,7 +134,8 @@ fn digit_patterns(mut low: i128, high: i128) -> Vec<String> {
             low = 10_i128.pow(complete_length);
             continue;
         }
-        let (prefix, first) = (low / size / 10, low / size % 10);
+        let prefix = low / size / 10;
+        let first = low / size % 10;
         let count = ((high - low + 1) / size).min(10 - first);
         let prefix = if prefix == 0 { String::new() } else { prefix.to_string() };
         let digit =

@@ -28,7 +28,8 @@ pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
         _ => json!(0),
     };
     let spares_zero = rules.skip_zero && !rules.rules.iter().all(accepts_zero);
-    let (mut unless_zero, mut further) = (json!({}), Vec::new());
+    let mut unless_zero = json!({});
+    let mut further = Vec::new();
     for rule in &rules.rules {
         let keywords = keywords(rule);
         if keywords.is_empty()

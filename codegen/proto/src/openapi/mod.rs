@@ -44,7 +44,8 @@ pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
         return None;
     }
     let mut schemas = Schemas::new(model, &services, forms);
-    let (mut errors, mut paths) = (Errors::new(model), Paths::default());
+    let mut errors = Errors::new(model);
+    let mut paths = Paths::default();
     for (index, binding) in bindings.iter().enumerate() {
         let Some(route) = paths.claim(binding) else { continue };
         let earlier =

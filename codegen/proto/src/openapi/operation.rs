@@ -22,7 +22,8 @@ pub(super) struct Operation<'o, 'a> {
 
 impl Operation<'_, '_> {
     pub(super) fn describe(mut self, id: &str, errors: &mut Errors<'_>) -> Value {
-        let (binding, contract) = (self.binding, self.schemas.contract);
+        let binding = self.binding;
+        let contract = self.schemas.contract;
         let service = binding.method.parent_service().full_name().to_owned();
         let services = contract.standard_services.iter().filter(|one| one.name.wire == service);
         let method = services
@@ -49,7 +50,8 @@ impl Operation<'_, '_> {
     }
 
     fn path_parameters(&mut self, usage: Use) -> Vec<Value> {
-        let (binding, mut parameters) = (self.binding, Vec::new());
+        let binding = self.binding;
+        let mut parameters = Vec::new();
         for (position, name) in &self.route.names {
             let mut parameter = json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } });
             if binding.template.segments.get(*position) == Some(&Segment::Many) {
@@ -109,7 +111,8 @@ impl Operation<'_, '_> {
     }
 
     fn request_body(&mut self, usage: Use) -> Option<Value> {
-        let (binding, request) = (self.binding, self.binding.method.input());
+        let binding = self.binding;
+        let request = self.binding.method.input();
         let omitted = path_fields(binding);
         let is_lenient = self.schemas.forms == Forms::Accepted;
         let (kind, schema, is_required) = match &binding.body {
@@ -145,7 +148,8 @@ impl Operation<'_, '_> {
     }
 
     fn success(&mut self, method: &StandardMethod, errors: &Errors<'_>) -> Value {
-        let (binding, response) = (self.binding, self.binding.method.output());
+        let binding = self.binding;
+        let response = self.binding.method.output();
         let kind = binding
             .response_body
             .as_ref()

@@ -57,7 +57,8 @@ pub(super) struct Schemas<'a> {
 
 impl<'a> Schemas<'a> {
     pub(super) fn new(model: &'a Model, services: &[ServiceDescriptor], forms: Forms) -> Self {
-        let (pool, places) = (&model.compiled.pool, &model.compiled.places);
+        let pool = &model.compiled.pool;
+        let places = &model.compiled.places;
         let package = services.first().map(ServiceDescriptor::package_name);
         let package =
             package.filter(|first| services.iter().all(|service| service.package_name() == *first));
@@ -141,7 +142,8 @@ impl<'a> Schemas<'a> {
         usage: Use,
         omitted: &[&[FieldDescriptor]],
     ) -> Value {
-        let (mut properties, mut required) = (Map::new(), Vec::new());
+        let mut properties = Map::new();
+        let mut required = Vec::new();
         for field in message.fields() {
             let below = paths_below(omitted, &field);
             let schema = match field.kind() {
@@ -376,7 +378,8 @@ impl<'a> Schemas<'a> {
         message: &MessageDescriptor,
         usage: Use,
     ) -> Option<(&'a Message, &'a MessageRules)> {
-        let (contract, name) = (self.contract, message.full_name());
+        let contract = self.contract;
+        let name = message.full_name();
         let rules = contract
             .rules
             .messages

@@ -18,7 +18,8 @@ fn base() -> String {
 fn contract(version: &str, text: &str) -> Contract {
     let documents = Documents::texts([("shop.proto", text)]);
     let roots = ["shop.proto".to_owned()];
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name: "shop", version, roots: &roots, documents };
     load(&request, &mut sources, &mut diagnostics).expect("the document loads").contract
 }

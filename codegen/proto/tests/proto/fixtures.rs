@@ -18,7 +18,8 @@ fn load(name: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
 fn load_text(text: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
     let documents = Documents::texts([("shop.proto", text)]);
     let roots = ["shop.proto".to_owned()];
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name: "shop", version: "1.0.0", roots: &roots, documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     let codes = diagnostics.iter().map(|diagnostic| diagnostic.code.id).collect();

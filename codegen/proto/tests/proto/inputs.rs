@@ -50,7 +50,8 @@ impl Tree {
         let inside = |words: Vec<&str>| {
             words.iter().map(|word| self.0.join(word.trim_start_matches("-I"))).collect()
         };
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let input =
             Search::new(inside(paths), inside(includes)).run(&mut sources, &mut diagnostics);
         let others = input

@@ -10,7 +10,8 @@ fn contract() -> Contract {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts/plugin");
     let roots = ["provider/v1/provider.proto".to_owned()];
     let documents = Documents::folder(folder, "contracts/plugin");
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name: "plugin", version: "1.0.0", roots: &roots, documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     assert!(diagnostics.is_empty(), "{diagnostics:#?}");
@@ -120,7 +121,8 @@ fn missing_mandatory_codes_are_reported_at_the_list() {
             let text = format!("{}{}", &whole[..at], &whole[at + code.len()..]);
             let documents =
                 Documents::texts(others.iter().cloned().chain([(root.to_owned(), text.clone())]));
-            let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+            let mut sources = Sources::default();
+            let mut diagnostics = Diagnostics::default();
             let request =
                 Request { name: "plugin", version: "1.0.0", roots: &[root.to_owned()], documents };
             assert!(counterpart_proto::load(&request, &mut sources, &mut diagnostics).is_none());

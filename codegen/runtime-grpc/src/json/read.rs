@@ -220,8 +220,8 @@ fn read_map(
     if json.is_null() {
         return Ok(None);
     }
-    let (key_kind, value_kind) =
-        (entry.map_entry_key_field().kind(), entry.map_entry_value_field().kind());
+    let key_kind = entry.map_entry_key_field().kind();
+    let value_kind = entry.map_entry_value_field().kind();
     let mut values = HashMap::new();
     for (name, item) in object(json)? {
         let key =

@@ -51,7 +51,8 @@ impl Serialize for MessageJson<'_> {
         if self.style.depth == MAX_DEPTH {
             return Err(S::Error::custom("the message is nested too deeply"));
         }
-        let (message, style) = (self.message, Style { depth: self.style.depth + 1, ..self.style });
+        let message = self.message;
+        let style = Style { depth: self.style.depth + 1, ..self.style };
         let descriptor = message.descriptor();
         match (Form::of(&descriptor), descriptor.get_field(1)) {
             (Form::Wrapper, Some(field)) => {

@@ -27,7 +27,8 @@ impl Source<'_> {
     /// message.
     pub(super) fn encode(&self, body: Vec<u8>) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
-        let (request, mut encoded) = (route.method.input(), Vec::new());
+        let request = route.method.input();
+        let mut encoded = Vec::new();
         let mut append = |message: DynamicMessage, json: Option<&Json>| {
             frames::append(&self.complete(message, json)?, &mut encoded)?;
             // The parameters are repeated in each message, so the result can be much larger than

@@ -178,7 +178,8 @@ fn decode(text: &str, place: Place) -> Result<Cow<'_, str>, String> {
         return Ok(Cow::Borrowed(text));
     }
     let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
-    let (mut bytes, mut decoded) = (text.bytes(), Vec::with_capacity(text.len()));
+    let mut bytes = text.bytes();
+    let mut decoded = Vec::with_capacity(text.len());
     while let Some(byte) = bytes.next() {
         match byte {
             b'+' if place == Place::Query => decoded.push(b' '),

@@ -199,8 +199,8 @@ fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
 }
 
 fn raw_content(body: &DynamicMessage) -> Option<Content> {
-    let (content_type, data) =
-        (body.get_field_by_name("content_type")?, body.get_field_by_name("data")?);
+    let content_type = body.get_field_by_name("content_type")?;
+    let data = body.get_field_by_name("data")?;
     let media_type = match content_type.as_str()? {
         "" => bytes_media_type(),
         text => HeaderValue::from_str(text).ok()?,

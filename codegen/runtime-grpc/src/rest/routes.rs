@@ -80,7 +80,8 @@ impl Route {
         let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
         let service = pool.get_service_by_name(service)?;
         let method = service.methods().find(|method| method.name() == name)?;
-        let (request, template) = (method.input(), PathTemplate::parse(binding.template).ok()?);
+        let request = method.input();
+        let template = PathTemplate::parse(binding.template).ok()?;
         let path_fields =
             template.variables.iter().map(|variable| fields_along(&request, &variable.field));
         let path_fields = path_fields.collect::<Option<_>>()?;
@@ -93,7 +94,8 @@ impl Route {
             _ => None,
         };
         let response_body = Part::new(&method.output(), binding.response_body)?;
-        let (http_method, grpc_uri) = (binding.http_method, binding.grpc_path.parse().ok()?);
+        let http_method = binding.http_method;
+        let grpc_uri = binding.grpc_path.parse().ok()?;
         Some(Self {
             http_method,
             template,

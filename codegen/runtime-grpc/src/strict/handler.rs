@@ -48,7 +48,8 @@ where
 /// The message of a panic is left to the panic hook. Plugins send their log to the host, and their
 /// hook omits the message because it can contain secrets.
 fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
-    let (operation, panicked) = (call.method().operation, error.is_panic());
+    let operation = call.method().operation;
+    let panicked = error.is_panic();
     // Users' filters name this target, so it does not follow the path of the module.
     tracing::error!(target: "counterpart_grpc::handler", operation, panicked, "the handler was aborted");
     runtime_error("INTERNAL", "internal error", E::METHOD.effect.interrupted_outcome())

@@ -186,7 +186,8 @@ where
 
 /// Runs `work`, and drops it if `stop` completes first.
 async fn unless<T>(stop: impl Future<Output = ()>, work: impl Future<Output = T>) -> Option<T> {
-    let (mut stop, mut work) = (std::pin::pin!(stop), std::pin::pin!(work));
+    let mut stop = std::pin::pin!(stop);
+    let mut work = std::pin::pin!(work);
     std::future::poll_fn(|context| match work.as_mut().poll(context) {
         Poll::Ready(done) => Poll::Ready(Some(done)),
         Poll::Pending => stop.as_mut().poll(context).map(|()| None),

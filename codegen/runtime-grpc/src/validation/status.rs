@@ -41,9 +41,12 @@ impl Violations {
     }
 
     fn details(&self) -> (pb::BadRequest, WireViolations) {
-        let (mut field_violations, mut violations, mut size) = (Vec::new(), Vec::new(), 0);
+        let mut field_violations = Vec::new();
+        let mut violations = Vec::new();
+        let mut size = 0;
         for violation in self {
-            let (field, description) = (violation.field(), violation.message().to_owned());
+            let field = violation.field();
+            let description = violation.message().to_owned();
             let standard =
                 pb::bad_request::FieldViolation { field, description, ..Default::default() };
             let exact = WireViolation::new(violation);

@@ -25,8 +25,8 @@ async fn serve_tls(identity: Identity, collector: SocketAddr) -> SocketAddr {
     let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config =
         config.with_single_cert(vec![identity.certificate.into()], identity.key.into()).unwrap();
-    let (acceptor, listener) =
-        (TlsAcceptor::from(Arc::new(config)), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let acceptor = TlsAcceptor::from(Arc::new(config));
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     tokio::spawn(async move {
         while let Ok((stream, _)) = listener.accept().await {
@@ -67,8 +67,9 @@ async fn the_variables_name_the_authority_of_the_collector() {
         drop(tracing::info_span!("job", otel.name = name.as_str()));
         return;
     }
-    let (collector, identity, folder) =
-        (Collector::start(), Identity::generate(), tempfile::tempdir().unwrap());
+    let collector = Collector::start();
+    let identity = Identity::generate();
+    let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("own.pem"), identity.authority.pem()).unwrap();
     std::fs::write(folder.path().join("other.pem"), Identity::generate().authority.pem()).unwrap();
     std::fs::write(folder.path().join("empty.pem"), "").unwrap();

@@ -148,7 +148,8 @@ fn both_sides_follow_the_conventions() {
     let outcome = r#"error.type="500" http.request.method="GET" http.response.status_code=500"#;
     let server = format!(r#"server.address="127.0.0.1" server.port={port}"#);
     let network = r#"network.peer.address="127.0.0.1" network.protocol.version="1.1""#;
-    let (route, redacted) = ("/operations/{operationId}", "/operations/REDACTED");
+    let route = "/operations/{operationId}";
+    let redacted = "/operations/REDACTED";
     assert_eq!(
         conventions(&spans, "SERVER"),
         [format!(

@@ -59,7 +59,8 @@ pub(super) struct CallName {
 
 impl<'c, R, E> CallFuture<'c, R, E> {
     pub(super) fn new(call: UnsentCall<'c>) -> Self {
-        let (client, name) = (call.client, call.name);
+        let client = call.client;
+        let name = call.name;
         let call = Call { client, name, state: State::Unsent(Some(Box::new(call))), history: None };
         Self { call, outcome: PhantomData }
     }

@@ -134,7 +134,8 @@ impl Unlisted<'_> {
     /// A JSON media type that the response does not accept names another version, so it is not
     /// replaced.
     fn with_media_type(&self, candidate: Candidate) -> Option<Match> {
-        let (sent, media) = (self.head.media_type(), candidate.spec.media());
+        let sent = self.head.media_type();
+        let media = candidate.spec.media();
         let json = media.iter().position(|media| matches!(media.format, Format::Json));
         let index = choose_lenient(sent, media).or(json.filter(|_| !sent.is_some_and(is_json)))?;
         Some((candidate, index))

@@ -114,7 +114,8 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
                 Ok(Reply { value, response: response.expect("a value is decoded from a response") })
             }
             Err(error) => {
-                let (name, secret_properties) = (call.name, call.client.0.secret_properties);
+                let name = call.name;
+                let secret_properties = call.client.0.secret_properties;
                 let verdict = history.verdict(idempotence);
                 let origin = match &error {
                     // Tokens can come from another server.

@@ -196,8 +196,8 @@ impl Client {
         expected: ExpectedResponses,
     ) -> UnsentCall<'_> {
         let outgoing = Outgoing::new(self, spec, draft, expected);
-        let (name, timeout) =
-            (CallName { contract: self.0.contract, spec }, self.0.options.timeout);
+        let name = CallName { contract: self.0.contract, spec };
+        let timeout = self.0.options.timeout;
         UnsentCall {
             client: self,
             name,

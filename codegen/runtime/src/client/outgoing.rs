@@ -90,7 +90,9 @@ impl Outgoing {
             Payload::Whole(bytes) => Payload::Whole(bytes.clone()),
             Payload::Stream(body) => Payload::Stream(body.take()),
         };
-        let (method, uri, headers) = (self.method.clone(), self.uri.clone(), self.headers.clone());
+        let method = self.method.clone();
+        let uri = self.uri.clone();
+        let headers = self.headers.clone();
         Self { method, uri, headers, payload, tokens: Vec::new() }.into_request()
     }
     pub(super) fn set_header(&mut self, name: HeaderName, value: HeaderValue) {
@@ -185,7 +187,8 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     let query = if draft.query.is_empty() { 0 } else { "?".len() + draft.query.len() };
     let mut target =
         String::with_capacity((spec.path.len() + values + query).saturating_sub(placeholders));
-    let (mut rest, mut fixed) = (spec.path, "");
+    let mut rest = spec.path;
+    let mut fixed = "";
     let mut shares_a_segment = false;
     // One pass over the bytes: the searchers of `str` take longer to set up than a path takes to
     // scan.

@@ -67,7 +67,8 @@ impl Client {
         turn: Turn<Q, P>,
         split: Split<R, I, P>,
     ) -> Pages<'_, Q, R, E, I, P> {
-        let (items, seen) = (VecDeque::new(), Seen::default());
+        let items = VecDeque::new();
+        let seen = Seen::default();
         Pages {
             client: self,
             request,

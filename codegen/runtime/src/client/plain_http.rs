@@ -117,8 +117,8 @@ mod tests {
 
     /// Reads the head of one request, writes the response, and closes the connection and the port.
     async fn respond(listener: TcpListener, response: &'static str) -> String {
-        let (mut stream, mut head) =
-            (BufReader::new(listener.accept().await.unwrap().0), String::new());
+        let mut stream = BufReader::new(listener.accept().await.unwrap().0);
+        let mut head = String::new();
         while !head.ends_with("\r\n\r\n") {
             assert_ne!(stream.read_line(&mut head).await.unwrap(), 0);
         }

@@ -161,8 +161,8 @@ impl<'c> UnsentCall<'c> {
         if !outgoing.is_repeatable() {
             return None;
         }
-        let (is_idempotent, has_key) =
-            (self.is_idempotent(outgoing), outgoing.has_idempotency_key());
+        let is_idempotent = self.is_idempotent(outgoing);
+        let has_key = outgoing.has_idempotency_key();
         let delay =
             retry::FailedCall { outcome, history, is_idempotent, has_key }.delay(&inner.options)?;
         // The last failure tells the caller more than a timeout during the delay would.

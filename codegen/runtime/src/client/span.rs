@@ -13,7 +13,8 @@ use tracing::Span;
 pub(super) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
     let Some(propagator) = propagation::installed() else { return };
     if !span.is_disabled() {
-        let (spec, base_url) = (call.name.spec, call.client.0.transport.base_url());
+        let spec = call.name.spec;
+        let base_url = call.client.0.transport.base_url();
         propagator
             .begin_call(span, &OutgoingCall { method: spec.method, path: spec.path, base_url });
     }

@@ -21,7 +21,8 @@ pub(crate) fn sleep(duration: Duration) -> Sleep {
 }
 
 pub(crate) async fn timeout<F: Future>(duration: Duration, work: F) -> Result<F::Output, Elapsed> {
-    let (mut work, mut over) = (pin!(work), sleep(duration));
+    let mut work = pin!(work);
+    let mut over = sleep(duration);
     std::future::poll_fn(|context| match work.as_mut().poll(context) {
         Poll::Ready(output) => Poll::Ready(Ok(output)),
         Poll::Pending => Pin::new(&mut over).poll(context).map(|()| Err(Elapsed)),

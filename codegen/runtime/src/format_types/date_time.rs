@@ -56,9 +56,11 @@ impl DateTime {
         self.instant.0
     }
     fn of(seconds: i64, nanoseconds: u32) -> Self {
-        let ((year, month, day), time) =
-            (date_from_days(seconds.div_euclid(86400)), seconds.rem_euclid(86400));
-        let (hour, minute, second) = (time / 3600, time / 60 % 60, time % 60);
+        let (year, month, day) = date_from_days(seconds.div_euclid(86400));
+        let time = seconds.rem_euclid(86400);
+        let hour = time / 3600;
+        let minute = time / 60 % 60;
+        let second = time % 60;
         // Pages of items contain many instants, and `format!` takes several times as long.
         let mut text = String::with_capacity(30);
         for (pair, behind) in [

@@ -90,7 +90,8 @@ fn offset(zone: &str) -> Option<i64> {
 
 /// Hours, and optionally minutes and seconds, with or without colons.
 fn pairs_of_digits(text: &str) -> Option<[u32; 3]> {
-    let (mut pairs, mut rest) = ([0; 3], text);
+    let mut pairs = [0; 3];
+    let mut rest = text;
     for pair in &mut pairs {
         let (digits, after) = rest.split_at_checked(2)?;
         *pair = number(digits)?.try_into().ok()?;
@@ -126,7 +127,8 @@ pub(super) fn duration(text: &str) -> Option<Duration> {
 /// Adds amounts in nanoseconds. The units are in descending order, each with its seconds if it has
 /// a fixed length.
 fn sum(text: &str, units: &[(char, Option<u128>)]) -> Option<u128> {
-    let (mut sum, mut rest) = (0, text);
+    let mut sum = 0;
+    let mut rest = text;
     for (letter, seconds) in units {
         let Some((amount, after)) = rest.split_once(*letter) else { continue };
         let amount = billionths(amount)?;

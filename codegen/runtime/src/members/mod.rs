@@ -128,7 +128,8 @@ impl<'t> Members<'t> {
     )]
     #[inline(always)]
     fn take_next(&mut self, name: &'static str) -> Option<NonZeroU32> {
-        let (tape, key) = (self.object.tape, self.next.node);
+        let tape = self.object.tape;
+        let key = self.next.node;
         if tape.notes.has_failed(self.faults) {
             return None;
         }
@@ -185,7 +186,8 @@ impl<'t> Members<'t> {
     }
 
     fn keys(&self) -> impl Iterator<Item = u32> + use<'t> {
-        let (tape, node) = (self.object.tape, self.object.node);
+        let tape = self.object.tape;
+        let node = self.object.node;
         tape.keys(node).take_while({
             let end = self.end;
             move |_| end != 0
@@ -301,7 +303,8 @@ impl<'t> Members<'t> {
         let mut seen = self.names_if_repeated();
         for key in self.those(false) {
             tape.notes.count_undeclared(1);
-            let (name, value) = (tape.str(key), self.object.at(key + 1));
+            let name = tape.str(key);
+            let value = self.object.at(key + 1);
             if seen.as_mut().is_some_and(|seen| !seen.insert(name.clone())) {
                 value.note_repeated();
                 continue;

@@ -119,7 +119,8 @@ fn random_keys(
     match random.below(3) {
         0 => random.shuffle(&mut keys),
         1 if !keys.is_empty() => {
-            let (one, other) = (random.below(keys.len()), random.below(keys.len()));
+            let one = random.below(keys.len());
+            let other = random.below(keys.len());
             keys.swap(one, other);
         }
         _ => {}
@@ -129,7 +130,8 @@ fn random_keys(
 
 #[test]
 fn filter_and_index_find_the_same_as_a_plain_search() {
-    let (mut random, mut names) = (Random::new(seed()), names());
+    let mut random = Random::new(seed());
+    let mut names = names();
     for round in 0..sample_or_all(1500, 100_000) {
         let all = &mut names[round % 2];
         random.shuffle(all);

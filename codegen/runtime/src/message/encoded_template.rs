@@ -37,7 +37,8 @@ pub(crate) enum Digits {
 /// Encodes the literal text of a path. The names of parameters and the query stay as they are.
 pub(crate) fn encoded(template: &str, digits: Digits) -> String {
     let (path, query) = template.split_at(template.find('?').unwrap_or(template.len()));
-    let (mut out, mut is_name) = (String::new(), false);
+    let mut out = String::new();
+    let mut is_name = false;
     for character in path.chars() {
         is_name = character == '{' || is_name && character != '}';
         if is_name || !needs_encoding(character) {

@@ -164,7 +164,8 @@ impl Fields {
         }
         let cookies = layout.has_cookies.then(|| cookies(headers));
         let cookies = cookies.as_deref().map(of_cookies).unwrap_or_default();
-        let (mut short_query, mut pairs) = (ShortQuery::default(), None);
+        let mut short_query = ShortQuery::default();
+        let mut pairs = None;
         short_query.read(if layout.has_query { query } else { "" });
         let mut fields = Self::with(Cow::Borrowed(parameters));
         for (index, parameter) in parameters.iter().enumerate() {
@@ -224,7 +225,8 @@ impl Fields {
         self.states.push((state, 0..0));
     }
     fn fault(&mut self, message: &str) {
-        let (index, message) = (self.states.len(), message.to_owned());
+        let index = self.states.len();
+        let message = message.to_owned();
         self.faults.push(FieldFault {
             index,
             pointer: String::new(),
@@ -273,7 +275,8 @@ impl Fields {
             let (position, pointer) =
                 rest.find('/').map_or((rest, ""), |slash| rest.split_at(slash));
             let index = *standing.get(position.parse::<usize>().ok()?)?;
-            let (pointer, message) = (pointer.to_owned(), violation.message.clone());
+            let pointer = pointer.to_owned();
+            let message = violation.message.clone();
             Some(FieldFault { index, pointer, message, kind: violation.kind })
         };
         invalid.violations().iter().filter_map(fault).collect()

@@ -129,8 +129,10 @@ impl Kind {
 pub(crate) fn is_json(text: &str) -> bool {
     /// A tape is limited to 128 levels, and parameters are embedded a few levels deep.
     const MAX_DEPTH: usize = 100;
-    let (mut depth, mut deepest) = (0_usize, 0);
-    let (mut quoted, mut escaped) = (false, false);
+    let mut depth = 0_usize;
+    let mut deepest = 0;
+    let mut quoted = false;
+    let mut escaped = false;
     for byte in text.bytes() {
         match byte {
             _ if escaped => escaped = false,

@@ -120,7 +120,8 @@ pub(crate) fn essence(media_type: &str) -> &str {
 
 /// The names and values of the parameters, without quotes around values.
 fn parameters(media_type: &str) -> impl Iterator<Item = (&str, &str)> {
-    let (mut is_quoted, mut is_escaped) = (false, false);
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     let pieces = media_type.split(move |character| {
         is_quoted ^= character == '"' && !is_escaped;
         is_escaped = is_quoted && !is_escaped && character == '\\';
@@ -188,7 +189,8 @@ pub(crate) const fn is_json(media_type: &str) -> bool {
 /// Ranks how specifically a media type of the contract matches the one that was sent; 0 if it does
 /// not match.
 fn fit(offered: &str, media: &Media) -> u8 {
-    let (offered, wanted) = (essence(offered), essence(media.media_type));
+    let offered = essence(offered);
+    let wanted = essence(media.media_type);
     let (Some((main, sub)), Some((wanted_main, wanted_sub))) =
         (offered.split_once('/'), wanted.split_once('/'))
     else {
@@ -231,7 +233,8 @@ pub(crate) fn choose(offered: &str, media: &[Media]) -> Option<usize> {
             > 1
     };
     let ranks = media.iter().enumerate().filter_map(|(index, own)| {
-        let (fit, agreement) = (fit(offered, own), Agreement::of(offered, own.media_type));
+        let fit = fit(offered, own);
+        let agreement = Agreement::of(offered, own.media_type);
         (fit > 0 && (agreement.is_compatible || !has_twin(own))).then_some((
             fit,
             agreement,
@@ -256,7 +259,8 @@ pub(crate) fn choose_lenient(offered: Option<&str>, media: &[Media]) -> Option<u
 #[cfg(feature = "server")]
 pub(crate) fn quality(accept: &str, media_type: &str) -> u16 {
     let (main, sub) = essence(media_type).split_once('/').unwrap_or_default();
-    let (mut best, mut quality) = ((0_u8, 0), 0);
+    let mut best = (0_u8, 0);
+    let mut quality = 0;
     for range in accept.split(',') {
         let (range_main, range_sub) = essence(range).split_once('/').unwrap_or_default();
         let main_fits = range_main.eq_ignore_ascii_case(main) || main == "*";

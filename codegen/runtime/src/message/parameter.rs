@@ -104,8 +104,14 @@ pub struct Parameter {
 
 impl Parameter {
     const fn new(place: Place, name: &'static str, style: Style, explode: bool) -> Self {
-        let (reserved, empty, secret, required) = (false, false, false, true);
-        let (kind, media, is_passed, any_method) = (Kind::Text, &[], false, false);
+        let reserved = false;
+        let empty = false;
+        let secret = false;
+        let required = true;
+        let kind = Kind::Text;
+        let media = &[];
+        let is_passed = false;
+        let any_method = false;
         Self {
             place,
             name,

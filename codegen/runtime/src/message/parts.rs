@@ -113,7 +113,8 @@ pub(super) fn read(
     media_type: &str,
     rules: &'static [PartRule],
 ) -> Result<Fields, String> {
-    let (mut splitter, mut raws) = (Splitter::new(media_type)?, Vec::new());
+    let mut splitter = Splitter::new(media_type)?;
+    let mut raws = Vec::new();
     splitter.push(body.clone());
     while let Some(piece) = splitter.next_piece()? {
         match piece {
@@ -224,7 +225,9 @@ fn items_of<'j>(rule: &PartRule, json: &'j str) -> Option<&'j str> {
 /// the character set of the `earlier` parts are replaced.
 pub(crate) fn part(head: &[u8], earlier: &[Raw]) -> Result<Raw, String> {
     let (head, _) = form_charset(earlier).unwrap_or(UTF_8).decode_without_bom_handling(head);
-    let (mut name, mut file_name, mut media_type) = (None, None, None);
+    let mut name = None;
+    let mut file_name = None;
+    let mut media_type = None;
     for line in head.split("\r\n") {
         let Some((field, value)) = line.split_once(':') else { continue };
         if field.eq_ignore_ascii_case("content-disposition") {
@@ -329,7 +332,8 @@ mod tests {
 
     #[test]
     fn a_form_can_name_its_character_set() {
-        let (before, after) = (b"file; filename=K\xf6ln", b"file; filename=\"\x95\\\"");
+        let before = b"file; filename=K\xf6ln";
+        let after = b"file; filename=\"\x95\\\"";
         let fields = form(
             RULES,
             &[(b"tag", b"\x82\xa0"), (before, b""), (b"_charset_", b"Shift_JIS"), (after, b"")],

@@ -45,7 +45,8 @@ impl<'q> ShortQuery<'q> {
     }
 
     fn split(&mut self, query: &'q str) -> Option<usize> {
-        let (mut count, mut start) = (0, 0);
+        let mut count = 0;
+        let mut start = 0;
         while let Some(rest @ [_, ..]) = query.as_bytes().get(start..) {
             let length = rest
                 .iter()
@@ -151,11 +152,14 @@ mod tests {
 
     #[test]
     fn texts_are_written_as_by_the_general_code() {
-        let (mut random, mut plain) = (Random::new(seed()), 0);
+        let mut random = Random::new(seed());
+        let mut plain = 0;
         for _ in 0..sample_or_all(20_000, 1_000_000) {
             let place = if random.percent(50) { Parameter::path } else { Parameter::header };
-            let (parameter, raw) = (parameter(&mut random, place), text(&mut random));
-            let (mut fast, mut general) = (String::new(), String::new());
+            let parameter = parameter(&mut random, place);
+            let raw = text(&mut random);
+            let mut fast = String::new();
+            let mut general = String::new();
             if push_text(&mut fast, &parameter, &raw) {
                 assert_eq!(
                     unstyle::push_text(&mut general, &parameter, &raw),
@@ -171,7 +175,8 @@ mod tests {
 
     #[test]
     fn pairs_are_written_as_by_the_general_code() {
-        let (mut random, mut plain) = (Random::new(seed()), 0);
+        let mut random = Random::new(seed());
+        let mut plain = 0;
         for _ in 0..sample_or_all(20_000, 1_000_000) {
             let parameter = parameter(&mut random, Parameter::query);
             let mut query = String::new();
@@ -184,7 +189,8 @@ mod tests {
             }
             let mut short = ShortQuery::default();
             short.read(&query);
-            let (mut fast, mut general) = (String::new(), String::new());
+            let mut fast = String::new();
+            let mut general = String::new();
             if let Some(found) = short.push(&mut fast, &parameter) {
                 let expected =
                     unstyle::push_pairs(&mut general, &parameter, &of_query(&query), &[parameter]);

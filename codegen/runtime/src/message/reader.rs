@@ -79,7 +79,8 @@ impl<'t> FieldReader<'t> {
     }
     #[cold]
     fn missing(&mut self) {
-        let (index, message) = (self.index.saturating_sub(1), error_text::REQUIRED.to_owned());
+        let index = self.index.saturating_sub(1);
+        let message = error_text::REQUIRED.to_owned();
         self.missing.push(FieldFault {
             index,
             pointer: String::new(),
@@ -224,8 +225,8 @@ impl<'t> Reader<'t> {
     }
     fn once(&mut self, bodies: Vec<Body>) -> Option<Body> {
         if bodies.len() > 1 {
-            let (index, message) =
-                (self.fields.index.saturating_sub(1), error_text::REPEATED.to_owned());
+            let index = self.fields.index.saturating_sub(1);
+            let message = error_text::REPEATED.to_owned();
             self.fields.missing.push(FieldFault {
                 index,
                 pointer: String::new(),

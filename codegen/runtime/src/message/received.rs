@@ -162,7 +162,8 @@ impl Form {
         self.text.push(':');
     }
     fn fault(&mut self, field: &Parameter, message: &str) {
-        let (pointer, message) = (step(field.name), message.to_owned());
+        let pointer = step(field.name);
+        let message = message.to_owned();
         self.faults.push(Violation { pointer, message, kind: ViolationKind::Shape });
     }
     /// Combines all faults. A field that was sent but malformed is not reported as missing too.

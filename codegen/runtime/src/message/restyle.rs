@@ -183,7 +183,8 @@ pub(crate) fn exploded(
     value: Value<'_>,
 ) -> Vec<(String, String)> {
     let pair = |text: &str| {
-        let (mut name, mut out) = (String::new(), String::new());
+        let mut name = String::new();
+        let mut out = String::new();
         push_name(&mut name, parameter, member);
         encoded(&mut out, parameter, text);
         (name, out)

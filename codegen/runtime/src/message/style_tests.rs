@@ -170,7 +170,8 @@ fn the_style_cookie_neither_encodes_nor_decodes() {
     check(cookie.flat(), ARRAY, "color=blue,black,brown");
     check(cookie, OBJECT, "R=100&G=200&B=150");
 
-    let (list, map) = (cookie.flat().array(&Kind::Text), cookie.object(&[], Some(&Kind::Text)));
+    let list = cookie.flat().array(&Kind::Text);
+    let map = cookie.object(&[], Some(&Kind::Text));
     for (parameter, json, is_refused) in [
         (cookie, r#""a%3B,b""#, false),
         (cookie, r#""a; admin=1""#, true),

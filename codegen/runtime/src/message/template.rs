@@ -137,7 +137,8 @@ pub(crate) fn fits(path: &str, template: &'static str) -> bool {
 
 #[cfg(feature = "client")]
 fn fits_as_written(path: &str, template: &'static str) -> bool {
-    let (mut segments, mut templates) = (path.split('/'), template.split('/'));
+    let mut segments = path.split('/');
+    let mut templates = template.split('/');
     loop {
         match (segments.next(), templates.next()) {
             (Some(segment), Some(template))

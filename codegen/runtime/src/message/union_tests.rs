@@ -172,7 +172,8 @@ fn malformed_requests() {
     let items = query().either(ITEMS_OR_EMPTY).deep();
     let range = query().either(NUMBER_OR_RANGE).deep();
     let map = query().either(MAP_OR_EMPTY).deep();
-    let (opened, closed) = ("[".repeat(100_000), "]".repeat(100_000));
+    let opened = "[".repeat(100_000);
+    let closed = "]".repeat(100_000);
     for (parameter, text, message) in [
         (range, "c[gt=1", "has an unclosed bracket in its name"),
         (range, "c[[gt]]=1", "has an unclosed bracket in its name"),

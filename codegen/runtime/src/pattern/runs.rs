@@ -124,7 +124,8 @@ mod tests {
 
     #[test]
     fn accepted_texts_match_the_regex() {
-        let (mut random, mut accepted) = (Random::new(seed()), 0);
+        let mut random = Random::new(seed());
+        let mut accepted = 0;
         for _ in 0..sample_or_all(400, 40_000) {
             let pattern = random_pattern(&mut random);
             let Some(runs) = Runs::parse(&pattern) else { continue };

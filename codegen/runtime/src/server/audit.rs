@@ -105,7 +105,8 @@ impl EventEntry {
             Aggregate::Const(id) => Some(id.to_owned()),
             Aggregate::Event(name) => property_text(event, name),
         };
-        let (name, request_id) = (rule.name, context.request_id.as_str().to_owned());
+        let name = rule.name;
+        let request_id = context.request_id.as_str().to_owned();
         let event = std::str::from_utf8(event).ok()?.parse().ok()?;
         Some(Self { name, aggregate: aggregate.unwrap_or_default(), event, request_id })
     }

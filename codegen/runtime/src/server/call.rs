@@ -66,7 +66,8 @@ impl<P: Permission> Witness for Granted<P> {
     fn take(context: &Context, caller: &Caller, id: Option<String>) -> Option<Self> {
         let gate = context.operation().gate?;
         let same = gate.object == P::OBJECT && gate.permission == P::PERMISSION;
-        let (id, caller) = (id.filter(|_| same)?, caller.clone());
+        let id = id.filter(|_| same)?;
+        let caller = caller.clone();
         Some(Self { id, caller, permission: PhantomData })
     }
 }

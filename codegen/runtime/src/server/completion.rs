@@ -63,8 +63,9 @@ impl Completion<'_> {
         let Some(rule) = self.context.operation().rows.filter(|_| !ids.is_empty()) else {
             return Ok(vec![true; ids.len()]);
         };
-        let (object, permission, operation) =
-            (rule.object, rule.permission, self.context.operation().id);
+        let object = rule.object;
+        let permission = rule.permission;
+        let operation = self.context.operation().id;
         let check = RowCheck { object, ids, permission, operation };
         let span = tracing::debug_span!("gate", object, permission, rows = ids.len());
         let decisions = guarded(|| self.handler.check_rows(self.caller, check)).instrument(span);

@@ -87,7 +87,7 @@ impl CursorKeys {
     pub(super) fn open(&self, text: &str, binding: &Binding) -> Result<String, Rejection> {
         let invalid = || Rejection::fault(Fault::CursorInvalid, response_text::CURSOR_INVALID);
         let (key, nonce, outer) = self.split(text).ok_or_else(invalid)?;
-        let (nonce, outer) = (nonce, &*outer);
+        let outer = &*outer;
         let inner = decrypt(&key.cipher, nonce, outer, &binding.scope).ok_or_else(invalid)?;
         let foreign = || Rejection::fault(Fault::CursorForeign, response_text::CURSOR_FOREIGN);
         let padded = decrypt(&key.cipher, inner_nonce(nonce), &inner, &binding.caller)
@@ -257,8 +257,8 @@ mod tests {
 
     #[test]
     fn keys_are_rotated() {
-        let (old, new) =
-            (CursorKeys::generate("old").unwrap(), CursorKeys::generate("new").unwrap());
+        let old = CursorKeys::generate("old").unwrap();
+        let new = CursorKeys::generate("new").unwrap();
         let own = binding("list", "ada");
         let text = CursorKeys::parse(&old).unwrap().seal(b"1", 16, &own).unwrap();
         let both = CursorKeys::parse(&format!("{new}\n\n{old}\n")).unwrap();

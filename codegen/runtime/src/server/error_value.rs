@@ -47,7 +47,8 @@ impl ErrorValue<'_> {
 
     /// An array with an object for each violation, or for the reason if there are none.
     fn write_objects(self, w: &mut Writer, members: Members) {
-        let (violations, more) = (&self.rejection.violations, &self.rejection.more);
+        let violations = &self.rejection.violations;
+        let more = &self.rejection.more;
         let others = (*more > 0).then(|| RequestViolation::in_body("", &error_text::more(*more)));
         let reason =
             violations.is_empty().then(|| RequestViolation::in_body("", &self.rejection.detail()));

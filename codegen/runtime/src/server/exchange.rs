@@ -140,7 +140,8 @@ impl<'a> Exchange<'a> {
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
         let Some(request) = request else { return reject(None) };
-        let (context, body) = (self.context, self.message.received.stream().unwrap_or_default());
+        let context = self.context;
+        let body = self.message.received.stream().unwrap_or_default();
         let outcome =
             handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
         Box::pin(async move {
@@ -177,8 +178,9 @@ impl<'a> Exchange<'a> {
 
     fn call<W: Witness>(&self) -> Option<Call<W>> {
         let witness = W::take(self.context, self.caller, self.object.map(str::to_owned))?;
-        let (context, caller, object) =
-            (self.context.clone(), self.caller.clone(), self.object.map(str::to_owned));
+        let context = self.context.clone();
+        let caller = self.caller.clone();
+        let object = self.object.map(str::to_owned);
         Some(Call { context, caller, object, witness })
     }
 }

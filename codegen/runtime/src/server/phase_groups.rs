@@ -90,7 +90,8 @@ impl Plan {
         is_idle: impl Fn(Phase, &Access) -> bool,
     ) -> Self {
         let access = access(surface, operation);
-        let (mut groups, mut rest) = (Vec::new(), surface.phases);
+        let mut groups = Vec::new();
+        let mut rest = surface.phases;
         loop {
             let count = rest
                 .iter()
@@ -178,7 +179,8 @@ mod tests {
     static OPERATION: Operation = Operation::of::<Nothing, Nothing>();
 
     fn surface(phases: &'static [Phase]) -> Surface {
-        let (contract, version) = ("test", "1");
+        let contract = "test";
+        let version = "1";
         Surface {
             contract,
             version,

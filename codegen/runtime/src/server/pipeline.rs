@@ -481,8 +481,11 @@ impl<'a> Pipeline<'a> {
             self.set_content(Received::streamed(body, None));
         }
         self.parameters();
-        let (context, caller, object) = (self.context, &self.caller, self.object.as_deref());
-        let (handler, message) = (&*self.inner.handler, &mut self.message);
+        let context = self.context;
+        let caller = &self.caller;
+        let object = self.object.as_deref();
+        let handler = &*self.inner.handler;
+        let message = &mut self.message;
         let response = guarded(move || {
             handler.call(Exchange { handler, context, caller, object, message, phases })
         });

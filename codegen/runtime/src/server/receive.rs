@@ -120,7 +120,8 @@ pub(super) fn limit(context: &Context, options: &Options) -> u64 {
 /// A body that is passed on while it is still arriving.
 pub(super) fn streamed(body: axum::body::Body, context: &Context, options: &Options) -> Body {
     let stream = Paced::new(Box::pin(Body::from_http(body)), options.body_timeout);
-    let (limit, watch) = (limit(context, options), context.watch_body());
+    let limit = limit(context, options);
+    let watch = context.watch_body();
     Body::of(Box::pin(Limited { stream, left: limit, limit, watch: watch.clone() })).watched(watch)
 }
 
@@ -166,7 +167,8 @@ pub(super) fn whole(
     limit: u64,
     options: &Options,
 ) -> Whole {
-    let (share, timeout) = (share(extensions).cloned(), options.body_timeout);
+    let share = share(extensions).cloned();
+    let timeout = options.body_timeout;
     Whole { body, gathered: Gathered::up_to(limit), share, timeout, is_late: false, timer: None }
 }
 

@@ -69,7 +69,8 @@ impl Deref for Rejection {
 
 impl Rejection {
     pub(super) fn new(kind: RejectionKind, detail: impl Into<String>) -> Self {
-        let (detail, stage) = (detail.into(), Stage::Checks);
+        let detail = detail.into();
+        let stage = Stage::Checks;
         Self(Box::new(Grounds {
             kind,
             detail,
@@ -194,7 +195,9 @@ impl RequestViolation {
     }
     pub(super) fn in_body(pointer: &str, message: &str) -> Self {
         let place = if pointer.is_empty() { "the request body" } else { pointer };
-        let (place, pointer, message) = (place.to_owned(), pointer.to_owned(), message.to_owned());
+        let place = place.to_owned();
+        let pointer = pointer.to_owned();
+        let message = message.to_owned();
         Self { place, pointer, root: Some("body"), message }
     }
     /// All violations of a kind in a body, and the number of those that are not listed.

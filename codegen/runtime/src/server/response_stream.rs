@@ -66,7 +66,8 @@ impl Stream for ResponseStream {
             None => ready!(polled),
         };
         if let Some(Err(error)) = &item {
-            let (cause, request_id) = (error as &dyn std::error::Error, &this.request_id);
+            let cause = error as &dyn std::error::Error;
+            let request_id = &this.request_id;
             if this.request_body.as_ref().and_then(|watch| watch.take_error()).is_some() {
                 tracing::info!(
                     cause,

@@ -50,7 +50,8 @@ pub(super) struct Routes {
 
 impl Routes {
     pub(super) fn new(operations: &'static [Operation]) -> Self {
-        let (mut paths, mut prefixes) = (Vec::new(), Vec::new());
+        let mut paths = Vec::new();
+        let mut prefixes = Vec::new();
         for (index, operation) in operations.iter().enumerate() {
             let RequestSpec { method, path, .. } = *operation.request;
             let Some(rest) = operation.request.rest() else {
@@ -82,8 +83,8 @@ impl Routes {
     #[cfg(feature = "serve")]
     pub(super) fn find_straight(&self, method: &str, path: &str) -> Option<(usize, Captures)> {
         let nodes = &self.paths.nodes;
-        let (mut node, mut rest) =
-            (nodes.first()?, Some(path.strip_prefix('/').filter(|path| !is_encoded(path))?));
+        let mut node = nodes.first()?;
+        let mut rest = Some(path.strip_prefix('/').filter(|path| !is_encoded(path))?);
         let mut values = Vec::new();
         while let Some(segments) = rest {
             let (segment, behind) = split_segment(segments);
@@ -138,10 +139,8 @@ impl Routes {
         let slashes: Vec<usize> =
             closed.match_indices('/').take(self.depth).map(|(at, _)| at).collect();
         for slash in slashes.into_iter().rev() {
-            let (prefix, rest) = (
-                closed.get(..=slash).unwrap_or_default(),
-                path.get(slash + 1..).unwrap_or_default(),
-            );
+            let prefix = closed.get(..=slash).unwrap_or_default();
+            let rest = path.get(slash + 1..).unwrap_or_default();
             let prefix = spelling(prefix);
             match self.prefixes.find(method, &prefix, query) {
                 Found::Operation(index, mut captures) => {

@@ -220,7 +220,8 @@ fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> Str
 /// The path without the names of its parameters, which identifies a route, and the path as axum
 /// writes it.
 fn shape_and_template(path: &'static str) -> (String, String) {
-    let (mut shape, mut template) = (String::new(), String::new());
+    let mut shape = String::new();
+    let mut template = String::new();
     for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
         let name = parameter(segment);
         if name.is_some() && shape.matches("{}").count() == MOST_PARAMETERS {

@@ -79,9 +79,13 @@ impl Service {
             .map(|operation| Arc::new(Plan::new(surface, operation)))
             .collect();
         let router_type = coverage::server_type(&handler);
-        let (routes, handler) = (Arc::new(Routes::new(surface.operations)), Arc::new(handler));
-        let (options, layers, on_refusal) = (Options::default(), Vec::new(), None);
-        let (requires_scopes, has_explained_scopes) = (false, Arc::default());
+        let routes = Arc::new(Routes::new(surface.operations));
+        let handler = Arc::new(handler);
+        let options = Options::default();
+        let layers = Vec::new();
+        let on_refusal = None;
+        let requires_scopes = false;
+        let has_explained_scopes = Arc::default();
         let inner = Inner {
             surface,
             routes,
@@ -279,7 +283,8 @@ impl Service {
         request: Request<Body>,
         skipped_router: Option<SkippedRouter>,
     ) -> ResponseFuture {
-        let (inner, (parts, body)) = (&self.inner, request.into_parts());
+        let inner = &self.inner;
+        let (parts, body) = request.into_parts();
         let context = Arc::new(Context {
             plan: target.plan.clone(),
             captures: target.captures,
@@ -357,8 +362,8 @@ impl Inner {
         }
         let query = parts.uri.query().unwrap_or_default();
         let selected = parts.extensions.get::<SelectedPath>();
-        let (method, path) =
-            (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
+        let method = parts.method.as_str();
+        let path = selected.map_or(parts.uri.path(), |selected| selected.0);
         let may_run = |captures: &Captures| match entrance {
             Entrance::Direct => true,
             // The captures show whether the path has a percent sign; another search takes 100
@@ -477,8 +482,8 @@ impl Running {
                 response
             }
             Err(rejection) => {
-                let (instance, request_id) =
-                    (self.context.instance(), self.context.request_id.as_str());
+                let instance = self.context.instance();
+                let request_id = self.context.request_id.as_str();
                 self.inner.error_context(Some(operation), instance, request_id).response(rejection)
             }
         };

@@ -10,7 +10,8 @@ use tracing::Span;
 #[inline]
 pub(super) fn begin(span: &Span, context: &Context) {
     let Some(propagator) = propagation::installed() else { return };
-    let (request, parts) = (context.operation().request, &context.parts);
+    let request = context.operation().request;
+    let parts = &context.parts;
     let request = IncomingRequest {
         method: request.method,
         path: request.path,

@@ -28,7 +28,8 @@ impl Spool {
 
     /// Returns the place of the bytes. Reading must not begin before the last call.
     pub(super) async fn append(&mut self, bytes: Vec<u8>) -> io::Result<Range<u64>> {
-        let (file, start) = (self.file.clone(), self.length);
+        let file = self.file.clone();
+        let start = self.length;
         self.length += bytes.len() as u64;
         spawn_blocking(move || {
             file.lock().unwrap_or_else(PoisonError::into_inner).write_all(&bytes)
@@ -57,7 +58,8 @@ impl Stream for Reading {
     type Item = io::Result<Bytes>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         if self.block.is_none() && !self.range.is_empty() {
-            let (file, start) = (self.file.clone(), self.range.start);
+            let file = self.file.clone();
+            let start = self.range.start;
             let length =
                 usize::try_from(self.range.end - start).map_or(BLOCK, |left| left.min(BLOCK));
             self.range.start += length as u64;
@@ -71,8 +73,8 @@ impl Stream for Reading {
 }
 
 fn read_block(file: &Mutex<File>, start: u64, length: usize) -> io::Result<Bytes> {
-    let (mut file, mut block) =
-        (file.lock().unwrap_or_else(PoisonError::into_inner), vec![0; length]);
+    let mut file = file.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut block = vec![0; length];
     file.seek(SeekFrom::Start(start))?;
     file.read_exact(&mut block)?;
     Ok(block.into())

@@ -242,7 +242,8 @@ impl Operation {
 /// At compile time, if `COUNT` is not the number of operations.
 pub const fn joined<const COUNT: usize>(parts: &[&[Operation]]) -> [Operation; COUNT] {
     let mut all = [parts[0][0]; COUNT];
-    let (mut part, mut at) = (0, 0);
+    let mut part = 0;
+    let mut at = 0;
     while part < parts.len() {
         let mut own = 0;
         while own < parts[part].len() {

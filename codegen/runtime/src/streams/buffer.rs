@@ -36,7 +36,8 @@ pub(super) struct LineReader {
 
 impl LineReader {
     pub(super) fn new(body: Body, ends: LineEnds) -> Self {
-        let (rest, lines) = (Vec::new(), VecDeque::new());
+        let rest = Vec::new();
+        let lines = VecDeque::new();
         Self { body, rest, lines, ends, after_cr: false, ended: false }
     }
 

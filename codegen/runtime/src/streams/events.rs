@@ -127,8 +127,9 @@ impl<T: Send + 'static> Events<T> {
 
 impl<T: 'static> Events<T> {
     pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
-        let (lines, block, position) =
-            (LineReader::new(body, LineEnds::Events), Block::default(), SharedPosition::default());
+        let lines = LineReader::new(body, LineEnds::Events);
+        let block = Block::default();
+        let position = SharedPosition::default();
         let reading = Reading {
             lines,
             framing,
@@ -144,8 +145,9 @@ impl<T: 'static> Events<T> {
 
 impl<T: Encode + 'static> Events<T> {
     pub(crate) fn to_body(&self, framing: Framing<T>, direction: Direction) -> Body {
-        let (ending, is_listed, position) =
-            (self.ending, framing.ends_with_done, self.position.clone());
+        let ending = self.ending;
+        let is_listed = framing.ends_with_done;
+        let position = self.position.clone();
         let write_event =
             move |Event { id, name, retry, data }: Event<T>| -> Result<String, BodyError> {
                 let Fields { name, data } = framing.write(name, &data, direction)?;
@@ -307,7 +309,9 @@ mod tests {
 
     #[test]
     fn events_start_with_their_id_and_name() {
-        let (id, name, retry) = (Some("7".to_owned()), Some("tick".to_owned()), Some(1000));
+        let id = Some("7".to_owned());
+        let name = Some("tick".to_owned());
+        let retry = Some(1000);
         let written = write(&Event { id, name, retry, data: () }, "a\nb");
         assert_eq!(written, "id: 7\nretry: 1000\nevent: tick\ndata: a\ndata: b\n\n");
     }

@@ -104,7 +104,8 @@ mod tests {
     fn items(body: Body) -> Vec<String> {
         let read: fn(crate::Value<'_>) -> Option<crate::Json> =
             <crate::Json as crate::Decode>::decode;
-        let (mut lines, mut items) = (Lines::read(body, (read, Mode::Lenient)), Vec::new());
+        let mut lines = Lines::read(body, (read, Mode::Lenient));
+        let mut items = Vec::new();
         while let Poll::Ready(Some(item)) =
             Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop()))
         {

@@ -61,7 +61,8 @@ impl TextReader {
 impl Record {
     /// A string cannot contain a line break, so each line begins outside of one.
     fn add(&mut self, line: &[u8]) {
-        let (mut is_quoted, mut is_escaped) = (false, false);
+        let mut is_quoted = false;
+        let mut is_escaped = false;
         for byte in line {
             match byte {
                 _ if is_escaped => is_escaped = false,

@@ -65,7 +65,9 @@ impl Tape<'_> {
         let Some(descendants) = self.nodes.get(array as usize + 1..self.end(array) as usize) else {
             return false;
         };
-        let (bytes, mut seen, mut collisions) = (self.text.as_bytes(), 0, 0);
+        let bytes = self.text.as_bytes();
+        let mut seen = 0;
+        let mut collisions = 0;
         for Node { at, end } in descendants {
             // Strings with escapes are left to the general comparison.
             let Some(item @ [b'"', first, ..]) = bytes.get(*at as usize..*end as usize + 1) else {

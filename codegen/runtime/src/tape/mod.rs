@@ -174,7 +174,9 @@ impl<'a> Tape<'a> {
     pub(crate) fn as_plain_str(&self, node: u32) -> Option<&str> {
         // The flags of escapes, arrays and objects put the range outside of the text.
         let Node { at, end } = *self.nodes.get(node as usize)?;
-        let (at, end, bytes) = (at as usize, end as usize, self.text.as_bytes());
+        let at = at as usize;
+        let end = end as usize;
+        let bytes = self.text.as_bytes();
         // With both quotes known, the compiler omits the slower checks for character boundaries.
         if bytes.get(end) != Some(&b'"') || at >= end || bytes.get(at) != Some(&b'"') {
             return None;
@@ -258,7 +260,8 @@ impl<'a> Tape<'a> {
     /// The keys from `key` to the node `end`.
     #[inline]
     fn key_nodes(&self, key: u32, end: u32) -> impl Iterator<Item = (u32, Node)> {
-        let (nodes, mut next) = (self.nodes.get(..end as usize).unwrap_or_default(), key);
+        let nodes = self.nodes.get(..end as usize).unwrap_or_default();
+        let mut next = key;
         std::iter::from_fn(move || {
             let [key, value] = *nodes.get(next as usize..next as usize + 2)? else { return None };
             let after = value.after(next + 1);
@@ -266,7 +269,8 @@ impl<'a> Tape<'a> {
         })
     }
     pub(crate) fn same_key(&self, left: u32, right: u32) -> bool {
-        let (one, other) = (self.node(left), self.node(right));
+        let one = self.node(left);
+        let other = self.node(right);
         if (one.end | other.end) & FLAG == 0 && one.bytes().len() != other.bytes().len() {
             return false;
         }
@@ -287,8 +291,8 @@ impl<'a> Tape<'a> {
     }
     #[inline]
     fn children(&self, node: u32, key: u32) -> impl Iterator<Item = u32> {
-        let (nodes, mut next) =
-            (self.nodes.get(..self.end(node) as usize).unwrap_or_default(), node + 1);
+        let nodes = self.nodes.get(..self.end(node) as usize).unwrap_or_default();
+        let mut next = node + 1;
         std::iter::from_fn(move || {
             let after = nodes.get((next + key) as usize)?.after(next + key);
             Some(std::mem::replace(&mut next, after))

@@ -48,7 +48,9 @@ mod tests {
         };
         let mut random = Random::new(seed());
         for _ in 0..sample_or_all(2000, 100_000) {
-            let (mut text, mut items, mut is_plain) = (String::from("["), Vec::new(), true);
+            let mut text = String::from("[");
+            let mut items = Vec::new();
+            let mut is_plain = true;
             for index in 0..random.below(5) {
                 let kinds = if random.percent(85) { PLAIN } else { OTHERS };
                 let item = random.one_of(kinds);

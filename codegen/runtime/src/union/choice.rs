@@ -130,7 +130,8 @@ impl<'t> Value<'t> {
 
     /// The first of the matching variants that declare most of the value.
     fn best_match(self, search: &Search<'_, 't>) -> Option<Choice> {
-        let (mut best, mut partial): (Option<Match>, _) = (None, Vec::new());
+        let mut best: Option<Match> = None;
+        let mut partial = Vec::new();
         for variant in 0..search.outline.variants {
             let Some(found) = self.try_variant(search.union, variant) else { continue };
             if found.undeclared == 0 {
@@ -202,7 +203,8 @@ impl<'t> Value<'t> {
         } else {
             Listing::Optional
         });
-        let (mode, tally) = (tape.mode.replace(choice.mode), self.begin_tally());
+        let mode = tape.mode.replace(choice.mode);
+        let tally = self.begin_tally();
         let built = self.tracking_for(union.outline().rule, || self.read_chosen(choice, union));
         self.end_tally(tally);
         tape.mode.set(mode);

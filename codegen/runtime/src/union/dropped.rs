@@ -60,7 +60,8 @@ impl Dropped {
     /// with those.
     pub(super) fn common(&self, other: &Self, value: Value<'_>) -> Self {
         // Two stacks, each with the region on top that is last in the text.
-        let (mut left, mut right) = (Vec::from_iter(&self.0), Vec::from_iter(&other.0));
+        let mut left = Vec::from_iter(&self.0);
+        let mut right = Vec::from_iter(&other.0);
         let mut common = Vec::new();
         while let (Some(&one), Some(&another)) = (left.last(), right.last()) {
             if one.range.start >= another.range.end {

@@ -147,7 +147,8 @@ impl<'t> Value<'t> {
         schema: SchemaId,
         judge: &mut dyn FnMut() -> Verdict,
     ) -> Option<Verdict> {
-        let (tape, listing) = (self.tape, self.tape.listing.get());
+        let tape = self.tape;
+        let listing = self.tape.listing.get();
         let question = Question {
             schema,
             mode: tape.mode.get(),
@@ -176,7 +177,8 @@ impl<'t> Value<'t> {
     /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as
     /// it is cheapest to clone.
     pub(super) fn offer_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) {
-        let (len, mut table) = (self.tape.raw_len(self.node), self.table());
+        let len = self.tape.raw_len(self.node);
+        let mut table = self.table();
         if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)
             && let Some(value) = union.copy_result()
         {

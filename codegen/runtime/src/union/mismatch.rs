@@ -59,7 +59,8 @@ impl<'t> Value<'t> {
             return notes.adopt(reasons.swap_remove(at).1);
         }
         let kind = if shaped { ViolationKind::Constraint } else { ViolationKind::Shape };
-        let (text, summary) = (error_text::no_alternative(count), self.summary(reasons));
+        let text = error_text::no_alternative(count);
+        let summary = self.summary(reasons);
         self.note(kind, None, &format_args!("{text}{summary}"));
     }
 

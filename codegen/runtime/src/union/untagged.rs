@@ -121,7 +121,8 @@ impl<'t> Value<'t> {
         let notes = &self.tape.notes;
         let evaluate = || {
             // The decoded value is discarded, so what its type does not declare is no loss.
-            let (faults, tally) = (notes.faults(), self.begin_tally());
+            let faults = notes.faults();
+            let tally = self.begin_tally();
             let (holds, _) = self.trial(|| reads(self));
             self.end_tally(tally);
             holds && notes.faults() == faults

@@ -60,7 +60,8 @@ pub fn same(left: &dyn Encode, right: &dyn Encode) -> bool {
         value.encode(&mut w);
         (w.free_form, w.out)
     };
-    let ((free_form, left), (_, right)) = (write(left), write(right));
+    let (free_form, left) = write(left);
+    let (_, right) = write(right);
     left == right || free_form && crate::json::same_texts(&left, &right)
 }
 

@@ -62,7 +62,8 @@ fn push_short<const N: usize>(out: &mut Vec<u8>, text: &[u8], around: Punctuatio
     // The compiler vectorises a loop over the bytes only in some builds, and otherwise takes twice
     // the instructions.
     let (words, _) = ends.as_chunks::<8>();
-    let (mut special, mut index) = (0, 0);
+    let mut special = 0;
+    let mut index = 0;
     while index < N.div_ceil(4) {
         special |= special_bytes(u64::from_le_bytes(words[index]));
         index += 1;

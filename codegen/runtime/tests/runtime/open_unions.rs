@@ -159,7 +159,8 @@ fn only_the_smallest_part_is_unrecognized() {
 fn deep_values_keep_their_variants() {
     let chain =
         |level: &str| format!(r#"{}{{"new":0}}{}"#, r#"{"below":"#.repeat(40), level.repeat(40));
-    let (mut plain, mut levels) = (kept::<Plain>(&chain(r#","height":1}"#)), 0);
+    let mut plain = kept::<Plain>(&chain(r#","height":1}"#));
+    let mut levels = 0;
     while let Plain::Stack(Stack { below: Some(below), .. }) = plain {
         (plain, levels) = (*below, levels + 1);
     }

@@ -84,7 +84,9 @@ fn damage(random: &mut Random, text: &mut Vec<u8>) {
 
 #[test]
 fn agrees_with_serde_json() {
-    let (mut random, mut sound, mut broken) = (Random::new(0x9E37_79B9_7F4A_7C15), 0, 0);
+    let mut random = Random::new(0x9E37_79B9_7F4A_7C15);
+    let mut sound = 0;
+    let mut broken = 0;
     for _ in 0..60_000 {
         let mut text = String::new();
         value(&mut random, 0, &mut text);

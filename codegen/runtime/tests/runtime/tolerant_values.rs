@@ -132,8 +132,8 @@ fn check(properties: &[(&str, &str, Verdict)]) {
     let object = |members: Vec<String>| format!("{{{}}}", members.join(","));
     let text =
         object(properties.iter().map(|(name, value, _)| format!(r#""{name}":{value}"#)).collect());
-    let (strict, tolerant) =
-        (decode::<Record>(text.as_bytes()), decode_tolerantly::<Record>(text.as_bytes()));
+    let strict = decode::<Record>(text.as_bytes());
+    let tolerant = decode_tolerantly::<Record>(text.as_bytes());
     assert_eq!(strict.is_ok(), properties.iter().all(|(.., verdict)| *verdict == Valid), "{text}");
     assert_eq!(
         tolerant.is_err(),
@@ -308,8 +308,8 @@ fn timestamps_in_other_notations() {
         ("Sat, 01 Mar 2025 08:30:00 GMT", "2025-03-01T08:30:00Z", true),
         ("1 Mar 2025 08:30:00 -0100", "2025-03-01T09:30:00Z", true),
     ] {
-        let (time, day): (DateTime, Date) =
-            (tolerantly(text).expect(text), tolerantly(text).expect(text));
+        let time: DateTime = tolerantly(text).expect(text);
+        let day: Date = tolerantly(text).expect(text);
         let converted = DateTime::try_from(SystemTime::from(&time)).expect(text);
         assert_eq!(
             (time.as_str(), converted.as_str(), time.has_offset()),

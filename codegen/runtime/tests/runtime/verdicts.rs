@@ -128,7 +128,8 @@ fn compare<T: Decode + Encode>(text: &str) -> usize {
 
 #[test]
 fn random_trees_get_the_same_variants() {
-    let (mut random, trees) = (Random::new(seed()), sample_or_all(60, 1_000));
+    let mut random = Random::new(seed());
+    let trees = sample_or_all(60, 1_000);
     let mut valid = 0;
     for _ in 0..trees {
         let text = tree(&mut random, 3);

@@ -75,7 +75,8 @@ pub fn definition<'c, P: Policy<'c>>(
     id: TypeId,
     place: Place<'_, P::Source>,
 ) -> Option<Literal> {
-    let (definition, ty) = (policy.validator().types().get(id), &Type::Named(id));
+    let definition = policy.validator().types().get(id);
+    let ty = &Type::Named(id);
     let place = Place { depth: place.depth + 1, ..place };
     let has_rules = !definition.assertions.is_empty();
     let built = match &definition.shape {
@@ -326,8 +327,10 @@ pub fn items<'c, P: Policy<'c>>(
     let hints = if let Some(Literal::Array(hints)) = place.hint { hints.as_slice() } else { &[] };
     let inner =
         Place { depth: place.depth + 1, source: policy.source(place.source, Step::Item), ..place };
-    let (mut items, mut repetitions) = (Vec::new(), Vec::new());
-    let (mut unique_keys, mut identities) = (HashSet::new(), HashSet::new());
+    let mut items = Vec::new();
+    let mut repetitions = Vec::new();
+    let mut unique_keys = HashSet::new();
+    let mut identities = HashSet::new();
     for index in 0..attempts(max) {
         if items.len() == max || index >= max && items.len() >= min {
             break;

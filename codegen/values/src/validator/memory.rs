@@ -60,7 +60,8 @@ impl Memory {
     /// [`Self::close`].
     pub(super) fn recall_or_open(&mut self, question: &Question) -> Option<Checked> {
         if let Some(verdict) = self.verdicts.get(question) {
-            let (checked, assumes) = (verdict.checked.clone(), verdict.assumes);
+            let checked = verdict.checked.clone();
+            let assumes = verdict.assumes;
             self.assume(assumes);
             return Some(checked);
         }

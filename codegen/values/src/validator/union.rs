@@ -130,7 +130,8 @@ fn unknown_tag(variants: &[UnionVariant], property: &str) -> Violation {
 /// The results of the alternatives that accept a value. If none does, the error is that of the
 /// alternative that comes closest.
 pub(super) fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Checked<Vec<T>> {
-    let (mut accepted, mut closest) = (Vec::new(), None::<Violation>);
+    let mut accepted = Vec::new();
+    let mut closest = None::<Violation>;
     for one in checked {
         match one {
             Ok(accepting) => accepted.push(accepting),

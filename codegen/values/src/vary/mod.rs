@@ -384,7 +384,8 @@ impl<'v, 'c> Variator<'v, 'c> {
     }
 
     fn array(&mut self, name: &str, array: &Array, items: &[Value]) -> Vec<Change> {
-        let (min, max) = (array.min_items.unwrap_or(0), array.max_items);
+        let min = array.min_items.unwrap_or(0);
+        let max = array.max_items;
         let is_limited = array.min_items.is_some() || max.is_some();
         let mut counts = vec![
             (min, if is_limited { Intent::Promised } else { Intent::Implied }),
@@ -407,7 +408,8 @@ impl<'v, 'c> Variator<'v, 'c> {
         twice.truncate(items.len().max(2) - 1);
         twice.push(first.clone());
         changes.push(Change::new(Intent::Fault, twice));
-        let (whole, of_item) = (Value::from(items), self.changes(name, &array.items, first));
+        let whole = Value::from(items);
+        let of_item = self.changes(name, &array.items, first);
         // A server may check only the first item.
         let late = of_item.iter().find(|change| {
             change.intent == Intent::Fault
@@ -424,10 +426,9 @@ impl<'v, 'c> Variator<'v, 'c> {
     fn tuple(&mut self, name: &str, tuple: &Tuple, items: &[Value]) -> Vec<Change> {
         let shorter: Value = items.iter().take(tuple.required.saturating_sub(1)).cloned().collect();
         let longer: Value = items.iter().chain(items.last()).cloned().collect();
-        let (whole, mut changes) = (
-            Value::from(items),
-            vec![Change::new(Intent::Fault, shorter), Change::new(Intent::Fault, longer)],
-        );
+        let whole = Value::from(items);
+        let mut changes =
+            vec![Change::new(Intent::Fault, shorter), Change::new(Intent::Fault, longer)];
         for (at, (ty, item)) in tuple.prefix.iter().zip(items).enumerate() {
             changes.extend(
                 self.changes(name, ty, item)

@@ -8,15 +8,14 @@ use crate::json::{exact, plain};
 
 pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
     let factor = limits.multiple_of.map_or(1, i128::from).max(1);
-    let (lowest, highest) = (
-        -(-limits.minimum).div_euclid(factor) * factor,
-        limits.maximum.div_euclid(factor) * factor,
-    );
+    let lowest = -(-limits.minimum).div_euclid(factor) * factor;
+    let highest = limits.maximum.div_euclid(factor) * factor;
     // The model gives each integer the limits of its Rust type.
     let is_narrow = matches!(limits.repr, IntegerRepr::I32 | IntegerRepr::U32);
     let is_natural =
         |limit: i128| limit.abs() >= if is_narrow { i32::MAX.into() } else { i64::MAX.into() };
-    let (has_minimum, has_maximum) = (!is_natural(limits.minimum), !is_natural(limits.maximum));
+    let has_minimum = !is_natural(limits.minimum);
+    let has_maximum = !is_natural(limits.maximum);
     let inside = |number: i128| match number {
         1..=100 => Intent::Promised,
         ..=0 if has_minimum => Intent::Promised,
@@ -63,7 +62,8 @@ pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
 
 pub(super) fn numbers(limits: &Number, value: &Value) -> Vec<Change> {
     let factor = limits.multiple_of.as_ref().and_then(|factor| factor.parse::<f64>().ok());
-    let (base, small) = (value.as_f64().unwrap_or(1.0), factor.unwrap_or(0.01));
+    let base = value.as_f64().unwrap_or(1.0);
+    let small = factor.unwrap_or(0.01);
     let mut numbers = Vec::new();
     for (bound, inward) in [(&limits.minimum, 1.0), (&limits.maximum, -1.0)] {
         let Some(Bound { value, exclusive }) = bound else {

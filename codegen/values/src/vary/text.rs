@@ -39,8 +39,8 @@ pub(super) fn texts(limits: &Text, text: &str, longest: u64, random: &mut Random
     );
     texts.push((String::new(), Intent::Fault));
     if !limits.patterns.is_empty() {
-        let (start, end) =
-            (text.chars().skip(1), text.chars().take(text.chars().count().saturating_sub(1)));
+        let start = text.chars().skip(1);
+        let end = text.chars().take(text.chars().count().saturating_sub(1));
         let replaced = [['!'].into_iter().chain(start).collect(), end.chain(['!']).collect()];
         let others = [format!("{text}!"), format!("!{text}"), other_case(text)];
         texts.extend(replaced.into_iter().chain(others).map(|text| (text, Intent::Fault)));
@@ -119,7 +119,8 @@ fn matching(
             .filter_map(|length| regular.of_length(length, random)),
     );
     // A pattern such as `^[a-z]{3,20}$` has limits, too.
-    let (own, mut faults) = (text.chars().count(), Vec::new());
+    let own = text.chars().count();
+    let mut faults = Vec::new();
     let fails = |length: &usize| !regular.is_match(&resized(text, *length));
     if let Some(length) = (own..LONG).find(fails) {
         texts.push(resized(text, length.saturating_sub(1)));

@@ -72,7 +72,8 @@ impl<'c> Search<'c> {
     /// An example for a change, if one is found. There is none if other keywords already excluded
     /// the same values.
     pub fn example(&mut self, narrowing: &Narrowing) -> Option<Example<'c>> {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         let operations = narrowing.operations.iter();
         let operations = operations
             .filter_map(|[from, to]| old.operations.get(*from).zip(new.operations.get(*to)));
@@ -127,7 +128,8 @@ impl<'c> Search<'c> {
         route: &Route,
         aim: &Aim<'_>,
     ) -> Option<(Value, Violation)> {
-        let (old, new) = (pair.old?, pair.new?);
+        let old = pair.old?;
+        let new = pair.new?;
         let keys: Vec<Key> = route.hops.iter().map(|hop| hop.key.clone()).collect();
         let successors = alternative::at(&self.new_validator, new, &keys);
         let mut proposed =

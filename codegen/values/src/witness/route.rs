@@ -72,7 +72,8 @@ impl Route {
 
 /// Searches breadth first, and enters each object once.
 fn to_definition(values: &mut Values<'_>, start: Route, wanted: TypeId) -> Vec<Route> {
-    let (mut found, mut entered) = (Vec::new(), HashSet::new());
+    let mut found = Vec::new();
+    let mut entered = HashSet::new();
     let mut open = VecDeque::from([start]);
     while let Some(route) = open.pop_front().filter(|_| found.len() < MAX_WAYS_IN) {
         let (targets, others): (Vec<_>, Vec<_>) =

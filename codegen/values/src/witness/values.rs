@@ -35,7 +35,8 @@ pub(super) struct Values<'c> {
 
 impl<'c> Values<'c> {
     pub(super) fn new(types: &'c Types) -> Self {
-        let (validator, sampler) = (Validator::new(types, Side::Request), Sampler::new(types, 0));
+        let validator = Validator::new(types, Side::Request);
+        let sampler = Sampler::new(types, 0);
         Self { validator, sampler, smallest: HashMap::new(), patterns: HashMap::new() }
     }
 
@@ -283,7 +284,8 @@ impl<'c> Policy<'c> for Values<'c> {
     fn definition(&mut self, id: TypeId, place: Place<'_>) -> Option<Literal> {
         if place.variation > 0 {
             // A type with parts may have only one smallest value.
-            let (ty, types) = (Type::Named(id), self.types());
+            let ty = Type::Named(id);
+            let types = self.types();
             let has_parts = match types.behind(&ty) {
                 Type::Named(id) | Type::Boxed(id) => {
                     !matches!(types.get(*id).shape, Shape::Enum(_))

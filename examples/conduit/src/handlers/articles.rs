@@ -17,7 +17,8 @@ impl server::Articles for App {
         call: Call,
         request: ListArticlesRequest,
     ) -> Result<ListArticlesResponse, Failure<ListArticlesError>> {
-        let (offset, limit) = (request.offset.unwrap_or(0), request.limit());
+        let offset = request.offset.unwrap_or(0);
+        let limit = request.limit();
         let ListArticlesRequest { tag, author, favorited, .. } = request;
         let filter = Filter { tag, author, favorited, followed_by: None };
         Ok(ListArticlesResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))
@@ -28,7 +29,8 @@ impl server::Articles for App {
         call: Call,
         request: GetFeedRequest,
     ) -> Result<GetFeedResponse, Failure<GetFeedError>> {
-        let (offset, limit) = (request.offset.unwrap_or(0), request.limit());
+        let offset = request.offset.unwrap_or(0);
+        let limit = request.limit();
         let filter =
             Filter { followed_by: Some(call.caller().subject().to_owned()), ..Filter::default() };
         Ok(GetFeedResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))

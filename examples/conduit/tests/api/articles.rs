@@ -55,7 +55,8 @@ async fn list(client: &Client) -> types::ArticlesResponse {
 #[tokio::test]
 async fn readers_see_their_own_favorites() {
     let fixture = Fixture::new().await;
-    let (ada, bob) = (fixture.register("ada").await, fixture.register("bob").await);
+    let ada = fixture.register("ada").await;
+    let bob = fixture.register("bob").await;
     let slug = publish(&ada, "How to train your dragon").await.slug;
     bob.add_favorite(&AddFavoriteRequest { slug }).await.expect("an article");
 
@@ -68,7 +69,8 @@ async fn readers_see_their_own_favorites() {
 #[tokio::test]
 async fn only_authors_change_their_articles() {
     let fixture = Fixture::new().await;
-    let (ada, bob) = (fixture.register("ada").await, fixture.register("bob").await);
+    let ada = fixture.register("ada").await;
+    let bob = fixture.register("bob").await;
     let slug = publish(&ada, "How to train your dragon").await.slug;
 
     let request = DeleteArticleRequest { slug };

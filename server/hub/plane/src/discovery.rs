@@ -37,7 +37,8 @@ fn describe(document: fn(&[&Kind]) -> Value) -> MethodRouter<Shared> {
             let mut tables = state.tables(&cluster);
             if !address.export.is_empty() {
                 let key = Key::new(table::EXPORTS, &cluster, "", &address.export);
-                let (export, exported) = (state.store.get(&key), state.exported_resources(&key));
+                let export = state.store.get(&key);
+                let exported = state.exported_resources(&key);
                 tables = exported
                     .iter()
                     .chain(export["spec"]["permissionClaims"].items())

@@ -45,7 +45,8 @@ impl Kind {
             let field = format!("spec.versions[{index}].schema.openAPIV3Schema");
             return Err(cause("Required", &field, "must describe an object"));
         }
-        let (group, name) = (spec["group"].text(), spec["names"]["kind"].text());
+        let group = spec["group"].text();
+        let name = spec["names"]["kind"].text();
         let mut names = json!({"singular": name.to_lowercase(), "listKind": format!("{name}List")});
         json_patch::merge(&mut names, &spec["names"]);
         Ok(Self {

@@ -32,7 +32,8 @@ impl State {
                 .as_str()
                 .map(str::to_owned),
         };
-        let (on_path, on_resource) = (&spec["nonResourceAttributes"], &spec["resourceAttributes"]);
+        let on_path = &spec["nonResourceAttributes"];
+        let on_resource = &spec["resourceAttributes"];
         let resource =
             format!("{}/{}", on_resource["resource"].text(), on_resource["subresource"].text());
         let action = if on_path.is_null() {
@@ -51,7 +52,8 @@ impl State {
 }
 
 fn check_review(review: &Value) -> Vec<Value> {
-    let (spec, mut causes) = (&review["spec"], Vec::new());
+    let spec = &review["spec"];
+    let mut causes = Vec::new();
     if spec["resourceAttributes"].is_null() == spec["nonResourceAttributes"].is_null() {
         let message =
             "exactly one of nonResourceAttributes or resourceAttributes must be specified";

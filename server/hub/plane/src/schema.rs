@@ -171,7 +171,8 @@ impl Schema {
         let old: HashMap<_, _> = old.iter().map(|item| (item_step(item, schema), item)).collect();
         let mut seen = HashSet::new();
         for (index, item) in items.iter_mut().enumerate() {
-            let (path, step) = (format!("{}[{index}]", at.path), item_step(item, schema));
+            let path = format!("{}[{index}]", at.path);
+            let step = item_step(item, schema);
             let old = old.get(&step).copied();
             if step.is_some_and(|step| !seen.insert(step)) {
                 findings.report("Duplicate", &path, "must be unique");

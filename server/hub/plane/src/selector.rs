@@ -88,8 +88,8 @@ mod tests {
 
     #[test]
     fn selectors() {
-        let (key, object) =
-            (Key::new("", "", "", ""), r#"{"metadata": {"labels": {"team": "a", "tier": ""}}}"#);
+        let key = Key::new("", "", "", "");
+        let object = r#"{"metadata": {"labels": {"team": "a", "tier": ""}}}"#;
         let matches = |text: &str| {
             Selector::parse(text, "").ok().map(|selector| selector.matches(&key, object))
         };

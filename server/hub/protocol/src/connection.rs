@@ -70,10 +70,12 @@ impl Connection {
 
     /// A client whose requests have a path in front of their own.
     pub(crate) fn client(self: &Arc<Self>, target: Target, prefix: String) -> Client {
-        let (connection, pace) = (self.clone(), WatchPace::default());
+        let connection = self.clone();
+        let pace = WatchPace::default();
         let service = tower::service_fn(move |request: Request<Body>| {
-            let (connection, target, request) =
-                (connection.clone(), target.clone(), with_prefix(request, &prefix));
+            let connection = connection.clone();
+            let target = target.clone();
+            let request = with_prefix(request, &prefix);
             let pace = pace.clone();
             async move {
                 let request = request?;
@@ -104,7 +106,8 @@ impl Connection {
         target: &Target,
         request: Request<Body>,
     ) -> Result<Response<Body>, kube::Error> {
-        let (clients, copy) = (self.present(), copy_request(&request));
+        let clients = self.present();
+        let copy = copy_request(&request);
         let is_read = request.method() == Method::GET;
         let result = clients.send(target, request).await;
         let may_be_outdated = match &result {

@@ -77,8 +77,8 @@ fn own_text(error: &(dyn Error + 'static)) -> String {
     {
         return String::new();
     }
-    let (text, source) =
-        (error.to_string(), error.source().map(ToString::to_string).unwrap_or_default());
+    let text = error.to_string();
+    let source = error.source().map(ToString::to_string).unwrap_or_default();
     text.strip_suffix(&source).unwrap_or(&text).trim_end_matches([':', ' ']).to_owned()
 }
 

@@ -91,7 +91,8 @@ impl SigningKey {
     /// base64url, and only [opens](Self::open) together with the same token. Returns `None` if the
     /// system has no random numbers.
     pub fn seal(&self, content: &[u8], token: &str) -> Option<String> {
-        let (mut nonce, mut sealed) = ([0; NONCE_LEN], content.to_vec());
+        let mut nonce = [0; NONCE_LEN];
+        let mut sealed = content.to_vec();
         SystemRandom::new().fill(&mut nonce).ok()?;
         self.cipher()?
             .seal_in_place_append_tag(

@@ -199,7 +199,8 @@ impl ServeFlags {
         if common.kubeconfig != Path::new(MOUNTED) || !is_absent(&common.kubeconfig) {
             provider.plane()?;
         }
-        let (hub, routes) = (self.hub()?, start(&provider));
+        let hub = self.hub()?;
+        let routes = start(&provider);
         let mut signals =
             Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
         let shutdown = async move { while signals.next().await != Signal::Stop {} };

@@ -144,8 +144,8 @@ impl Provider {
     /// The certificates in the kubeconfig, if its server is this hub.
     fn authority_for(&self, hub: &Hub) -> Option<Vec<Vec<u8>>> {
         let config = self.plane().ok()?.config_without_credentials()?;
-        let (server, hub) =
-            (Url::parse(&config.cluster_url.to_string()).ok()?, Url::parse(&hub.url).ok()?);
+        let server = Url::parse(&config.cluster_url.to_string()).ok()?;
+        let hub = Url::parse(&hub.url).ok()?;
         (server.origin() == hub.origin()).then(|| config.root_cert.unwrap_or_default())
     }
 }

@@ -94,7 +94,8 @@ impl Provider {
     }
 
     async fn endpoints(&self) -> Result<Vec<VirtualWorkspace>, Error> {
-        let (plane, shards) = (self.plane()?, &self.0.shards);
+        let plane = self.plane()?;
+        let shards = &self.0.shards;
         if shards.begin_refresh() {
             match self.slices().get_opt(self.export_name()?).await {
                 Ok(Some(slice)) => shards.update(plane.virtual_workspaces(&slice).await),

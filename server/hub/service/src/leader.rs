@@ -93,7 +93,8 @@ impl Candidate {
 
     /// Waits until this replica has the lease. Returns an instant before its write.
     async fn acquire(&self) -> Instant {
-        let (mut version, mut unchanged_since) = (None, Instant::now());
+        let mut version = None;
+        let mut unchanged_since = Instant::now();
         loop {
             match create_if_missing(&self.leases, &Lease { metadata: named(LEASE), spec: None })
                 .await

@@ -68,8 +68,8 @@ pub(crate) async fn install(plane: &ControlPlane) -> Result<(), InstallError> {
 
 /// kcp serves a new kind some seconds before it lists it, and `kubectl` fails until then.
 async fn wait_for_discovery(plane: &ControlPlane) -> Result<(), kube::Error> {
-    let (workspace, version) =
-        (plane.workspace(PROVIDER_OBJECTS), <Provider as kube::Resource>::api_version(&()));
+    let workspace = plane.workspace(PROVIDER_OBJECTS);
+    let version = <Provider as kube::Resource>::api_version(&());
     while if_found(workspace.list_api_group_resources(&version).await)?
         .is_none_or(|list| list.resources.is_empty())
     {

@@ -160,7 +160,8 @@ mod tests {
 
     #[tokio::test]
     async fn simultaneous_callers_share_a_value_and_its_confirmation() {
-        let (recent, counter) = (recent(), Counter::default());
+        let recent = recent();
+        let counter = Counter::default();
         let values = join_all((0..1000).map(|_| recent.get_or_load(0, counter.load()))).await;
         assert!(values.iter().all(|value| matches!(value, Ok(1))));
         let values =
@@ -174,7 +175,8 @@ mod tests {
 
     #[tokio::test]
     async fn an_outage_is_shared_but_not_remembered() {
-        let (recent, counter) = (recent(), Counter::default());
+        let recent = recent();
+        let counter = Counter::default();
         counter.is_down.set(true);
         let errors = join_all((0..1000).map(|_| recent.get_or_load(0, counter.load()))).await;
         assert!(errors.iter().all(|error| error.as_ref().is_err_and(is_unavailable)));

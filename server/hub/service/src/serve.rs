@@ -140,10 +140,8 @@ async fn control(
     install_patiently(&plane).await;
     let provisioner = provisioner.with_watches(watches.clone());
     let work_of_leader = || {
-        let (statuses, claims) = (
-            publish(plane.clone(), catalogue.clone()),
-            complete_claims(plane.clone(), catalogue.clone()),
-        );
+        let statuses = publish(plane.clone(), catalogue.clone());
+        let claims = complete_claims(plane.clone(), catalogue.clone());
         join3(provisioner.clone().run(), statuses, claims)
     };
     tokio::join!(

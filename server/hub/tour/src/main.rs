@@ -74,7 +74,8 @@ async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
         log: LogFormat::Text,
         limits: Limits::default(),
     };
-    let (from, ttl) = (SystemTime::now(), Duration::from_hours(12));
+    let from = SystemTime::now();
+    let ttl = Duration::from_hours(12);
     let grant = Grant { subject: "ada", principal_type: PrincipalType::User, from, ttl };
     let token = mint(&Secret::parse(secret.as_bytes())?, &settings.expected, &grant);
     let mut options = Options::default();

@@ -35,8 +35,8 @@ impl Tour<'_> {
         println!(
             "\n# 1. An administrator creates a Provider. The hub gives it a workspace and a kubeconfig."
         );
-        let (version, spec) =
-            ("admin.kedge.faros.sh/v1alpha1", json!({ "spec": { "displayName": "Quickstart" } }));
+        let version = "admin.kedge.faros.sh/v1alpha1";
+        let spec = json!({ "spec": { "displayName": "Quickstart" } });
         let provider =
             self.create(PROVIDER_OBJECTS, (version, "Provider", "quickstart"), spec).await?;
         self.admin.show(&provider, "/status/secretRef").await
@@ -109,10 +109,8 @@ impl Tour<'_> {
         println!(
             "\n# 6. Greetings are now ordinary objects in her workspace, and the provider reconciles them."
         );
-        let (version, spec) = (
-            "quickstart.providers.kedge.faros.sh/v1alpha1",
-            json!({ "spec": { "recipient": "Grace" } }),
-        );
+        let version = "quickstart.providers.kedge.faros.sh/v1alpha1";
+        let spec = json!({ "spec": { "recipient": "Grace" } });
         let greeting = self.create(SHOP, (version, "Greeting", "morning"), spec).await?;
         self.admin.show(&greeting, "/status/message").await?;
 

@@ -74,8 +74,8 @@ impl Backups {
         expires_at: Option<SystemTime>,
     ) -> io::Result<BackupItem> {
         DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-        let (id, is_folder) =
-            (Uuid::new_v4(), class == DataClass::Database && state.command.is_some());
+        let id = Uuid::new_v4();
+        let is_folder = class == DataClass::Database && state.command.is_some();
         replace(&self.content(id), |file| match class {
             _ if is_folder => self.site.pack_data(BufWriter::new(file)),
             DataClass::Database => {
@@ -88,7 +88,8 @@ impl Backups {
                 file.write_all(&serde_json::to_vec(&(stored.format, &stored.content))?)
             }
         })?;
-        let (bytes, sha256) = (self.content(id).metadata()?.len(), digest(&self.content(id))?);
+        let bytes = self.content(id).metadata()?.len();
+        let sha256 = digest(&self.content(id))?;
         let taken_at = SystemTime::now();
         let backup =
             Backup { id, class: class.into(), is_folder, bytes, sha256, taken_at, expires_at };
@@ -217,7 +218,9 @@ fn is_folder_or_link(kind: tar::EntryType) -> bool {
 }
 
 fn digest(path: &Path) -> io::Result<Vec<u8>> {
-    let (mut file, mut sha256, mut buffer) = (File::open(path)?, Sha256::new(), vec![0; 64 << 10]);
+    let mut file = File::open(path)?;
+    let mut sha256 = Sha256::new();
+    let mut buffer = vec![0; 64 << 10];
     while let length @ 1.. = file.read(&mut buffer)? {
         sha256.update(&buffer[..length]);
     }

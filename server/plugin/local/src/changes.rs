@@ -23,7 +23,8 @@ pub(crate) struct Changes {
 
 impl Changes {
     pub(crate) async fn find(site: &Site, state: &StackState) -> io::Result<Self> {
-        let (present, planned) = (site.started_with()?, state.site_settings());
+        let present = site.started_with()?;
+        let planned = state.site_settings();
         let database = if site.has_data_for(state) { Action::Same } else { Action::Create };
         let mut settings =
             present.as_ref().map(|present| differences(present, &planned)).unwrap_or_default();

@@ -99,7 +99,8 @@ impl UserCommand {
     }
 
     pub(crate) fn launch(&self, site: &Site, port: u16, password: &Secret) -> Launch {
-        let (data, number) = (site.data().display().to_string(), port.to_string());
+        let data = site.data().display().to_string();
+        let number = port.to_string();
         let values =
             [("{data}", data.as_str()), ("{port}", &number), ("{password}", password.reveal())];
         let mut env = self.inherited.clone();
@@ -159,7 +160,8 @@ impl Launch {
 
 /// Replaces placeholders in one pass, since a password or a path could contain another one.
 fn fill(text: &str, values: &[(&str, &str)]) -> String {
-    let (mut filled, mut rest) = (String::new(), text);
+    let mut filled = String::new();
+    let mut rest = text;
     while let Some(start) = rest.find('{') {
         let found = values.iter().find(|(name, _)| rest[start..].starts_with(name));
         let (name, value) = found.copied().unwrap_or(("{", "{"));

@@ -14,7 +14,8 @@ use crate::site::Site;
 impl Site {
     /// Writes the data folder as a tar archive. The application must not run.
     pub(crate) fn pack_data(&self, to: impl Write) -> io::Result<()> {
-        let (data, mut archive) = (self.data(), tar::Builder::new(to));
+        let data = self.data();
+        let mut archive = tar::Builder::new(to);
         archive.follow_symlinks(false);
         visit(&data, &mut |path, kind| {
             // Sockets and pipes have no content, and a program creates its own again.
@@ -137,7 +138,8 @@ fn visit(
     while let Some(folder) = open.pop() {
         for entry in fs::read_dir(&folder).map_err(|error| at(&folder, error))? {
             let entry = entry?;
-            let (path, kind) = (entry.path(), entry.file_type()?);
+            let path = entry.path();
+            let kind = entry.file_type()?;
             action(&path, kind).map_err(|error| at(&path, error))?;
             if kind.is_dir() {
                 open.push(path);

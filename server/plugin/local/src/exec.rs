@@ -54,7 +54,9 @@ pub(crate) async fn run(
     })?;
     let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
-    let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+    let stdin = child.stdin.take();
+    let stdout = child.stdout.take();
+    let stderr = child.stderr.take();
     let ended = async {
         tokio::try_join!(
             send(stdout, Output::Stdout, events),

@@ -65,7 +65,8 @@ pub(crate) async fn send(
 
 /// The last lines after a position in the log.
 pub(crate) async fn last_lines(site: &Site, position: u64) -> io::Result<Vec<String>> {
-    let (mut lines, mut last) = (Lines::open(site).await?, VecDeque::new());
+    let mut lines = Lines::open(site).await?;
+    let mut last = VecDeque::new();
     lines.file.seek(SeekFrom::Start(position)).await?;
     while let Some(line) = lines.next().await? {
         last.extend(Some(line.text).filter(|text| !text.is_empty()));

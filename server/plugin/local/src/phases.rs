@@ -79,7 +79,9 @@ async fn run(
     })?;
     let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
-    let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+    let stdin = child.stdin.take();
+    let stdout = child.stdout.take();
+    let stderr = child.stderr.take();
     let write = async {
         if let Some(mut stdin) = stdin {
             // A command need not read its inputs.

@@ -125,7 +125,8 @@ impl Provider for Local {
     ) -> Result<types::StackResult, ApplyError> {
         let (stack, state, _lock) =
             self.lock::<ApplyError>(request.envelope.as_ref(), request.plan.as_ref())?;
-        let (site, state) = (stack.site(), StackState { adopts: false, ..state });
+        let site = stack.site();
+        let state = StackState { adopts: false, ..state };
         let changes =
             Changes::find(&site, &state).await.map_err(machine(Outcome::NothingChanged))?;
         if changes.application != Action::Same {
@@ -155,7 +156,8 @@ impl Provider for Local {
         );
         let warnings = (changes.application == Action::Replace)
             .then(|| settings::warning("/command", "kept", &kept));
-        let (counts, warnings) = (Some(changes.counts()), warnings.into_iter().collect());
+        let counts = Some(changes.counts());
+        let warnings = warnings.into_iter().collect();
         Ok(types::StackResult { counts, state: Some(state.store()?), warnings })
     }
 
@@ -272,8 +274,8 @@ impl Provider for Local {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, &request.workload)?;
         events.started(PROFILE.started(None)).await?;
-        let (site, source) =
-            (stack.site(), if state.command.is_some() { "output" } else { "requests" });
+        let site = stack.site();
+        let source = if state.command.is_some() { "output" } else { "requests" };
         tokio::select! {
             done = logs::send(&site, source, &request, &events) => done,
             () = call.cancelled() => Err(Interrupted::Cancelled.into()),
@@ -355,7 +357,8 @@ impl Provider for Local {
         let backups = stack.backups();
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(Action::Read, "backups", "compare the backups with their digests").await?;
-        let (storage, ids) = (backups.clone(), request.backup_ids);
+        let storage = backups.clone();
+        let ids = request.backup_ids;
         let verified =
             move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
@@ -380,7 +383,9 @@ impl Provider for Local {
     ) -> Result<types::TeardownResult, TeardownError> {
         // The marker of a stack is its name.
         let stack = Stack::new(&self.root, &request.marker)?;
-        let (_lock, site, backups) = (stack.lock()?, stack.site(), stack.backups());
+        let _lock = stack.lock()?;
+        let site = stack.site();
+        let backups = stack.backups();
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         let mut result = types::TeardownResult::default();
         let action = |deletes: bool| match (request.dry_run, deletes) {
@@ -426,7 +431,8 @@ impl Provider for Local {
             );
             return Err(NotFound::new(Outcome::NothingChanged, message).into());
         }
-        let (site, expires_at) = (stack.site(), SystemTime::now() + CREDENTIAL_LIFETIME);
+        let site = stack.site();
+        let expires_at = SystemTime::now() + CREDENTIAL_LIFETIME;
         let secret = Secret::new(Uuid::new_v4().simple().to_string());
         let token = Token::new(secret.reveal(), Some(expires_at));
         blocking(move || site.add_token(token)).await.map_err(machine(Outcome::Unknown))?;
@@ -450,7 +456,9 @@ impl Local {
         class: types::DataClass,
         expires_at: Option<SystemTime>,
     ) -> Result<types::BackupItem, Upstream> {
-        let (site, backups, copy) = (stack.site(), stack.backups(), state.clone());
+        let site = stack.site();
+        let backups = stack.backups();
+        let copy = state.clone();
         let must_stop = class == types::DataClass::Database && state.command.is_some();
         if must_stop && site.running().map_err(machine(Outcome::NothingChanged))?.is_some() {
             let not_stopped = |reason| {

@@ -54,8 +54,9 @@ impl Restore {
 
     /// Returns the new state. An application that was running is started again.
     pub(crate) async fn run(self, program: &Path) -> Result<StackState, Upstream> {
-        let (site, backups, failed) =
-            (self.stack.site(), self.stack.backups(), machine(Outcome::PartlyChanged));
+        let site = self.stack.site();
+        let backups = self.stack.backups();
+        let failed = machine(Outcome::PartlyChanged);
         if let Some(backup) = self.data.clone() {
             site.claim(&self.restored).map_err(machine(Outcome::NothingChanged))?;
             let backups = backups.clone();

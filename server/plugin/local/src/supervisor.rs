@@ -43,8 +43,8 @@ pub fn run(folder: PathBuf) -> ExitCode {
 async fn supervise(site: Site) -> io::Result<()> {
     // Signals for the provider or its terminal must not reach the application.
     setsid()?;
-    let (mut stop, mut child_ended) =
-        (signal(SignalKind::terminate())?, signal(SignalKind::child())?);
+    let mut stop = signal(SignalKind::terminate())?;
+    let mut child_ended = signal(SignalKind::child())?;
     let launch: Launch = serde_json::from_reader(io::stdin().lock())?;
     let lock = lock(&site).await?;
     write(&site.process(), &Process { id: Some(getpid().as_raw_pid()), port: launch.port })?;
@@ -123,7 +123,8 @@ impl Family {
     /// Waits for the end of all processes, and sends a signal to those that have left the group.
     /// Returns whether they ended.
     async fn end(&mut self, signal: Signal, limit: Duration) -> bool {
-        let (end, mut signalled) = (Instant::now() + limit, Vec::new());
+        let end = Instant::now() + limit;
+        let mut signalled = Vec::new();
         loop {
             self.reap();
             let left: Vec<Child> =
@@ -167,7 +168,8 @@ fn children() -> Vec<Child> {
 }
 
 fn copy_to_log(output: PipeReader) {
-    let (mut output, mut line) = (BufReader::new(output), Vec::new());
+    let mut output = BufReader::new(output);
+    let mut line = Vec::new();
     while let Ok(1..) = (&mut output).take(MAX_LINE).read_until(b'\n', &mut line) {
         log(redacted(&String::from_utf8_lossy(&line)).trim_end());
         line.clear();

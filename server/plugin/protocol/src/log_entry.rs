@@ -102,7 +102,9 @@ impl LogEntry {
             };
         };
         let mut take = |name: &str| members.remove(name).map(text).unwrap_or_default();
-        let (level, message, module) = (take("@level"), take("@message"), take("@module"));
+        let level = take("@level");
+        let message = take("@message");
+        let module = take("@module");
         take("@timestamp");
         let level = LogLevel::from_name(&level).unwrap_or(LogLevel::Debug);
         Self {

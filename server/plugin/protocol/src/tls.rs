@@ -39,7 +39,8 @@ impl Certificate {
     /// Writes the certificate as PEM, the format of the variable for the host's certificate.
     pub fn to_pem(&self) -> String {
         let text = STANDARD.encode(&self.0);
-        let (mut rest, mut lines) = (text.as_str(), String::new());
+        let mut rest = text.as_str();
+        let mut lines = String::new();
         while !rest.is_empty() {
             let (line, next) = rest.split_at(rest.len().min(64));
             lines.extend([line, "\n"]);

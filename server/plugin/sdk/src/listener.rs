@@ -114,7 +114,8 @@ fn unused(
     first: Duration,
     later: Duration,
 ) -> impl Future<Output = ()> + Send + use<> {
-    let (sender, mut open) = (open.clone(), open.subscribe());
+    let sender = open.clone();
+    let mut open = open.subscribe();
     async move {
         // Without a sender, `changed` would not wait.
         let _sender = sender;

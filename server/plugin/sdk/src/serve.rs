@@ -140,7 +140,8 @@ impl Plugin {
 
     /// Serves until the host asks for the end, or is gone.
     pub(crate) async fn run(self) -> Result<(), StartError> {
-        let (shutdown, host_is_gone) = (self.shutdown.clone(), self.listener.host_is_gone());
+        let shutdown = self.shutdown.clone();
+        let host_is_gone = self.listener.host_is_gone();
         let patience = async {
             tokio::select! {
                 () = host_is_gone => {}

@@ -42,7 +42,8 @@ impl<P> Supervisor<P> {
         T: Send + 'static,
         E: MethodError<Detail = types::OperationError>,
     {
-        let (delay, shutdown) = (self.shutdown.delay(), self.shutdown.clone());
+        let delay = self.shutdown.delay();
+        let shutdown = self.shutdown.clone();
         let (_alive, dropped) = oneshot::channel::<()>();
         let task = async move {
             let _delay = delay;

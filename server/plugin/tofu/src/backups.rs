@@ -93,7 +93,9 @@ fn seal(file: &Path) -> io::Result<BackupItem> {
 }
 
 fn describe(path: &Path) -> io::Result<BackupItem> {
-    let (mut file, mut digest, mut buffer) = (File::open(path)?, Sha256::new(), vec![0; 64 << 10]);
+    let mut file = File::open(path)?;
+    let mut digest = Sha256::new();
+    let mut buffer = vec![0; 64 << 10];
     while let length @ 1.. = file.read(&mut buffer)? {
         digest.update(&buffer[..length]);
     }

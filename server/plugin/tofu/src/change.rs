@@ -26,7 +26,8 @@ impl Change<'_> {
         mut steps: Steps<S>,
     ) -> Result<(), ApplyError> {
         stack.folder.mark()?;
-        let (mut events, canceller) = (stack.workspace.events(), stack.workspace.canceller());
+        let mut events = stack.workspace.events();
+        let canceller = stack.workspace.canceller();
         let variables = stack.state.settings.variables.clone();
         let Stack { workspace, state, .. } = &mut *stack;
         let work = async {

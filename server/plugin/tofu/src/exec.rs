@@ -27,7 +27,9 @@ pub(crate) async fn run(
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().map_err(machine("start `commands.exec`"))?;
     let process = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
-    let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+    let stdin = child.stdin.take();
+    let stdout = child.stdout.take();
+    let stderr = child.stderr.take();
     let ended = async {
         tokio::try_join!(
             send(stdout, Stream::Output, events),

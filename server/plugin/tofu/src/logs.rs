@@ -30,7 +30,8 @@ pub(crate) async fn send(
     let failed = machine("run `commands.logs`");
     let limit = if request.limit == 0 { DEFAULT_LIMIT } else { request.limit.min(MAX_LIMIT) };
     let (mut child, mut output) = start(command, request).map_err(&failed)?;
-    let (mut done, mut last) = (LogsDone::default(), VecDeque::new());
+    let mut done = LogsDone::default();
+    let mut last = VecDeque::new();
     while let Some(message) = next_line(&mut output).await.map_err(&failed)? {
         if !message.contains(&request.filter) {
             continue;

@@ -51,8 +51,10 @@ impl Module {
                           adopt them with `import` blocks, and move the file away";
             return Err(failed(reason.to_owned()));
         }
-        let (mut module, mut room) = (Self::default(), MAX_BYTES);
-        let (mut pending, mut seen) = (vec![PathBuf::new()], BTreeSet::new());
+        let mut module = Self::default();
+        let mut room = MAX_BYTES;
+        let mut pending = vec![PathBuf::new()];
+        let mut seen = BTreeSet::new();
         while let Some(called) = pending.pop() {
             module.add(folder, &called, &mut room).map_err(|error| failed(error.to_string()))?;
             // OpenTofu reports a source that does not exist.

@@ -95,7 +95,8 @@ impl Stack {
             () = call.cancelled() => Err(Error::Cancelled),
         };
         let workspace = opened.map_err(unchanged::<E>)?;
-        let (call, canceller) = (call.clone(), workspace.canceller());
+        let call = call.clone();
+        let canceller = workspace.canceller();
         let cancellation = Task(tokio::spawn(async move {
             call.cancelled().await;
             canceller.cancel();

@@ -35,8 +35,8 @@ pub(crate) fn run(
         return Ok(result);
     }
     for name in [MODULE, WORK, BACKUPS].into_iter().filter(|name| folder.path.join(name).exists()) {
-        let (path, protected) =
-            (folder.path.join(name), name == BACKUPS && !request.delete_backups);
+        let path = folder.path.join(name);
+        let protected = name == BACKUPS && !request.delete_backups;
         if !protected && !request.dry_run {
             let failed =
                 |error: std::io::Error| format!("cannot delete `{}`: {error}", path.display());

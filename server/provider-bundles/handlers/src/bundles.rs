@@ -142,8 +142,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             | UpdateOutcome::NoVersion) => unexpected_outcome(&other)?,
         };
         let event = ProviderBundleUpdated { id, latest_version: bundle.latest_version };
-        let (audit, response) =
-            (PatchProviderBundleAudit { fields }, PatchProviderBundleResponse::Ok(bundle));
+        let audit = PatchProviderBundleAudit { fields };
+        let response = PatchProviderBundleResponse::Ok(bundle);
         let recorded = call.record(&mut change, response, audit, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -161,8 +161,8 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             DeleteOutcome::Missing => return Err(missing(id).into()),
             DeleteOutcome::Referenced(clouds) => return Err(referenced(clouds).into()),
         }
-        let (response, event) =
-            (DeleteProviderBundleResponse::NoContent, ProviderBundleDeleted { id });
+        let response = DeleteProviderBundleResponse::NoContent;
+        let event = ProviderBundleDeleted { id };
         let recorded = call.record(&mut change, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)

@@ -116,7 +116,9 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         };
         let created_by = Subject::new(call.caller().to_string())?;
         let (provider_bundle_id, provider_bundle_version) = bundle_and_version(&cloud);
-        let (id, slug, provider) = (cloud.id, cloud.slug.clone(), cloud.provider);
+        let id = cloud.id;
+        let slug = cloud.slug.clone();
+        let provider = cloud.provider;
         let event = CloudCreated {
             id,
             slug,
@@ -182,8 +184,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         };
         let (provider_bundle_id, provider_bundle_version) = bundle_and_version(&cloud);
         let event = CloudUpdated { id, provider_bundle_id, provider_bundle_version };
-        let (audit, response) =
-            (PatchCloudAudit { fields }, PatchCloudResponse::Ok(responses::cloud(cloud)));
+        let audit = PatchCloudAudit { fields };
+        let response = PatchCloudResponse::Ok(responses::cloud(cloud));
         let recorded = call.record(&mut change, response, audit, event).await?;
         change.commit().await?;
         Ok(recorded)
@@ -201,7 +203,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
             DeleteOutcome::Missing => return Err(missing(id).into()),
             other @ DeleteOutcome::Referenced(_) => unexpected_outcome(&other)?,
         }
-        let (response, event) = (DeleteCloudResponse::NoContent, CloudDeleted { id });
+        let response = DeleteCloudResponse::NoContent;
+        let event = CloudDeleted { id };
         let recorded = call.record(&mut change, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)

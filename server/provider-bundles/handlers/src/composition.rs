@@ -28,7 +28,8 @@ impl<S: Store + AuditLog, C: Explainer, I: Authenticator> Composition<S, C, I> {
     /// Builds the service with all operations of the contract.
     pub fn into_service(self) -> Service {
         let Self { store, checker, authenticator, cursors, options } = self;
-        let (gate, audit) = (Authorizer::new(checker), AuditRecorder::new(store.clone()));
+        let gate = Authorizer::new(checker);
+        let audit = AuditRecorder::new(store.clone());
         let router = Router {
             provider_bundles: BundleHandlers::new(store.clone()),
             clouds: CloudHandlers::new(store, gate.clone(), audit.clone()),

@@ -37,7 +37,8 @@ impl std::error::Error for UnknownId {}
 
 /// Spells the UUID of a bundle or a Cloud as checks do: in lower case and with hyphens.
 pub fn with_canonical_id(relationship: &Relationship) -> Result<Relationship, UnknownId> {
-    let (object, subject) = (relationship.object(), relationship.subject());
+    let object = relationship.object();
+    let subject = relationship.subject();
     canonical_id(subject.object_type(), subject.id())?;
     let id = canonical_id(object.object_type(), object.id())?;
     let respelled = Object::new(object.object_type(), &id)

@@ -130,7 +130,8 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
     /// Runs until `stop` contains `true` or its sender is dropped. Completes the events that it is
     /// working on.
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
-        let (mut failures, mut cleaned_up) = (0_u32, None);
+        let mut failures = 0_u32;
+        let mut cleaned_up = None;
         loop {
             let wait = match self.run_once(&mut cleaned_up).await {
                 Ok(processed) => {
@@ -174,7 +175,9 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
     pub async fn process_due(&self) -> Result<usize, SyncError> {
         let events = self.store.claim(self.options.batch).await?;
         // A batch has at most one event per object, so their order does not matter.
-        let (mut batch, mut single, mut relationships) = (Vec::new(), Vec::new(), Vec::new());
+        let mut batch = Vec::new();
+        let mut single = Vec::new();
+        let mut relationships = Vec::new();
         for event in &events {
             match graph_change(event) {
                 Ok(GraphChange::Touch(more)) => {
@@ -222,7 +225,9 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
                 let failures = event.attempts.saturating_add(1);
                 let retry_after =
                     (failures < self.options.attempts).then(|| self.options.retry_delay(failures));
-                let (id, name, aggregate) = (event.id, &event.name, &event.aggregate);
+                let id = event.id;
+                let name = &event.name;
+                let aggregate = &event.aggregate;
                 tracing::error!(id, %name, %aggregate, %reason, ?retry_after, "cannot apply an event");
                 self.store.refused(event.id, &reason, retry_after).await?;
             }

@@ -51,7 +51,8 @@ impl Graph {
     /// Adds a relationship, and returns whether it is new.
     pub fn touch(&mut self, relationship: &Relationship) -> Result<bool, InvalidRelationship> {
         self.schema.validate(relationship)?;
-        let (object, subject) = (relationship.object(), relationship.subject());
+        let object = relationship.object();
+        let subject = relationship.subject();
         let relation = self.schema.relation_of(object, relationship.relation())?;
         if self.find(relation, object, subject).is_some() {
             return Ok(false);

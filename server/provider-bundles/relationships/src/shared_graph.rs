@@ -104,10 +104,8 @@ mod tests {
     #[tokio::test]
     async fn checks_see_writes_at_once() {
         let graph = graph();
-        let (ada, plans) = (
-            Subject::new("user", "ada").expect("valid"),
-            Object::new("folder", "plans").expect("valid"),
-        );
+        let ada = Subject::new("user", "ada").expect("valid");
+        let plans = Object::new("folder", "plans").expect("valid");
         let owns: Relationship = "folder:plans#own@user:ada".parse().expect("valid");
         assert_eq!(graph.touch(vec![owns.clone()]).await, Ok(()));
         assert_eq!(graph.clone().check(&ada, &plans, "all").await, Ok(Decision::Held));

@@ -122,7 +122,8 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// A graph with only those relationships that an explanation follows.
     async fn surroundings(&self, object: &Object, permission: &str) -> Result<Graph, Error> {
         self.required_copy().await?;
-        let (mut graph, mut read) = (self.empty_graph(), HashSet::new());
+        let mut graph = self.empty_graph();
+        let mut read = HashSet::new();
         for _ in 0..EXPLAINED {
             let followed = arrows(&graph, object, permission).unwrap_or_default();
             let Some((source, relation)) =

@@ -108,8 +108,9 @@ impl fmt::Debug for Client {
 
 impl Client {
     pub(crate) fn new(options: &Options) -> Result<Self, Error> {
-        let (token, channel, timeout) =
-            (options.read_token()?, options.channel()?, options.timeout);
+        let token = options.read_token()?;
+        let channel = options.channel()?;
+        let timeout = options.timeout;
         let bearer = format!("Bearer {token}");
         let invalid = |_| Error::new("the token for SpiceDB contains control characters");
         let permissions = permissions_service::Client::new(channel.clone()).with_timeout(timeout);
@@ -205,7 +206,8 @@ impl Client {
     where
         F: Future<Output = Result<T, CallError<StatusError>>>,
     {
-        let (since, mut attempts) = (Instant::now(), 0);
+        let since = Instant::now();
+        let mut attempts = 0;
         loop {
             attempts += 1;
             self.calls.get_or_create(&[("method", method)]).inc();

@@ -61,8 +61,8 @@ impl<R: RelationshipLog> SpiceDb<R> {
 
     /// Makes no call, so that [`compare`](Self::compare) can look at a SpiceDB without changing it.
     pub fn new(options: &Options, log: R, schema: Arc<Schema>) -> Result<Self, Error> {
-        let (client, installation) =
-            (Arc::new(Client::new(options)?), options.installation.clone());
+        let client = Arc::new(Client::new(options)?);
+        let installation = options.installation.clone();
         Ok(Self {
             log,
             client,

@@ -27,7 +27,8 @@ pub(crate) fn relationship(relationship: &Relationship) -> api::Relationship {
 /// The form that the database stores. It also exists for what the embedded checker would not parse.
 pub(crate) fn text(relationship: &api::Relationship) -> String {
     let api::Relationship { object, relation, subject } = relationship.clone();
-    let (object, subject) = (object.unwrap_or_default(), subject.unwrap_or_default());
+    let object = object.unwrap_or_default();
+    let subject = subject.unwrap_or_default();
     let target = subject.object.unwrap_or_default();
     let text = format!(
         "{}:{}#{relation}@{}:{}",

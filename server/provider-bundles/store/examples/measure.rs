@@ -33,7 +33,8 @@ fn bundle(number: u64, declaration: &Declaration) -> Outcome<NewBundle> {
 }
 
 async fn fill(store: &Sqlite, from: u64, to: u64) -> Outcome<Vec<ProviderBundleId>> {
-    let (declaration, mut ids) = (declaration()?, Vec::new());
+    let declaration = declaration()?;
+    let mut ids = Vec::new();
     let mut change = store.begin().await?;
     for number in from..to {
         let new = bundle(number, &declaration)?;
@@ -55,7 +56,8 @@ where
     F: Future<Output = Result<T, StoreError>> + Send + 'static,
     T: Send + 'static,
 {
-    let (begun, burnt) = (Instant::now(), cpu());
+    let begun = Instant::now();
+    let burnt = cpu();
     for group in 0..calls / at_once {
         let tasks: Vec<_> =
             (0..at_once).map(|one| tokio::spawn(call(group * at_once + one))).collect();
@@ -64,7 +66,8 @@ where
         }
     }
     let calls = u32::try_from(calls)?;
-    let (each, cpu) = (begun.elapsed() / calls, cpu().saturating_sub(burnt) / calls);
+    let each = begun.elapsed() / calls;
+    let cpu = cpu().saturating_sub(burnt) / calls;
     println!("{name:<32} {each:>10.1?} each, {cpu:>10.1?} of the CPU");
     Ok(())
 }
@@ -81,7 +84,8 @@ fn cpu() -> Duration {
 async fn reads(store: &Sqlite, ids: &[ProviderBundleId], title: &str) -> Outcome<()> {
     let at = |number: usize| ids[number * 7919 % ids.len()];
     let get = |number| {
-        let (store, id) = (store.clone(), at(number));
+        let store = store.clone();
+        let id = at(number);
         async move { store.bundle(id).await }
     };
     let list = |number: usize| {

@@ -143,7 +143,9 @@ pub(crate) fn check_inspection(resources: &[Change], body: &Value) -> Option<Bro
         ));
     }
     results.iter().find_map(|result| {
-        let (state, spec, reason) = (result["state"].as_str()?, &result["spec"], &result["reason"]);
+        let state = result["state"].as_str()?;
+        let spec = &result["spec"];
+        let reason = &result["reason"];
         let has_reason = reason.as_str().is_some_and(|reason| !reason.trim().is_empty());
         match state {
             "present" if !spec.is_object() => {

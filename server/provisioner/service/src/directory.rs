@@ -104,8 +104,8 @@ fn secret_name(directory: &str) -> String {
 fn mark_existing_keys(folder: &Path, secrets: &Secrets) -> io::Result<()> {
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;
-        let (path, key) =
-            (entry.path(), secrets.path(&secret_name(&entry.file_name().to_string_lossy())));
+        let path = entry.path();
+        let key = secrets.path(&secret_name(&entry.file_name().to_string_lossy()));
         if key.exists() && !path.with_extension(MARK).exists() {
             std::fs::write(path.with_extension(MARK), "")?;
         }

@@ -146,7 +146,8 @@ pub(crate) fn scram_verifier(password: &str) -> Result<String, Failure> {
         std::num::NonZeroU32::new(4096).expect("it is not zero");
     // Clients normalise a password in the same way, and use it as it is if that fails.
     let password = stringprep::saslprep(password).unwrap_or(password.into());
-    let (salt, mut salted) = (random::<16>()?, [0; 32]);
+    let salt = random::<16>()?;
+    let mut salted = [0; 32];
     pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, ITERATIONS, &salt, password.as_bytes(), &mut salted);
     let sign = |text: &[u8]| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &salted), text);
     let stored = digest::digest(&digest::SHA256, sign(b"Client Key").as_ref());

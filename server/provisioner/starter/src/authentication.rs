@@ -38,7 +38,8 @@ fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
     let sent = bearer_token(headers)
         .ok_or("this provisioner needs the header `Authorization: Bearer TOKEN`")?;
     // Digests have one length, so the time does not tell that of the token either.
-    let (sent, expected) = (Sha256::digest(sent), Sha256::digest(token.expose()));
+    let sent = Sha256::digest(sent);
+    let expected = Sha256::digest(token.expose());
     if bool::from(sent[..].ct_eq(&expected[..])) {
         Ok(())
     } else {

@@ -58,7 +58,8 @@ pub(crate) struct Job {
 impl Job {
     pub(crate) fn new(step: Step, set: ChangeSet) -> Self {
         let results = set.changes.iter().map(|_| None).collect();
-        let (deadline, progress) = (Instant::now() + OPERATION_LIMIT, Progress::default());
+        let deadline = Instant::now() + OPERATION_LIMIT;
+        let progress = Progress::default();
         Self {
             step,
             set,
@@ -217,8 +218,10 @@ impl Engine {
                 id: change.id.as_str().to_owned(),
                 progress: job.progress.clone(),
             };
-            let (change, step, deadline, resource_type) =
-                (change.clone(), job.step, job.deadline, resource_type.clone());
+            let change = change.clone();
+            let step = job.step;
+            let deadline = job.deadline;
+            let resource_type = resource_type.clone();
             let has_outputs = step == Step::Apply || job.states_effects;
             let work: Work<ResultSchema> = Box::pin(async move {
                 let late = || Failure::new("the change did not end within 30 minutes");
@@ -245,7 +248,8 @@ impl Engine {
         found.cloned().ok_or_else(|| {
             let own: Vec<String> =
                 self.types.iter().map(|own| format!("{}/{}", own.kind(), own.name())).collect();
-            let (kind, name) = (shorten_name(kind), shorten_name(name));
+            let kind = shorten_name(kind);
+            let name = shorten_name(name);
             format!("this provisioner handles {}, not {kind}/{name}", own.join(" and "))
         })
     }

@@ -40,8 +40,9 @@ pub(crate) fn summarize(results: Vec<ResultSchema>) -> Outcome {
         ),
         (None, _) => (WorkOutcome::Succeeded, describe(&format!("all {count} changes succeeded"))),
         (Some(first), _) => {
-            let (id, reason, failed) =
-                (shorten_name(first.id.as_str()), &first.description, failed.count() + 1);
+            let id = shorten_name(first.id.as_str());
+            let reason = &first.description;
+            let failed = failed.count() + 1;
             let text = format!("{failed} of {count} changes failed; the first is {id}: {reason}");
             (WorkOutcome::Failed, describe(&text))
         }

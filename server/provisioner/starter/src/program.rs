@@ -117,7 +117,8 @@ impl ServerFlags {
         }
         let limits = limits_for(&service);
         let service = Authenticated { service, token };
-        let (document, metrics) = (ApiDocument::new(DOCUMENT)?, Metrics::new(|_| {}));
+        let document = ApiDocument::new(DOCUMENT)?;
+        let metrics = Metrics::new(|_| {});
         let server =
             HttpServer::start(listener, Application { service, document, probe, metrics, limits });
         print(&format!("listening on http://{address}\n"))?;

@@ -22,7 +22,8 @@ pub struct Target {
 impl Target {
     /// A resource outside of a request, for example one that an operator names in a command.
     pub fn new(application: Uuid, environment: Option<&str>, id: &str) -> Self {
-        let (environment, id) = (environment.map(str::to_owned), id.to_owned());
+        let environment = environment.map(str::to_owned);
+        let id = id.to_owned();
         Self { application, environment, id, progress: Progress::default() }
     }
 

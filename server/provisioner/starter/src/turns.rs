@@ -42,7 +42,8 @@ mod tests {
     async fn turns_come_in_the_order_of_arrival() {
         let turns = Turns::default();
         let first = turns.join("a".to_owned()).await.await;
-        let (second, third) = (turns.join("a".to_owned()).await, turns.join("a".to_owned()).await);
+        let second = turns.join("a".to_owned()).await;
+        let third = turns.join("a".to_owned()).await;
         drop(turns.join("b".to_owned()).await.await);
         let order = Arc::new(Mutex::new(Vec::new()));
         // Spawned in the reverse order: only the places in the queue count.

@@ -52,7 +52,8 @@ impl<'m> Schema<'m> {
         let mut connection = options.connect().await.map_err(refused)?;
         let found = self.identify(path, &mut connection).await;
         connection.close().await.map_err(refused)?;
-        let (found, known) = (found?, self.version());
+        let found = found?;
+        let known = self.version();
         if found < known {
             Err(OpenError::Older { path: path.to_owned(), found, known })
         } else {

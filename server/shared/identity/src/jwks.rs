@@ -26,7 +26,8 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKey
     let Some(Value::Array(list)) = set.get("keys") else {
         return Err(broken("the key set has no array `keys`"));
     };
-    let (mut keys, mut skipped) = (Vec::new(), Vec::new());
+    let mut keys = Vec::new();
+    let mut skipped = Vec::new();
     for (number, value) in
         (1..).zip(list).filter(|(_, value)| value.as_object().is_none_or(is_for_signatures))
     {
@@ -81,7 +82,8 @@ fn algorithm(
 
 fn rsa(members: &Members) -> Result<PublicKey, String> {
     let algorithm = algorithm(members, &RSA.map(|(name, _)| name))?;
-    let (n, e) = (number(members, "n")?, number(members, "e")?);
+    let n = number(members, "n")?;
+    let e = number(members, "e")?;
     let bits = n.len() * 8 - n.first().map_or(0, |first| first.leading_zeros() as usize);
     if !RSA_BITS.contains(&bits) {
         return Err(format!("has a modulus of {bits} bits; 2048 to 8192 are supported"));

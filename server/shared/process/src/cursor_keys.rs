@@ -66,7 +66,8 @@ mod tests {
     #[test]
     fn a_configured_file_is_never_created() {
         let folder = tempfile::tempdir().unwrap();
-        let (configured, database) = (folder.path().join("keys"), folder.path().join("bundles.db"));
+        let configured = folder.path().join("keys");
+        let database = folder.path().join("bundles.db");
         assert!(load(Some(&configured), &database).unwrap_err().to_string().contains("keys"));
         std::fs::write(&configured, "a:AAAA\n").unwrap();
         let failure = load(Some(&configured), &database).unwrap_err().to_string();

@@ -34,7 +34,8 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
             module.display()
         )));
     }
-    let (copy, manifest) = (folder.join(COPY), folder.join(MANIFEST));
+    let copy = folder.join(COPY);
+    let manifest = folder.join(MANIFEST);
     let copied: Manifest = read_if_present(&manifest)?
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or_default();
@@ -85,7 +86,8 @@ impl Scan<'_> {
         let parent = self.module.join(relative);
         for entry in fs::read_dir(&parent).at(&parent)? {
             let entry = entry.at(&parent)?;
-            let (path, name) = (entry.path(), entry.file_name());
+            let path = entry.path();
+            let name = entry.file_name();
             // The folders of instances can be inside the module.
             let is_instance = path == self.folder || path.join(LOCK).exists();
             let is_skipped = |name: &str| SKIPPED.contains(&name) || name.contains(".tfstate");

@@ -64,7 +64,8 @@ impl Folder {
 
     /// Replaces a file atomically and durably.
     pub(crate) fn write(&self, name: &str, content: &[u8]) -> Result<(), Error> {
-        let (draft, path) = (self.path("draft"), self.path(name));
+        let draft = self.path("draft");
+        let path = self.path(name);
         let mut file = File::create(&draft).at(&draft)?;
         file.write_all(content).and_then(|()| file.sync_all()).at(&draft)?;
         fs::rename(&draft, &path).at(&path)

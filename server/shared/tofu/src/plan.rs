@@ -139,7 +139,8 @@ impl Plan {
                 "its plan has a format that this version of Counterpart cannot read".to_owned(),
             ));
         }
-        let (mut changes, mut digested) = (Vec::new(), BTreeSet::new());
+        let mut changes = Vec::new();
+        let mut digested = BTreeSet::new();
         for entry in items(&plan["resource_changes"]) {
             let values = public_values(&entry["change"], secrets);
             if let Some(change) = Change::parse(entry) {

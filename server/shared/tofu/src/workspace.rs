@@ -199,7 +199,8 @@ impl Workspace {
         let folder = copying
             .await
             .map_err(|error| Error::Io(format!("the module was not copied: {error}")))??;
-        let (canceller, secrets) = (Canceller::new(), Secrets::default());
+        let canceller = Canceller::new();
+        let secrets = Secrets::default();
         let mut workspace = Self {
             tofu,
             module,

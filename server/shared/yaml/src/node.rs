@@ -58,7 +58,8 @@ impl Node {
     /// The position of the value at a JSON pointer (RFC 6901), or of the innermost existing value
     /// that contains it.
     pub fn locate(&self, pointer: &str) -> Position {
-        let (mut node, mut at) = (self, self.at);
+        let mut node = self;
+        let mut at = self.at;
         for token in pointer.split('/').skip(1) {
             let token = json_pointer::unescape(token);
             let next = match &node.value {

@@ -123,7 +123,8 @@ fn aliases_cannot_expand_without_a_limit() {
 
 #[test]
 fn local_tags_are_returned_on_request() {
-    let (mut tagged, mut problems) = (Vec::new(), Vec::new());
+    let mut tagged = Vec::new();
+    let mut problems = Vec::new();
     let node = read_with_tags("a: !file 1.10\nb: !!str c\n", &mut tagged, &mut problems).unwrap();
     let found: Vec<_> =
         tagged.iter().map(|found| (found.at, found.tag.as_str(), found.text.as_str())).collect();

@@ -25,17 +25,18 @@ fn the_script_generates_the_same_interfaces() {
     output(script.env_clear().env("PATH", path));
 
     for entry in fs::read_dir(fixture("50d1d47/crates")).unwrap().map(Result::unwrap) {
-        let (released, present) =
-            (entry.path(), sample.path("50d1d47/crates").join(entry.file_name()));
+        let released = entry.path();
+        let present = sample.path("50d1d47/crates").join(entry.file_name());
         let name = entry.file_name().display().to_string();
-        let (promised, offered) = (Interface::of_crate(&released), Interface::of_crate(&present));
+        let promised = Interface::of_crate(&released);
+        let offered = Interface::of_crate(&present);
         assert!(!promised.0.is_empty(), "{name}");
         let lost: Vec<_> = promised.0.difference(&offered.0).collect();
         let added: Vec<_> = offered.0.difference(&promised.0).collect();
         assert!(lost.is_empty(), "{name} has lost {lost:#?}\nand gained {added:#?}");
 
-        let (old, new) =
-            (read_toml(&released.join("manifest.toml")), read_toml(&present.join("Cargo.toml")));
+        let old = read_toml(&released.join("manifest.toml"));
+        let new = read_toml(&present.join("Cargo.toml"));
         assert_eq!(old["package"]["name"], new["package"]["name"]);
         assert_eq!(old["features"]["default"], new["features"]["default"], "{name}");
         for feature in old["features"].as_object().into_iter().flat_map(|features| features.keys())
@@ -177,7 +178,8 @@ struct Item {
 }
 
 fn items(tokens: TokenStream) -> Vec<Item> {
-    let (mut all, mut item) = (Vec::new(), Item::default());
+    let mut all = Vec::new();
+    let mut item = Item::default();
     for token in tokens {
         let is_attribute = item.head.first().is_some_and(|first| is(first, "#"));
         let is_import = item.head.iter().any(|token| is(token, "use"));

@@ -176,7 +176,8 @@ async fn roles_of_the_workspace_decide() {
 }
 
 async fn enabling_is_split_into_rights(world: &World) {
-    let (ken, linus) = (Visitor::user(world, "ken"), Visitor::user(world, "linus"));
+    let ken = Visitor::user(world, "ken");
+    let linus = Visitor::user(world, "linus");
     assert_eq!(ken.rights().await, json!([true, false, []]));
     assert_eq!(linus.rights().await, json!([true, true, ["bare"]]));
     for provider in ["quickstart", "other"] {
@@ -291,12 +292,10 @@ async fn workspaces_are_listed(world: &World) {
     let lobby = world.add_tenant(("abc", "lobby"), "ada").await;
     let everyone = json!({ "apiGroup": RBAC, "kind": "Group", "name": "system:authenticated" });
     grant(world, &lobby, "everyone", "system:kcp:workspace:access", everyone).await;
-    let (lobby, shop) =
-        (json!({ "org": "abc", "name": "lobby" }), json!({ "org": "acme", "name": "shop" }));
-    let (eve, barbara) = (
-        Visitor::user(world, "eve"),
-        Visitor::with_claim(world, "barbara", "teams", json!("users")),
-    );
+    let lobby = json!({ "org": "abc", "name": "lobby" });
+    let shop = json!({ "org": "acme", "name": "shop" });
+    let eve = Visitor::user(world, "eve");
+    let barbara = Visitor::with_claim(world, "barbara", "teams", json!("users"));
     for (visitor, query, items) in [
         (&eve, "", json!([lobby])),
         (&barbara, "", json!([lobby, shop])),

@@ -87,7 +87,8 @@ fn a_conversion_webhook_is_explained() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
     let world = World::start().await;
-    let (access, own) = (world.provision("widgets").await, entry("widgets"));
+    let access = world.provision("widgets").await;
+    let own = entry("widgets");
     let with_versions =
         |versions| manifest(&own, &[definition("Widget", versions), definition("Gadget", &["v1"])]);
     init(&access, with_versions(&["v1"])).await.unwrap();

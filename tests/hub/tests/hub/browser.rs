@@ -22,15 +22,16 @@ pub(crate) struct Browser {
 impl Browser {
     /// Returns `None` if the programs are not installed.
     pub(crate) async fn start() -> Option<Self> {
-        let (chromium, driver) =
-            (component("COUNTERPART_CHROMIUM")?, component("COUNTERPART_CHROMEDRIVER")?);
+        let chromium = component("COUNTERPART_CHROMIUM")?;
+        let driver = component("COUNTERPART_CHROMEDRIVER")?;
         let folder = tempfile::tempdir().unwrap();
         let log = folder.path().join("log");
         let mut command = Command::new(driver);
         command.arg("--port=0").stdout(std::fs::File::create(&log).unwrap()).stderr(Stdio::null());
         let driver = command.env("TMPDIR", folder.path()).process_group(0).spawn().unwrap();
         let mut browser = Self { driver, http: reqwest::Client::new(), url: String::new(), folder };
-        let (driver, command) = (RefCell::new(&mut browser.driver), RefCell::new(command));
+        let driver = RefCell::new(&mut browser.driver);
+        let command = RefCell::new(command);
         let url = eventually("the driver listens", async || {
             // It picks a free port of IPv6, and exits if another test has the same port of IPv4.
             let mut driver = driver.borrow_mut();

@@ -60,8 +60,8 @@ async fn counting_backend() -> (Backend, Arc<AtomicUsize>) {
 async fn the_control_plane_decides_by_the_token_of_the_caller() {
     let world = World::start().await;
     let provider = world.provision("one").await;
-    let (own, token) =
-        (format!("/clusters/{}/{CONFIG_MAPS}", provider.cluster), Some(provider.token.as_str()));
+    let own = format!("/clusters/{}/{CONFIG_MAPS}", provider.cluster);
+    let token = Some(provider.token.as_str());
     eventually("it reads its own workspace", async || world.get(&own, token).await.status == 200)
         .await;
     assert_eq!(world.get(PROVIDERS, token).await.status, 403);
@@ -86,8 +86,8 @@ async fn the_control_plane_decides_by_the_token_of_the_caller() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
     let mut world = World::without_hub().await;
-    let (echo, path) =
-        (Backend::start().await, format!("/clusters/root/{CONFIG_MAPS}?labelSelector=a%3Db"));
+    let echo = Backend::start().await;
+    let path = format!("/clusters/root/{CONFIG_MAPS}?labelSelector=a%3Db");
     restart_with(&mut world, json!({ "server": echo.url }), json!({ "token": "of-the-hub" })).await;
     let mut request = Request::get(&path)
         .header("authorization", "Bearer own")
@@ -107,7 +107,8 @@ async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
     restart_with(&mut world, json!({ "server": echo.url }), json!({})).await;
     assert_eq!(world.get(&path, Some("own")).await.status, 403);
 
-    let (client, mut roots) = (Identity::generate(), RootCertStore::empty());
+    let client = Identity::generate();
+    let mut roots = RootCertStore::empty();
     roots.add(client.authority.der().clone()).unwrap();
     let algorithms = Arc::new(crypto::aws_lc_rs::default_provider());
     let clients =

@@ -106,7 +106,8 @@ async fn nothing_is_written_when_nothing_has_changed() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn enabling_and_disabling_survive_a_fault_at_every_request() {
-    let (world, tenant) = (World::start().await, ("acme", "shop"));
+    let world = World::start().await;
+    let tenant = ("acme", "shop");
     world
         .add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url))
         .await;

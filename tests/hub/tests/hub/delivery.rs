@@ -105,7 +105,8 @@ async fn stage() -> (World, PodCluster, Relay) {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_copy_follows_the_provider_and_spares_secrets_of_others() {
     let (world, cluster, _relay) = stage().await;
-    let (object, plane) = (format!("{PROVIDERS}/one"), connect(&world.kubeconfig).await.unwrap());
+    let object = format!("{PROVIDERS}/one");
+    let plane = connect(&world.kubeconfig).await.unwrap();
     cluster.create_secret("kedge", "one-kubeconfig", ("kubeconfig", "by hand")).await;
     world.create_provider("one").await;
     let message = wait_for_condition(&world, "one", "SecretError").await;

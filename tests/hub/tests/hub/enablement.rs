@@ -107,7 +107,8 @@ impl Shop {
 
 /// Adds a kind such as [`GREETINGS`] to the export of a provider.
 pub(crate) async fn export_greetings_of(provider: &ProviderAccess, kind: &str) {
-    let (group, name) = (kind.strip_prefix("greetings.").unwrap(), format!("v1.{kind}"));
+    let group = kind.strip_prefix("greetings.").unwrap();
+    let name = format!("v1.{kind}");
     let object = json!({ "type": "object", "x-kubernetes-preserve-unknown-fields": true });
     let schema = json!({
         "apiVersion": "apis.kcp.io/v1alpha1",
@@ -193,10 +194,10 @@ async fn only_bindings_of_providers_are_deleted(shop: &Shop) {
 async fn the_released_client_works(world: &World) {
     let client =
         hub::client::Client::new(ReqwestTransport::new(&world.url)).with_bearer(token("ada"));
-    let (org, ws) =
-        (|| WorkspaceName::new(TENANT.0).unwrap(), || WorkspaceName::new(TENANT.1).unwrap());
-    let (name, body) =
-        (ProviderName::new("quickstart").unwrap(), EnableRequest { accepted_claims: None });
+    let org = || WorkspaceName::new(TENANT.0).unwrap();
+    let ws = || WorkspaceName::new(TENANT.1).unwrap();
+    let name = ProviderName::new("quickstart").unwrap();
+    let body = EnableRequest { accepted_claims: None };
     let enable =
         EnableProviderRequest::new(org(), ws(), name, TENANT.0.into(), TENANT.1.into(), body);
     eventually("it is enabled", async || {
@@ -259,7 +260,8 @@ async fn only_accepted_claims_are_shown_as_accepted() {
         { "group": "", "resource": "configmaps", "verbs": ["get", "list", "delete"] },
         { "group": "", "resource": "secrets", "verbs": ["get"] },
     ]);
-    let (widened, both) = ("configmaps:get,list,delete", "configmaps:get,list,delete secrets:get");
+    let widened = "configmaps:get,list,delete";
+    let both = "configmaps:get,list,delete secrets:get";
     let entry = json!({ "spec": { "apiExport": { "permissionClaims": more } } });
     shop.provider.account.patch(&format!("{ENTRIES}/quickstart"), &entry).await;
     eventually("the claims are undecided", async || {

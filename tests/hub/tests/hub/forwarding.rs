@@ -27,7 +27,8 @@ use tokio_rustls::rustls::{ServerConfig, crypto};
 async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
     let world = World::start().await;
     let redirect = async |request: Request| {
-        let (host, target) = (&request.headers()["host"], &request.headers()["x-target"]);
+        let host = &request.headers()["host"];
+        let target = &request.headers()["x-target"];
         let location = target.to_str().unwrap().replace("OWN", host.to_str().unwrap());
         (StatusCode::TEMPORARY_REDIRECT, [("location", location)]).into_response()
     };
@@ -106,8 +107,8 @@ impl SecureBackend {
         let plain = plain_url.replace("http://", "");
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                let (handshake, plain) =
-                    (acceptor.accept(stream), TcpStream::connect(plain.clone()));
+                let handshake = acceptor.accept(stream);
+                let plain = TcpStream::connect(plain.clone());
                 tokio::spawn(async {
                     tokio::io::copy_bidirectional(&mut handshake.await?, &mut plain.await?).await
                 });

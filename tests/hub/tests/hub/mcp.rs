@@ -169,7 +169,8 @@ async fn add_paged(world: &World, name: &str, pages: u64) -> Arc<Mutex<Vec<Strin
 async fn discovery_reads_all_pages_once_and_a_call_reaches_one_provider_once() {
     let world = World::start().await;
     world.add_tenant(SHOP, "ada").await;
-    let (one, two) = (add_paged(&world, "one", 1).await, add_paged(&world, "two", 2).await);
+    let one = add_paged(&world, "one", 1).await;
+    let two = add_paged(&world, "two", 2).await;
     let assistant = Assistant::connect(&world, "default").await;
     assert_eq!(assistant.tools().await, ["one__tool1", "two__tool1", "two__tool2"]);
     assert_eq!(assistant.call("two__tool2", json!({})).await, "done");

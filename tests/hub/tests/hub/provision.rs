@@ -35,7 +35,8 @@ async fn secrets(world: &World) -> Vec<String> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_provider_administers_its_own_workspace_only() {
     let world = World::start().await;
-    let (one, two) = (world.provision("one").await, world.provision("two").await);
+    let one = world.provision("one").await;
+    let two = world.provision("two").await;
     let namespaces = "/api/v1/namespaces";
     assert!(one.account.get(namespaces).await.is_some());
     for foreign in [two.cluster.as_str(), "root:kedge:system:providers", "root"] {
@@ -88,7 +89,8 @@ async fn a_secret_of_others_is_not_overwritten() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_provider_in_use_is_only_deleted_by_force() {
     let world = World::start().await;
-    let (backend, tenant) = (Backend::start().await, ("acme", "shop"));
+    let backend = Backend::start().await;
+    let tenant = ("acme", "shop");
     world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(tenant, "ada").await;
     world.enable(tenant, "quickstart").await;

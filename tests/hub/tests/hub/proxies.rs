@@ -80,7 +80,8 @@ async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
     world.wait_until_ready().await;
     let entry = json!({ "displayName": "Store", "backend": { "url": Backend::start().await.url } });
     let provider = world.add_provider("store", entry).await;
-    let (bucket, hook) = ("/services/providers/store/buckets/1", "/services/providers/store/hooks");
+    let bucket = "/services/providers/store/buckets/1";
+    let hook = "/services/providers/store/hooks";
     assert_eq!(
         world.send(Request::delete(bucket).body(String::new()).unwrap()).await.code(),
         "unauthenticated"

@@ -83,7 +83,8 @@ async fn kills_leave_no_orphans() {
     let mut world = World::without_hub().await;
     let mut hub = spawn(&mut world);
     world.wait_until_ready().await;
-    let (other_secrets, mut wanted) = (world.admin.names(SECRETS).await, Vec::new());
+    let other_secrets = world.admin.names(SECRETS).await;
+    let mut wanted = Vec::new();
     // Each round creates four workspaces, which takes kcp some seconds.
     for round in 0..if world.is_on_kcp() { 4 } else { 10 } {
         drop(hub);

@@ -76,7 +76,8 @@ async fn a_shutdown_ends_watches_and_waits_for_other_responses() {
         assert!(response.contains("x-accel-buffering: no"), "{response}");
         stream
     };
-    let (mut watch, list) = (open("limit=1&watch=true").await, open("watch=false").await);
+    let mut watch = open("limit=1&watch=true").await;
+    let list = open("watch=false").await;
     assert!(
         Command::new("sh").args(["-c", &format!("kill {}", hub.id())]).status().unwrap().success()
     );

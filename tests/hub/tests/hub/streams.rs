@@ -115,7 +115,8 @@ async fn disable_cuts_the_open_requests_of_its_provider() {
     let page = format!("X-Kedge-Page-Token: {}", page["token"].as_str().unwrap());
     let mut sockets =
         [open_socket(&world, &ada).await.unwrap(), open_socket(&world, &page).await.unwrap()];
-    let (stream, tool) = (open_stream(&world, &ada).await, call_tool(&world, &ada).await);
+    let stream = open_stream(&world, &ada).await;
+    let tool = call_tool(&world, &ada).await;
     let head = format!("GET /services/providers/echo/never HTTP/1.1\r\n{IN_SHOP}\r\n{ada}\r\n\r\n");
     let mut waiting = send(&world, &head).await;
 
@@ -140,8 +141,8 @@ async fn an_expired_token_and_a_withdrawn_right_cut_them_but_a_short_outage_does
         Secret::parse(&std::fs::read(world.folder.path().join("secret")).unwrap()).unwrap();
     let expected = ExpectedClaims { issuer: "tests".to_owned(), audience: "hub".to_owned() };
     let expiring = eventually("a token is accepted in its last seconds", async || {
-        let (from, ttl) =
-            (SystemTime::now() - Duration::from_secs_f64(LEEWAY), Duration::from_secs(3));
+        let from = SystemTime::now() - Duration::from_secs_f64(LEEWAY);
+        let ttl = Duration::from_secs(3);
         let grant = Grant { subject: "ada", principal_type: PrincipalType::User, from, ttl };
         open_socket(&world, &bearer(&mint(&secret, &expected, &grant))).await
     })

@@ -68,7 +68,8 @@ fn the_chart_of_a_new_provider_has_its_name_and_follows_its_manifest() {
         read("manifest.yaml").replace("vendor: Example", "vendor: Acme"),
     )
     .unwrap();
-    let (chart, values) = (project.join("chart"), json!({ "image": "greetings" }));
+    let chart = project.join("chart");
+    let values = json!({ "image": "greetings" });
     let release = helm
         .render(&Installation { name: "my-greetings", namespace: "kedge", chart, values })
         .unwrap();

@@ -64,7 +64,8 @@ impl Log {
 
     /// Adds an entry to a log that has one other entry, and returns the proof of it for a bundle.
     pub(crate) fn record(&self, body: &str, time: SystemTime) -> Value {
-        let (time, body) = (seconds(time), body.as_bytes());
+        let time = seconds(time);
+        let body = body.as_bytes();
         let other = sha256(b"\0another entry");
         let entry = sha256(&[&[0][..], body].concat());
         let root = BASE64_STANDARD.encode(sha256(&[&[1][..], &other, &entry].concat()));

@@ -73,7 +73,8 @@ impl Server {
 
     /// `TARGET VALUE` for each request so far that had the header with this lowercase name.
     pub fn headers(&self, name: &str) -> Vec<String> {
-        let (state, prefix) = (self.state(), format!("{name}:"));
+        let state = self.state();
+        let prefix = format!("{name}:");
         let found = |(target, line): &(String, String)| {
             Some(format!("{target}{}", line.strip_prefix(&prefix)?))
         };

@@ -39,7 +39,8 @@ async fn main() -> Result<()> {
     latencies.sort();
     let median = latencies.get(latencies.len() / 2).ok_or("expected at least one call")?;
 
-    let (limit, begun) = (events.parse()?, Instant::now());
+    let limit = events.parse()?;
+    let begun = Instant::now();
     let done = provider
         .logs(LogsRequest { envelope, plan, limit, ..LogsRequest::default() })
         .await?
@@ -52,9 +53,11 @@ async fn main() -> Result<()> {
 }
 
 async fn install_and_start(program: &[u8], folder: &Path) -> Result<Connection> {
-    let (identity, issuer) = ("release@example.com", "https://accounts.example.com");
-    let (authority, path, trust_root) =
-        (Authority::new(), folder.join("provider"), folder.join("trust-root.json"));
+    let identity = "release@example.com";
+    let issuer = "https://accounts.example.com";
+    let authority = Authority::new();
+    let path = folder.join("provider");
+    let trust_root = folder.join("trust-root.json");
     let bundle = authority.sign(program, counterpart_test_signing::Signer { identity, issuer });
     fs::write(&path, program)?;
     fs::write(path.with_extension("sigstore.json"), bundle)?;

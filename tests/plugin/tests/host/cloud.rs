@@ -46,7 +46,8 @@ impl World {
 
     /// The content of all volumes and backups, by paths such as `eu/shop.staging/volumes/db.ssd`.
     pub(crate) fn data(&self) -> BTreeMap<String, String> {
-        let (root, mut data) = (self.path("cloud"), BTreeMap::new());
+        let root = self.path("cloud");
+        let mut data = BTreeMap::new();
         let mut folders = vec![root.clone()];
         while let Some(folder) = folders.pop() {
             for path in
@@ -66,7 +67,8 @@ impl World {
     /// Runs a command that has to fail with all of these texts, and to leave the cloud as it is.
     #[track_caller]
     pub(crate) fn refuse(&self, command: &[&str], code: i32, texts: &[&str]) {
-        let (before, finished) = (self.data(), self.run(command));
+        let before = self.data();
+        let finished = self.run(command);
         let text = finished.text();
         assert_eq!(finished.code, Some(code), "{command:?}: {text}");
         assert!(
@@ -129,7 +131,8 @@ impl Terminal {
         let pair =
             openpty(&Winsize { ws_row: 24, ws_col: 80, ws_xpixel: 0, ws_ypixel: 0 }, None).unwrap();
         // Unlike the originals, the copies are not inherited by the programs of other tests.
-        let (screen, line) = (pair.master.try_clone().unwrap(), pair.slave.try_clone().unwrap());
+        let screen = pair.master.try_clone().unwrap();
+        let line = pair.slave.try_clone().unwrap();
         drop(pair);
         let host =
             world.command(command).stdin(line.try_clone().unwrap()).stderr(line).spawn().unwrap();
@@ -138,7 +141,8 @@ impl Terminal {
 
     /// Returns what is shown up to this text.
     pub(crate) fn read_until(&mut self, text: &str) -> String {
-        let (mut seen, mut byte) = (Vec::new(), [0]);
+        let mut seen = Vec::new();
+        let mut byte = [0];
         while !seen.ends_with(text.as_bytes()) {
             assert!(
                 self.0.read_exact(&mut byte).is_ok(),

@@ -105,7 +105,8 @@ fn secrets_come_from_variables_and_files_of_the_environment_in_use() {
     // Relative to the configuration, wherever the program is started.
     fs::create_dir(world.path("secrets")).unwrap();
     fs::write(world.path("secrets/production"), "\u{feff}from-a-file\r\n").unwrap();
-    let (root, file) = (world.path("trust-root.json"), world.path("counterpart.yaml"));
+    let root = world.path("trust-root.json");
+    let file = world.path("counterpart.yaml");
     let mut elsewhere = world.command(&["--file", file.to_str().unwrap(), "apply", "production"]);
     fs::copy(root, world.path("secrets/trust-root.json")).unwrap();
     let finished = world.finish(elsewhere.current_dir(world.path("secrets")).spawn().unwrap());

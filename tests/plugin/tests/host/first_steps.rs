@@ -30,7 +30,8 @@ fn the_first_steps_work_as_written() {
         <[&str; 5]>::try_from(blocks).unwrap();
 
     let folder = tempfile::tempdir().unwrap();
-    let (programs, project) = (folder.path().join("bin"), folder.path().join("project"));
+    let programs = folder.path().join("bin");
+    let project = folder.path().join("project");
     [&programs, &project].iter().for_each(|folder| fs::create_dir(folder).unwrap());
     let built =
         ["counterpart-plugins", "counterpart-plugin-local"].map(|name| (name, program(name)));
@@ -54,7 +55,8 @@ fn the_first_steps_work_as_written() {
     let fetch = "url=$(counterpart-plugins outputs staging | grep -o 'http://127.0.0.1:[0-9]*')\n\
                  python3 -c 'import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read())' \"$url\"";
     // The server is removed even if an earlier step has failed.
-    let (created, removed) = (run(&[install, create, fetch].concat()), run(remove));
+    let created = run(&[install, create, fetch].concat());
+    let removed = run(remove);
     assert!(String::from_utf8_lossy(&created.stdout).ends_with("b'Hello\\n'\n"), "{created:?}");
     assert!(removed.status.success(), "{removed:?}");
     assert_eq!(proxy.requests(), Vec::<String>::new());

@@ -21,7 +21,8 @@ fn exec(world: &World, script: &str) {
 }
 
 fn get(address: &str, path: &str) -> String {
-    let (mut connection, mut response) = (TcpStream::connect(address).unwrap(), String::new());
+    let mut connection = TcpStream::connect(address).unwrap();
+    let mut response = String::new();
     connection.write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes()).unwrap();
     connection.read_to_string(&mut response).unwrap();
     response.split_once("\r\n\r\n").unwrap().1.to_owned()

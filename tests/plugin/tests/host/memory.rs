@@ -58,7 +58,8 @@ fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
     world.set("PROVIDER_EVENTS", &count.to_string());
     let mut host = world.command(&["--json", "apply", "staging"]).spawn().unwrap();
     let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
-    let (id, mut most) = (host.id().to_string(), 0);
+    let id = host.id().to_string();
+    let mut most = 0;
     for step in 1..=count {
         let line =
             lines.find(|line| line.contains("\"step ") || line.contains("\"failed\"")).unwrap();

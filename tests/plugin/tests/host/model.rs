@@ -99,8 +99,9 @@ impl Run {
             volumes: [("db", "ssd")].into(),
             typo: None,
         };
-        let (world, random, log) =
-            (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
+        let world = World::live_cloud();
+        let random = Random::new(seed);
+        let log = format!("seed {seed}\n");
         world.succeed(&["state", "export", "first.json"]);
         let known = Known { expected: file.paths(), has_existed: true, ..Known::default() };
         Self {
@@ -210,7 +211,8 @@ impl Run {
         let is_allowed = flags.contains(&"--allow-missing")
             || flags.contains(&"--yes") && !self.is_protected(&stack);
         let status = || self.world.run(&["status", &stack]).stdout;
-        let (before, account) = (status(), self.world.path("another-account"));
+        let before = status();
+        let account = self.world.path("another-account");
         let mut command = self.world.command(&[operation, &stack]);
         let finished =
             self.world.finish(command.args(&flags).env("CLOUD_ROOT", &account).spawn().unwrap());
@@ -251,9 +253,11 @@ impl Run {
         let status = || self.world.run(&["status", "shop.staging"]).stdout;
         fs::write(self.world.path("present.json"), self.world.succeed(&["state", "export"]))
             .unwrap();
-        let (before, finished) = (status(), import("first.json", &flags));
+        let before = status();
+        let finished = import("first.json", &flags);
         self.log.push_str(&format!("\nimport {flags:?}\n{}", finished.text()));
-        let (is_success, is_undone) = (finished.code == Some(0), status() != before);
+        let is_success = finished.code == Some(0);
+        let is_undone = status() != before;
         let keeps_protection = known.is_protected && !flags.contains(&"--end-protection");
         assert!(!(is_success && keeps_protection), "{}\nit has ended the protection", self.log);
         let is_agreed = flags.contains(&"--yes") || !self.file.stops_on_unknown;
@@ -280,10 +284,12 @@ impl Run {
             fs::write(self.world.path("cloud").join(path), self.random.number().to_string())
                 .unwrap();
         }
-        let (step, before) = (self.choose(), self.world.data());
+        let step = self.choose();
+        let before = self.world.data();
         let _ = fs::remove_file(self.world.path("cloud/halfway"));
         let finished = self.execute(&step);
-        let (after, has_begun) = (self.world.data(), self.world.path("cloud/halfway").exists());
+        let after = self.world.data();
+        let has_begun = self.world.path("cloud/halfway").exists();
         self.log.push_str(&format!(
             "\n{:?}\n{step:?}\n{}exit: {:?}\n",
             self.file,
@@ -339,8 +345,10 @@ impl Run {
     /// Why this step must not have deleted or overwritten this file.
     fn broken_rule(&self, step: &Step, path: &str, finished: &Finished) -> Option<&'static str> {
         let parts: Vec<&str> = path.split('/').collect();
-        let (region, stack, is_backup, name) =
-            (parts[0], parts[1], parts[2] == "backups", parts[3]);
+        let region = parts[0];
+        let stack = parts[1];
+        let is_backup = parts[2] == "backups";
+        let name = parts[3];
         if ["backup", "refresh"].contains(&step.operation) {
             return Some("the command deletes nothing");
         }

@@ -137,7 +137,8 @@ fn without_providers_nothing_is_reported_as_done() {
 
 #[test]
 fn advice_fits_the_problem() {
-    let (authority, program) = (Authority::new(), for_linux(""));
+    let authority = Authority::new();
+    let program = for_linux("");
     let checkout = Checkout::trusting(&authority);
     checkout.lock(&entry_for(&program));
     let fresh = checkout.expect(1, "validate");

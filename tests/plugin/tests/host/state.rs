@@ -42,7 +42,8 @@ fn rescued(message: &str) -> String {
 #[test]
 fn two_checkouts_take_turns_on_one_server() {
     let Some((_postgres, url)) = server() else { return };
-    let (mut first, mut second) = (World::cloud(), World::cloud());
+    let mut first = World::cloud();
+    let mut second = World::cloud();
     first.set("COUNTERPART_STATE", &url);
     // The second checkout knows the server from the file, and reaches the same cloud.
     let configuration = fs::read_to_string(second.path("counterpart.yaml")).unwrap();
@@ -145,7 +146,8 @@ fn a_result_survives_the_loss_of_the_server() {
 #[test]
 fn a_result_survives_a_full_disk() {
     let world = World::live_cloud();
-    let (apply, mut shell) = (world.command(APPLY), Command::new("sh"));
+    let apply = world.command(APPLY);
+    let mut shell = Command::new("sh");
     shell
         .args(["-c", "trap '' XFSZ; exec \"$@\"", "-"])
         .arg(apply.get_program())
@@ -264,7 +266,8 @@ fn the_password_of_the_state_is_never_printed() {
     // A folder without the socket of a server.
     let socket = world.folder.path().to_str().unwrap().replace('/', "%2F");
     let url = format!("postgres://team:{PASSWORD}@{socket}/state");
-    let (joined, mistyped) = (format!("--stat={url}"), url.replace("postgres:", "postgre:"));
+    let joined = format!("--stat={url}");
+    let mistyped = url.replace("postgres:", "postgre:");
     world.refuse(&["stacks", "--state", &url], 1, &["postgres://team@"]);
     for command in
         [&["status", &url][..], &["stacks", &url], &["state", "export", &url], &["stacks", &joined]]
@@ -292,8 +295,8 @@ fn git_ignores_the_state() {
 /// Its rows lack the facts that the host now stores, which only the history tells.
 #[test]
 fn a_released_state_keeps_its_meaning_through_an_export() {
-    let (world, sample) =
-        (World::cloud(), root().join("tests/compatibility/fixtures/f3c8d93/data/plugins"));
+    let world = World::cloud();
+    let sample = root().join("tests/compatibility/fixtures/f3c8d93/data/plugins");
     for name in ["counterpart.yaml", ".counterpart/stacks.db"] {
         fs::copy(sample.join(name), world.path(name)).unwrap();
         fs::set_permissions(world.path(name), fs::Permissions::from_mode(0o600)).unwrap();

@@ -59,7 +59,8 @@ impl Project {
     /// Starts an `apply`, and returns when it has created the resource `after` and waits in a
     /// provisioner.
     fn apply_up_to(&self, after: &str) -> Child {
-        let (reached, open) = (self.world.path("reached"), self.world.path("module/open"));
+        let reached = self.world.path("reached");
+        let open = self.world.path("module/open");
         let script = format!(
             "touch {}; until [ -e {} ]; do sleep 0.05; done",
             reached.display(),
@@ -139,7 +140,8 @@ fn a_database_is_created_changed_protected_restored_and_destroyed() {
         return;
     };
     let mut settings = use_database_module(&mut project, &postgres);
-    let (project, owner) = (&project, postgres.url_for("shop", PASSWORD, "shop"));
+    let project = &project;
+    let owner = postgres.url_for("shop", PASSWORD, "shop");
     let admin = |sql: &str| postgres.query(&postgres.url(), sql).unwrap();
     let limit = || admin("SELECT datconnlimit FROM pg_database WHERE datname = 'shop'");
     project.configure("{}", &settings);
@@ -266,7 +268,8 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
 #[test]
 fn changes_that_differ_from_their_preview_are_refused() {
     let Some(mut project) = Project::new() else { return };
-    let (input, tofu) = (project.world.path("input"), project.world.path("changing-tofu"));
+    let input = project.world.path("input");
+    let tofu = project.world.path("changing-tofu");
     let script = format!(
         "#!/bin/sh\necho more >>'{}'\nexec '{}' \"$@\"\n",
         input.display(),

@@ -104,7 +104,8 @@ impl World {
 
     /// Signs and installs a provider, and returns what that has created.
     fn install(&self, provider: &Path) -> Vec<Item> {
-        let (authority, bytes) = (Authority::new(), fs::read(provider).unwrap());
+        let authority = Authority::new();
+        let bytes = fs::read(provider).unwrap();
         fs::write(self.path("trust-root.json"), authority.trust_root()).unwrap();
         fs::write(self.path("provider.sigstore.json"), authority.sign(&bytes, SIGNER)).unwrap();
         self.succeed(&[
@@ -231,7 +232,8 @@ pub(crate) fn check_no_secret(text: &str) {
 /// Only the configuration, the executable and the database of states may contain secrets.
 fn check_files(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let (path, name) = (entry.path(), entry.file_name().into_string().unwrap());
+        let path = entry.path();
+        let name = entry.file_name().into_string().unwrap();
         if path.is_dir() {
             check_files(&path);
         } else if [".db", ".db-wal"].iter().any(|end| name.ends_with(end)) {
@@ -251,7 +253,8 @@ fn check_files(folder: &Path) {
 
 /// Reads the standard error of a running program up to this text, and no further.
 pub(crate) fn read_until(program: &mut Child, text: &str) {
-    let (mut seen, mut byte) = (String::new(), [0]);
+    let mut seen = String::new();
+    let mut byte = [0];
     while !seen.ends_with(text) {
         assert_eq!(
             program.stderr.as_mut().unwrap().read(&mut byte).unwrap(),

@@ -24,7 +24,8 @@ fn download(folder: &Folder, program: &[u8], signer: Signer<'_>) -> PathBuf {
 
 #[tokio::test]
 async fn an_installed_provider_starts() {
-    let (folder, program) = (Folder::new(), provider(""));
+    let folder = Folder::new();
+    let program = provider("");
     let path = download(&folder, &program, SIGNER);
     assert_eq!(folder.launcher.signer(&path).await.unwrap(), signer());
     let (id, provider) = folder.launcher.install(&path, signer()).await.unwrap();
@@ -79,7 +80,8 @@ async fn installations_at_the_same_time_keep_all_entries() {
 
 #[tokio::test]
 async fn a_new_version_must_be_semantic() {
-    let (folder, program) = (Folder::new(), provider("version dev build"));
+    let folder = Folder::new();
+    let program = provider("version dev build");
     let path = download(&folder, &program, SIGNER);
     let error = folder.launcher.install(&path, signer()).await.unwrap_err().to_string();
     assert!(error.contains("its version `dev build` is not a semantic version"), "{error}");

@@ -88,7 +88,8 @@ async fn a_released_lock_file_keeps_its_entries_when_another_is_removed() {
 
 #[tokio::test]
 async fn macos_is_another_name_of_darwin() {
-    let (folder, mut entry) = (Folder::new(), entry(&"a".repeat(64)));
+    let folder = Folder::new();
+    let mut entry = entry(&"a".repeat(64));
     entry["sha256"] = json!({ "macos/arm64": "a".repeat(64) });
     folder.lock(&entry);
     let locked = folder.launcher.lock_file().unwrap().providers.into_values().next().unwrap();

@@ -14,7 +14,8 @@ const COUNT: u64 = 250;
 /// Changes, removes, repeats or exchanges a part of the text. `other` is a valid text of an
 /// attacker.
 fn damage(random: &mut Random, text: &[u8], other: &[u8]) -> Vec<u8> {
-    let (start, length) = (random.below(text.len()), 1 + random.below(40));
+    let start = random.below(text.len());
+    let length = 1 + random.below(40);
     let end = text.len().min(start + length);
     let part = &text[start..end];
     let replacement = match random.below(6) {
@@ -62,7 +63,8 @@ fn installed() -> (Folder, [String; 2], [String; 2]) {
         identity: "mallory@example.com",
         issuer: "https://mallory.test",
     };
-    let (good, bad) = (&b"good"[..], &b"bad"[..]);
+    let good = &b"good"[..];
+    let bad = &b"bad"[..];
     let digests = [good, bad].map(sha256);
     let bundles = [AUTHORITY.sign(good, SIGNER), AUTHORITY.sign(bad, mallory)];
     folder.store(&digests[0], good, &bundles[0]);

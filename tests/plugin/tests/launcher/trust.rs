@@ -76,7 +76,8 @@ async fn changed_programs() {
     let attack = Attack::new();
     let changed = [&attack.program[..], b"\n"].concat();
     fs::write(&attack.executable, &changed).unwrap();
-    let (offered, required) = (sha256(&changed), &attack.digest);
+    let offered = sha256(&changed);
+    let required = &attack.digest;
     let expected = format!(
         "the executable has the SHA-256 digest {offered}, but the lock file requires {required}"
     );
@@ -211,7 +212,8 @@ async fn files_that_change_during_the_verification() {
     let folder = attack.folder.path.path().to_owned();
     let good = provider("");
     let executable = attack.folder.install(&good);
-    let (good_file, bad_file) = (folder.join("good"), folder.join("bad"));
+    let good_file = folder.join("good");
+    let bad_file = folder.join("bad");
     fs::write(&good_file, &good).unwrap();
     fs::write(&bad_file, &attack.program).unwrap();
     for file in [&good_file, &bad_file] {
@@ -230,7 +232,8 @@ async fn files_that_change_during_the_verification() {
             let _ = symlink(&bad_file, &next).and_then(|()| fs::rename(&next, &executable));
         }
     });
-    let (mut starts, mut last_start) = (0, Instant::now());
+    let mut starts = 0;
+    let mut last_start = Instant::now();
     while starts < 8 && last_start.elapsed() < PATIENCE {
         if let Ok(connection) = attack.folder.launcher.start("faulty", &[]).await {
             connection.stop().await;

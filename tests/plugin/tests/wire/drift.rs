@@ -61,7 +61,8 @@ fn load(version: &str, text: &str) -> Loaded {
 
 fn load_all(name: &str, version: &str, roots: &[&str], documents: Documents) -> Loaded {
     let roots: Vec<String> = roots.iter().map(ToString::to_string).collect();
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name, version, roots: &roots, documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     loaded.unwrap_or_else(|| panic!("{diagnostics:#?}"))

@@ -20,7 +20,8 @@ fn contract() -> PathBuf {
 }
 
 fn pool() -> DescriptorPool {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let roots = ["provider/v1/provider.proto".to_owned()];
     let documents = Documents::folder(contract(), "contracts/plugin");
     let request = Request { name: "plugin", version: "1.0.0", roots: &roots, documents };
@@ -109,7 +110,8 @@ fn sorted(folder: &Path) -> Vec<PathBuf> {
 
 #[tokio::test]
 async fn every_example_passes_in_both_directions() {
-    let (rig, pool) = (Rig::start().await, pool());
+    let rig = Rig::start().await;
+    let pool = pool();
     let service = pool.get_service_by_name("provider.v1.Provider").expect("the contract has it");
     let mut seen = BTreeSet::new();
     for folder in sorted(&contract().join("examples")) {

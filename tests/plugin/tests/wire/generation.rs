@@ -20,7 +20,8 @@ fn root() -> PathBuf {
 }
 
 fn load(name: &str, roots: &str, documents: Documents) -> Loaded {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name, version: "1.0.0", roots: &[roots.to_owned()], documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     loaded.unwrap_or_else(|| panic!("{diagnostics:#?}"))

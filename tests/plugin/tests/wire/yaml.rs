@@ -9,7 +9,8 @@ use serde_json::{Number, Value};
 pub(crate) fn read(file: &Path) -> Value {
     let text =
         std::fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let id = sources.add(file.display().to_string(), text);
     let source = sources.get(id);
     let document =

@@ -164,7 +164,8 @@ fn measure_operation(subjects: &[Subject], operation: Operation) -> Outcome {
     for (subject, total) in subjects.iter().zip(&totals) {
         let smallest =
             subjects.iter().zip(&totals).find(|(other, _)| other.name() == subject.name());
-        let (each, smallest) = (total.each(), smallest.map_or(*total, |(_, total)| *total).each());
+        let each = total.each();
+        let smallest = smallest.map_or(*total, |(_, total)| *total).each();
         let Cost { server, postgres, spicedb, database_trips, spicedb_trips } = each;
         println!(
             "{:<11} {:<20} {:>8} {server:>7.0} {postgres:>10.0} {spicedb:>8.0} \

@@ -13,8 +13,8 @@ use crate::Outcome;
 pub(crate) async fn fill(path: &Path, bundles: u64) -> Outcome<Vec<Uuid>> {
     let store = Sqlite::open(path).await.map_err(|error| error.to_string())?;
     let declaration = declaration()?;
-    let (mut ids, mut relationships) =
-        (Vec::new(), vec!["platform:plexsphere#admin@user:ada".to_owned()]);
+    let mut ids = Vec::new();
+    let mut relationships = vec!["platform:plexsphere#admin@user:ada".to_owned()];
     let mut change = store.begin().await.map_err(|error| error.to_string())?;
     for number in 0..bundles {
         let new = bundle(number, &declaration)?;

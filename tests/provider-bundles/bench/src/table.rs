@@ -64,7 +64,8 @@ pub(crate) fn rows(operation: Operation, found: &[Found], budget: Budget) {
     let [few, many] = budget.sizes;
     for side in Side::ALL {
         if let (Some(few), Some(many)) = (of(few, side), of(many, side)) {
-            let (name, server) = (operation.name(), side.name());
+            let name = operation.name();
+            let server = side.name();
             println!(
                 "{name:<12} {:>8} {server:<22} CPU with {} bundles to CPU with {}: {:.2}",
                 "growth",
@@ -85,6 +86,7 @@ pub(crate) fn memory_head() {
 
 pub(crate) fn memory(bundles: u64, side: Side, at_rest: Memory, loaded: Memory) {
     let shown = |kilobytes: u64| format!("{} MB", kilobytes.div_ceil(1024));
-    let (rest, peak) = (shown(at_rest.resident), shown(loaded.peak));
+    let rest = shown(at_rest.resident);
+    let peak = shown(loaded.peak);
     println!("{:<12} {bundles:>8} {:<22} {rest:>10} {peak:>12}", "", side.name());
 }

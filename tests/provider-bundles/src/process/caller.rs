@@ -106,7 +106,8 @@ impl Caller {
             request = request.header("Content-Type", "application/json").body(body.to_string());
         }
         let response = request.send().await?;
-        let (status, headers) = (response.status().as_u16(), response.headers().clone());
+        let status = response.status().as_u16();
+        let headers = response.headers().clone();
         let answer = Answer { status, headers, text: response.text().await? };
         self.known.cursor(target, &answer.json());
         Ok(answer)

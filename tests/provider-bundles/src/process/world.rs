@@ -323,8 +323,8 @@ pub fn run(command: &mut Command) -> (Option<i32>, String) {
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
     let since = Instant::now();
     // The process would block if nobody read from a full pipe.
-    let (mut out, mut err) =
-        (child.stdout.take().expect("it is piped"), child.stderr.take().expect("it is piped"));
+    let mut out = child.stdout.take().expect("it is piped");
+    let mut err = child.stderr.take().expect("it is piped");
     let reading =
         [std::thread::spawn(move || read(&mut out)), std::thread::spawn(move || read(&mut err))];
     let code = loop {

@@ -59,7 +59,8 @@ impl People {
     /// Never: the secret is long enough.
     #[must_use]
     pub fn token_of(&self, name: &str, principal_type: PrincipalType) -> String {
-        let (from, ttl) = (SystemTime::now(), Duration::from_hours(1));
+        let from = SystemTime::now();
+        let ttl = Duration::from_hours(1);
         let secret = Secret::parse(SECRET).expect("a secret");
         mint(&secret, &self.expected, &Grant { subject: name, principal_type, from, ttl })
     }

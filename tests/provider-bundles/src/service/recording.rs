@@ -17,7 +17,8 @@ pub struct Recording<C> {
 
 impl<C> Recording<C> {
     pub fn new(inner: C) -> Self {
-        let (unavailable, left) = (AtomicBool::new(false), AtomicUsize::new(usize::MAX));
+        let unavailable = AtomicBool::new(false);
+        let left = AtomicUsize::new(usize::MAX);
         Self { inner, asked: Mutex::default(), unavailable, left }
     }
     pub fn inner(&self) -> &C {

@@ -62,7 +62,8 @@ impl World {
     pub async fn on(database: Database, folder: TempDir) -> Self {
         let kept =
             PersistentGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
-        let (store, checker) = (Faulty::new(database), Arc::new(Recording::new(kept)));
+        let store = Faulty::new(database);
+        let checker = Arc::new(Recording::new(kept));
         let people = People::in_folder(folder.path());
         let service = compose(&store, &checker, &people, KEY);
         let world = Self { store, checker, people, service, folder };

@@ -133,7 +133,8 @@ fn subject(random: &mut Random, subjects: &[String]) -> String {
 
 /// Adds a chain of objects through relations that can follow each other, with a user at its end.
 fn chain(random: &mut Random, world: &mut World, relations: &Relations) {
-    let (mut at, length) = (format!("{}:o0", random.one(&TYPES)), 20 + random.below(34));
+    let mut at = format!("{}:o0", random.one(&TYPES));
+    let length = 20 + random.below(34);
     for step in 0..length {
         let of = at.split(':').next().unwrap_or_default().to_owned();
         let ways: Vec<(&String, &String)> = relations

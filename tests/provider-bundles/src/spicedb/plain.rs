@@ -118,7 +118,8 @@ impl<'a> Plain<'a> {
                 self.decide(&answers, Answer::No, Answer::Yes)
             }
             Term::Less(from, what) => {
-                let (from, what) = (self.term(object, from, depth), self.term(object, what, depth));
+                let from = self.term(object, from, depth);
+                let what = self.term(object, what, depth);
                 match (from, what) {
                     (Answer::No, Answer::Deep) if self.rule == Rule::Decides => Answer::No,
                     (Answer::Deep, _) | (_, Answer::Deep) => Answer::Deep,

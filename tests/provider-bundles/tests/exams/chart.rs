@@ -120,8 +120,8 @@ async fn two_replicas_start_from_the_rendered_settings() {
     let (first, second) = tokio::join!(node.start("first"), node.start("second"));
 
     let token = world.done(&["token", "--subject", "ada", "--jwt-issuer", ISSUER]);
-    let (one, other) =
-        (first.caller.with_token(token.trim()), second.caller.with_token(token.trim()));
+    let one = first.caller.with_token(token.trim());
+    let other = second.caller.with_token(token.trim());
     let id = one.create(BUNDLES, bundle("shop", 1)).await;
     assert_eq!(other.get(&format!("{BUNDLES}/{id}")).await.status, 200);
     let log = read("first.log");
@@ -144,12 +144,11 @@ struct Pod {
 
 impl Node<'_> {
     async fn start(&self, name: &str) -> Pod {
-        let (spec, address) = (self.release.pod(), reserve_address());
+        let spec = self.release.pod();
+        let address = reserve_address();
         let container = &spec["containers"][0];
-        let (image, folder) = (
-            Image::read(&root().join(SERVICE).join("Containerfile"), &root()),
-            self.world.file(name),
-        );
+        let image = Image::read(&root().join(SERVICE).join("Containerfile"), &root());
+        let folder = self.world.file(name);
         image.unpack(&folder);
         for mount in items(&container["volumeMounts"]) {
             let volume = items(&spec["volumes"])

@@ -121,7 +121,8 @@ async fn the_command_and_everything_that_it_prints_work() {
     if component("COUNTERPART_CURL").is_none() {
         return;
     }
-    let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
+    let folder = tempfile::tempdir().unwrap();
+    let address = reserve_address().to_string();
     let data = folder.path().join("data");
     let up = Up::start(&address, &data, &[]);
     assert!(
@@ -174,7 +175,8 @@ async fn two_replicas_start_on_both_engines_and_keep_their_data() {
     {
         return;
     }
-    let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
+    let folder = tempfile::tempdir().unwrap();
+    let address = reserve_address().to_string();
     let data = folder.path().join("data");
     for created in ["201", "409"] {
         let up = Up::start(&address, &data, &["--postgres", "--spicedb"]);

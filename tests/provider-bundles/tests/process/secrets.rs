@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 #[test]
 fn logs_with_secrets_and_empty_logs_are_detected() {
-    let (known, folder) = (Known::default(), tempfile::tempdir().unwrap());
+    let known = Known::default();
+    let folder = tempfile::tempdir().unwrap();
     known.secret("the-secret");
     known.token("the-head.the-claims.the-signature");
     known.cursor_keys("kid:the-key-of-cursors\n");

@@ -140,7 +140,8 @@ async fn operations_can_be_disabled() {
 #[tokio::test]
 async fn requests_need_exactly_one_bearer_token() {
     let world = World::new().await;
-    let (token, path) = (world.people.token("ada"), "/v1/clouds");
+    let token = world.people.token("ada");
+    let path = "/v1/clouds";
     let get = |authorization: &str| {
         HttpMessage::request("GET", path).with("Authorization", authorization)
     };

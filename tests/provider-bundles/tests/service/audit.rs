@@ -91,7 +91,8 @@ async fn each_success_is_one_audit_entry() {
     );
     let cloud = world.cloud(attached("shop", &id)).await;
     expect("cloud.create CreateCloud", "user:ada", &format!("cloud:{cloud}"), None, "");
-    let (own, object) = (format!("provider_bundle:{id}"), format!("cloud:{cloud}"));
+    let own = format!("provider_bundle:{id}");
+    let object = format!("cloud:{cloud}");
     world.grant(&format!("{own}#viewer@service_identity:bot")).await;
 
     let path = format!("/v1/provider-bundles/{}", id.to_uppercase());

@@ -124,9 +124,12 @@ async fn minted(service: &Service, world: &World, who: &str, path: &str) -> Stri
 
 /// Prepares forged cursors for a listing that Ada requests.
 async fn forge(stage: &Stage, operation: Operation) -> Forge {
-    let (world, path) = (&stage.world, operation.path(&stage.bundle));
-    let (mut own, mut foreign) = (Vec::new(), Vec::new());
-    let (false_key, new_key) = (world.with_keys(FALSE_KEY), world.with_keys(NEW_KEY));
+    let world = &stage.world;
+    let path = operation.path(&stage.bundle);
+    let mut own = Vec::new();
+    let mut foreign = Vec::new();
+    let false_key = world.with_keys(FALSE_KEY);
+    let new_key = world.with_keys(NEW_KEY);
     for _ in 0..8 {
         own.push(minted(&world.service, world, "ada", &path).await);
         for service in [&false_key, &new_key] {
@@ -157,10 +160,12 @@ async fn tried(name: &str) {
     let stage = Stage::new().await;
     let operation =
         OPERATIONS.into_iter().find(|operation| operation.name == name).expect("an operation");
-    let (path, mut forge) = (operation.path(&stage.bundle), forge(&stage, operation).await);
+    let path = operation.path(&stage.bundle);
+    let mut forge = forge(&stage, operation).await;
     let request = stage.world.request("ada", "GET", &path);
     stage.world.forget();
-    let (mut tries, mut foreign) = (0, 0);
+    let mut tries = 0;
+    let mut foreign = 0;
     while tries < forgeries() {
         let (text, code) = forge.forged();
         if forge.own.contains(&text) {
@@ -254,11 +259,10 @@ async fn cursor_keys_can_be_rotated() {
         world.bundle(bundle(slug)).await;
     }
     let path = "/v1/provider-bundles";
-    let (both, new) = (world.with_keys(&format!("{NEW_KEY}\n{KEY}")), world.with_keys(NEW_KEY));
-    let (old_cursor, new_cursor) = (
-        minted(&world.service, &world, "ada", path).await,
-        minted(&both, &world, "ada", path).await,
-    );
+    let both = world.with_keys(&format!("{NEW_KEY}\n{KEY}"));
+    let new = world.with_keys(NEW_KEY);
+    let old_cursor = minted(&world.service, &world, "ada", path).await;
+    let new_cursor = minted(&both, &world, "ada", path).await;
     for (service, cursor, status) in [
         (&both, &old_cursor, 200),
         (&both, &new_cursor, 200),
@@ -274,7 +278,8 @@ async fn cursor_keys_can_be_rotated() {
 
 /// All cursors of a listing with one row on each page.
 async fn all(world: &World, who: &str, path: &str) -> Vec<(String, HttpMessage)> {
-    let (mut cursors, mut query) = (Vec::new(), String::new());
+    let mut cursors = Vec::new();
+    let mut query = String::new();
     loop {
         let page = world.get(who, &format!("{path}?limit=1{query}")).await;
         assert_eq!(page.status(), 200, "{page:?}");
@@ -295,7 +300,8 @@ async fn a_cursor_does_not_reveal_its_position() {
         world.cloud(counterpart_provider_bundles_tests::service::own(slug)).await;
     }
     for path in ["/v1/provider-bundles", "/v1/clouds"] {
-        let (first, second) = (all(&world, "eve", path).await, all(&world, "eve", path).await);
+        let first = all(&world, "eve", path).await;
+        let second = all(&world, "eve", path).await;
         assert_eq!(first.len(), 3, "one behind each row but the last");
         for (index, (cursor, page)) in first.iter().enumerate() {
             assert_eq!(page.json()["items"], json!([]), "eve sees none of them");

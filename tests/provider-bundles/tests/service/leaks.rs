@@ -36,7 +36,8 @@ async fn given(world: &World, request: HttpMessage, id: &str) -> Given {
     let before = world.log().await.len();
     world.forget();
     let answer = exchange(world.serve(), &request.with("X-Request-Id", "the-same")).await;
-    let (asked, read) = (world.checker.taken(), world.store.taken());
+    let asked = world.checker.taken();
+    let read = world.store.taken();
     let correlation_id = answer.json()["correlation_id"].as_str().unwrap_or_default().to_owned();
     assert_eq!(
         (answer.status(), &*answer.code(), correlation_id.len()),
@@ -80,10 +81,10 @@ fn requests(world: &World, who: &str, operation: Operation, id: &str) -> Vec<Htt
 /// may not see.
 async fn world() -> (World, String, String) {
     let world = World::new().await;
-    let (foreign, own_bundle) =
-        (world.bundle(bundle("foreign")).await, world.bundle(bundle("mine")).await);
-    let (foreign_cloud, own_cloud) =
-        (world.cloud(attached("foreign", &foreign)).await, world.cloud(own("mine")).await);
+    let foreign = world.bundle(bundle("foreign")).await;
+    let own_bundle = world.bundle(bundle("mine")).await;
+    let foreign_cloud = world.cloud(attached("foreign", &foreign)).await;
+    let own_cloud = world.cloud(own("mine")).await;
     for relationship in [
         format!("provider_bundle:{own_bundle}#bundle_admin@user:mia"),
         format!("cloud:{own_cloud}#cloud_admin@user:mia"),
@@ -141,10 +142,8 @@ async fn missing_permissions_are_named_only_for_visible_objects() {
     let (world, foreign, _) = world().await;
     let checks = |operation: &str, who: &str, asked: &[String]| {
         let weaker = operation != "GetProviderBundle" && operation != "ListProviderBundleVersions";
-        let (manage, observe) = (
-            format!("user:{who} manage provider_bundle"),
-            format!("user:{who} observe provider_bundle"),
-        );
+        let manage = format!("user:{who} manage provider_bundle");
+        let observe = format!("user:{who} observe provider_bundle");
         let expected = if weaker { vec![manage, observe] } else { vec![observe] };
         assert_eq!(asked, expected, "{operation}");
     };
@@ -198,7 +197,8 @@ async fn listings_contain_only_visible_objects() {
     let (world, ..) = world().await;
     let empty = World::new().await;
     for path in ["/v1/provider-bundles", "/v1/clouds"] {
-        let (some, none) = (world.get("eve", path).await, empty.get("eve", path).await);
+        let some = world.get("eve", path).await;
+        let none = empty.get("eve", path).await;
         assert_eq!((some.status(), &some.body), (200, &none.body), "{path}");
         assert_eq!(none.json(), json!({ "items": [] }), "{path}");
         let own = world.get("mia", path).await.json();

@@ -33,9 +33,11 @@ async fn check(stage: &Stage, draft: &Draft, spoilt: &[&Trouble]) -> Result<(), 
 #[tokio::test]
 async fn the_first_of_two_problems_is_reported() {
     let stage = Stage::new().await;
-    let (mut pairs, mut wrong) = (0, Vec::new());
+    let mut pairs = 0;
+    let mut wrong = Vec::new();
     for operation in OPERATIONS {
-        let (draft, troubles) = (Draft::new(operation, &stage), troubles(operation));
+        let draft = Draft::new(operation, &stage);
+        let troubles = troubles(operation);
         for (index, earlier) in troubles.iter().enumerate() {
             let rest = troubles.get(index + 1..).unwrap_or_default();
             for later in rest.iter().filter(|later| earlier.goes_with(later)) {
@@ -53,7 +55,8 @@ async fn the_first_of_many_problems_is_reported() {
     let stage = Stage::new().await;
     let mut wrong = Vec::new();
     for operation in OPERATIONS {
-        let (draft, troubles) = (Draft::new(operation, &stage), troubles(operation));
+        let draft = Draft::new(operation, &stage);
+        let troubles = troubles(operation);
         for index in 0..troubles.len() {
             let mut spoilt: Vec<&Trouble> = Vec::new();
             for trouble in troubles.iter().skip(index) {

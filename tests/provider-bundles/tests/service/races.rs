@@ -10,7 +10,8 @@ use uuid::Uuid;
 /// Sends a patch, and another one between its read and its write. Returns the response to the first
 /// and the status of the second.
 async fn race(world: &World, path: &str, mine: &Value, theirs: &Value) -> (HttpMessage, u16) {
-    let (service, rival) = (world.service.clone(), world.request("zoe", "PATCH", path));
+    let service = world.service.clone();
+    let rival = world.request("zoe", "PATCH", path);
     let rival = rival.with_json("application/json", theirs);
     let (sender, receiver) = tokio::sync::oneshot::channel();
     world.store.before_change(async move {
@@ -33,8 +34,8 @@ async fn a_conflicting_patch_is_stale() {
         (format!("/v1/provider-bundles/{bundle}"), "provider_bundle_stale"),
         (format!("/v1/clouds/{cloud}"), "cloud_stale"),
     ] {
-        let (mine, theirs) =
-            (json!({ "display_name": "Mine" }), json!({ "display_name": "Theirs" }));
+        let mine = json!({ "display_name": "Mine" });
+        let theirs = json!({ "display_name": "Theirs" });
         let (answer, rival) = race(&world, &path, &mine, &theirs).await;
         assert_eq!(rival, 200, "{path}");
         check_problem(&path, &answer, &path, code);
@@ -101,7 +102,8 @@ async fn a_bundle_that_is_deleted_before_its_page_is_read_is_not_found() {
     let world = World::new().await;
     for list in ["versions", "clouds"] {
         let path = format!("/v1/provider-bundles/{}", world.bundle(bundle("aws")).await);
-        let (service, delete) = (world.service.clone(), world.request("ada", "DELETE", &path));
+        let service = world.service.clone();
+        let delete = world.request("ada", "DELETE", &path);
         world.store.before_change(async move {
             assert_eq!(
                 counterpart_provider_bundles_tests::service::send(&service, &delete).await.status(),

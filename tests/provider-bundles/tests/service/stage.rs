@@ -36,7 +36,8 @@ pub(crate) struct Stage {
 impl Stage {
     pub(crate) async fn new() -> Self {
         let world = World::new().await;
-        let (bundle_id, gone) = (history(&world, "aws").await, history(&world, "gone").await);
+        let bundle_id = history(&world, "aws").await;
+        let gone = history(&world, "gone").await;
         let free = world.bundle(bundle("free")).await;
         let mut hetzner = bundle("other");
         hetzner["provider"] = json!("hetzner");
@@ -60,7 +61,8 @@ impl Stage {
         }
         let created = world.create("/v1/provider-bundles", bundle("hidden")).await;
         let hidden = created.json()["id"].as_str().expect("an id").to_owned();
-        let (lit, dark) = (world.serve(), serve(world.dark()));
+        let lit = world.serve();
+        let dark = serve(world.dark());
         let [gone_cloud, _] = last;
         Self {
             world,

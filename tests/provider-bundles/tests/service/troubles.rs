@@ -78,8 +78,8 @@ pub(crate) fn troubles(operation: Operation) -> Vec<Trouble> {
 }
 
 fn before_the_gate(row: &mut Row) {
-    let (name, dark) =
-        (row.operation.name, row.of("provider_bundles_not_provisioned", "clouds_not_provisioned"));
+    let name = row.operation.name;
+    let dark = row.of("provider_bundles_not_provisioned", "clouds_not_provisioned");
     let id = row.of("invalid_provider_bundle_id", "invalid_cloud_id");
     row.add("nobody calls", "unauthenticated", &["caller"], |draft, _| draft.caller = None);
     row.add("it is dark", dark, &[], |draft, _| draft.is_dark = true).saying(name);
@@ -135,10 +135,8 @@ fn of_a_creation(row: &mut Row) {
     row.add("no change begins", "internal", &["store"], |draft, _| {
         draft.fault = Some(Fault::Begin)
     });
-    let (taken, conflict) = (
-        row.of("provider_bundle_slug_conflict", "cloud_slug_conflict"),
-        row.of("provider_bundle_conflict", "cloud_conflict"),
-    );
+    let taken = row.of("provider_bundle_slug_conflict", "cloud_slug_conflict");
+    let conflict = row.of("provider_bundle_conflict", "cloud_conflict");
     row.add("the slug is taken", taken, &["last"], |draft, _| {
         draft.set("slug", if draft.operation.is_of_clouds() { "one" } else { "aws" });
     });

@@ -223,7 +223,8 @@ async fn names_are_trimmed() {
 #[tokio::test]
 async fn the_largest_bundle_fits_unless_it_is_escaped() {
     let world = World::new().await;
-    let (raw, limit) = (largest_bundle().to_string(), 8192);
+    let raw = largest_bundle().to_string();
+    let limit = 8192;
     assert!(raw.len() <= limit, "{} bytes", raw.len());
     let escaped = raw.replace('\u{1F30D}', r"\ud83c\udf0d");
     assert!(escaped.len() > limit, "{} bytes", escaped.len());
@@ -279,7 +280,8 @@ async fn content_creates_a_version_and_a_name_does_not() {
     let path = created.header("location").expect("a place").to_owned();
     let whole = bundle("aws");
     let version = |body: Value| {
-        let (world, path) = (&world, &path);
+        let world = &world;
+        let path = &path;
         async move { world.ask("zoe", "PATCH", path, body).await.json()["latest_version"].clone() }
     };
     let packages = json!({ "provider_packages": whole["provider_packages"] });
@@ -295,7 +297,8 @@ async fn content_creates_a_version_and_a_name_does_not() {
         .flatten()
         .map(|own| (&own["version"], &own["created_by"]))
         .collect();
-    let (zoe, ada) = (json!("user:zoe"), json!("user:ada"));
+    let zoe = json!("user:zoe");
+    let ada = json!("user:ada");
     assert_eq!(shown, [(&json!(3), &zoe), (&json!(2), &zoe), (&json!(1), &ada)]);
 }
 

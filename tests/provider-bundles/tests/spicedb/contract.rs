@@ -30,7 +30,8 @@ impl Both {
         for line in lines {
             let one: Relationship = line.parse().expect("a relationship");
             if self.graph.touch(&one).expect("the schema admits it") {
-                let (object, subject) = (one.object().to_string(), one.subject().to_string());
+                let object = one.object().to_string();
+                let subject = one.subject().to_string();
                 written.push(Question { object, name: one.relation().to_owned(), subject });
             }
         }
@@ -39,8 +40,8 @@ impl Both {
 
     /// Performs a check in both, which must agree, and returns the result.
     async fn ask(&mut self, question: Question) -> Answer {
-        let (subject, object) =
-            (question.subject.parse().expect("one"), question.object.parse().expect("one"));
+        let subject = question.subject.parse().expect("one");
+        let object = question.object.parse().expect("one");
         let ours = match check(&self.graph, &subject, &object, &question.name)
             .expect("the schema answers")
         {
@@ -130,7 +131,8 @@ async fn spicedb_still_confuses_two_permissions() {
     both.touch(&["folder:plans#aaa@user:ada".to_owned()]).await;
     assert_eq!(both.ask(question("user:ada", "one", "folder:plans")).await, Answer::Yes);
     let two = question("user:ada", "two", "folder:plans");
-    let (ada, plans) = (two.subject.parse().expect("one"), two.object.parse().expect("one"));
+    let ada = two.subject.parse().expect("one");
+    let plans = two.object.parse().expect("one");
     assert_eq!(check(&both.graph, &ada, &plans, "two"), Ok(Decision::NotHeld));
     assert_eq!(both.server.ask(&two).await, Answer::Yes);
 }
@@ -143,7 +145,8 @@ fn lines(random: &mut Random, graph: &Graph) -> Vec<String> {
         for relation in schema.members(object_type) {
             for subject in schema.subjects(object_type, relation) {
                 for _ in 0..2 {
-                    let (id, by) = (random.below(3), random.below(4));
+                    let id = random.below(3);
+                    let by = random.below(4);
                     let (of, tail) = subject.split_once('#').unwrap_or((&subject, ""));
                     let by = if of == object_type { id + 1 } else { by };
                     let tail = if tail.is_empty() { String::new() } else { format!("#{tail}") };

@@ -91,7 +91,8 @@ async fn spicedb_has_the_same_results() {
 async fn compare_world(server: &mut Server, seed: u64, mut tally: Tally) -> Tally {
     let mut random = Random::new(seed);
     let types = draw::types(&mut random);
-    let (text, ours) = (types.to_string(), Schema::parse(&types.to_string()));
+    let text = types.to_string();
+    let ours = Schema::parse(&types.to_string());
     server.clear(&TYPES).await;
     let theirs = server.schema(&text).await;
     assert_eq!(ours.is_ok(), theirs.is_ok(), "seed {seed}: {ours:?}\n{theirs:?}\n{text}");
@@ -171,7 +172,8 @@ async fn compare(
             subject: subject.clone(),
         }));
     }
-    let (all, mut cost) = (questions.len(), Cost::new(world));
+    let all = questions.len();
+    let mut cost = Cost::new(world);
     questions.retain(|question| cost.of(&question.object, &question.name) <= STEPS);
     tally.avoided += all - questions.len();
     let theirs = server.ask_all(&questions).await;

@@ -110,7 +110,9 @@ async fn undocumented_responses() {
 
 #[tokio::test]
 async fn responses_that_violate_the_contract() {
-    let (mut unknown, mut wrong, mut pair) = (found().json(), found().json(), found().json());
+    let mut unknown = found().json();
+    let mut wrong = found().json();
+    let mut pair = found().json();
     unknown["colour"] = json!("green");
     wrong["slug"] = json!("Not A Slug");
     pair.as_object_mut().expect("a Cloud").remove("provider_bundle_version");

@@ -45,7 +45,8 @@ fn json_of(request: HttpMessage, body: &serde_json::Value) -> HttpMessage {
 
 /// A scene and a request with this problem and no other. `None` if the operation cannot have it.
 async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> {
-    let (mut scene, request) = (Scene::success(operation), good(operation));
+    let mut scene = Scene::success(operation);
+    let request = good(operation);
     let is_patch = request.method() == "PATCH";
     let request = match cause {
         Cause::Parameter(name @ "id") => put(request, name, "aws-europe"),
@@ -121,7 +122,8 @@ fn check(name: &str, answer: &HttpMessage, prepared: &PreparedResponse, path: &s
 
 #[tokio::test]
 async fn every_documented_failure_can_be_provoked() {
-    let (mut provoked, mut left) = (0, Vec::new());
+    let mut provoked = 0;
+    let mut left = Vec::new();
     for operation in surface().operations {
         for (cause, index) in causes(operation) {
             let name = format!("{} {cause:?}", operation.id);

@@ -45,7 +45,8 @@ async fn only_retryable_problems_are_retried() {
         let start = Instant::now();
         let status = ask(&scene, &good(&example.operation)).await;
         assert_eq!(status, example.status, "{}/{}", example.operation, example.case);
-        let (times, waited) = (scene.origin.requests().len(), start.elapsed());
+        let times = scene.origin.requests().len();
+        let waited = start.elapsed();
         let expected = if code == "authz_unavailable" {
             (4, Duration::from_secs(3))
         } else {

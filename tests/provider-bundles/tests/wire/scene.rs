@@ -47,7 +47,8 @@ impl Scene {
     pub(crate) fn new(origin: Origin) -> Self {
         let mut client = ClientOptions::default();
         client.retries = false;
-        let (journal, options) = (Journal::default(), Options::default());
+        let journal = Journal::default();
+        let options = Options::default();
         Self {
             origin,
             behavior: Behavior::Normal,

@@ -65,7 +65,8 @@ pub(crate) struct Cloud {
 
 impl Cloud {
     fn respond(&mut self, request: &HttpMessage) -> HttpMessage {
-        let (path, body) = (request.path(), request.json());
+        let path = request.path();
+        let body = request.json();
         match self.fault {
             _ if !["/plan", "/apply", "/inspect"].contains(&path) => {
                 return HttpMessage::response(404);
@@ -131,7 +132,8 @@ impl Cloud {
             change["environment"],
             change["id"]
         ]);
-        let (name, spec) = (name.to_string(), &change["spec"]);
+        let name = name.to_string();
+        let spec = &change["spec"];
         let present = self.disks.get(&name).cloned();
         let is_known = !change["unresolvedFields"].as_array().unwrap().contains(&json!("engine"));
         let kept =
@@ -167,7 +169,8 @@ impl Cloud {
                 self.disks.insert(name, Disk { data, spec: spec.clone() });
                 ("succeeded", "done".to_owned(), json!({ "data": data, "host": self.host }))
             };
-        let (id, environment) = (&change["id"], &change["environment"]);
+        let id = &change["id"];
+        let environment = &change["environment"];
         json!({ "id": id, "environment": environment, "outcome": outcome, "description": description, "outputs": outputs })
     }
 }

@@ -12,7 +12,8 @@ fn the_commands_of_the_documentation_print_what_it_shows() {
     let provisioner = world.serve(&[]);
     let path =
         format!("{}:{}", control().parent().unwrap().display(), std::env::var("PATH").unwrap());
-    let (mut output, mut compared) = (String::new(), 0);
+    let mut output = String::new();
+    let mut compared = 0;
     for block in markdown::blocks(&page) {
         match block.head.split_once(' ') {
             Some(("yaml", name)) => {

@@ -50,7 +50,8 @@ fn python() {
 
 /// Runs the kit against a variant of the provisioner in Python.
 fn check_variant(flag: &str, rules: &[&str]) -> Option<Report> {
-    let (python, world) = (component("COUNTERPART_PYTHON")?, World::new(""));
+    let python = component("COUNTERPART_PYTHON")?;
+    let world = World::new("");
     let provisioner = Provisioner::start(
         Command::new(python).arg(source("provisioner.py")).arg(flag),
         &world.file("serve.log"),

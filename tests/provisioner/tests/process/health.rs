@@ -63,8 +63,8 @@ fn another_server_is_a_question() {
 #[test]
 fn a_provisioner_that_is_down_or_elsewhere_is_a_failure() {
     let site = Site::applied(&["db"]);
-    let (catalogue, address) =
-        (site.world.read("catalogue.yaml"), site.origin.address().to_string());
+    let catalogue = site.world.read("catalogue.yaml");
+    let address = site.origin.address().to_string();
     let stopped = counterpart_test_support::ports::reserve_address().to_string();
     for wrong in [stopped, format!("{address}/wrong")] {
         site.world.write("catalogue.yaml", &catalogue.replace(&address, &wrong));

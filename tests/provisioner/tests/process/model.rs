@@ -97,7 +97,8 @@ impl Application {
             format!("{id}, settings: {{size: {size}, engine: {engine}}}{protected}")
         };
         let disks: Vec<String> = self.entries.iter().map(disk).collect();
-        let (environments, moved) = (self.environments.join(", "), self.moved.join(", "));
+        let environments = self.environments.join(", ");
+        let moved = self.moved.join(", ");
         let setting = if self.stops_on_unknown { "unknown-effects: stop" } else { "" };
         let rest = format!("environments: [{environments}]\nmoved: [{moved}]\n{setting}");
         site.declare(&disks.iter().map(String::as_str).collect::<Vec<_>>(), &rest);
@@ -159,7 +160,8 @@ impl Model {
                 }
             }
             (5, _) => {
-                let (one, other) = (&first.id, &second.id);
+                let one = &first.id;
+                let other = &second.id;
                 self.file.moved.push(format!(
                     "{{from: {one}, to: t}}, {{from: {other}, to: {one}}}, {{from: t, to: {other}}}"
                 ));
@@ -218,8 +220,8 @@ impl Model {
         fault: Option<Fault>,
     ) -> Run {
         file.write(&self.site);
-        let (before, log) =
-            (self.site.data(), File::create(self.site.world.file("apply.log")).unwrap());
+        let before = self.site.data();
+        let log = File::create(self.site.world.file("apply.log")).unwrap();
         let mut cloud = self.site.cloud();
         let disks = cloud.disks.clone();
         cloud.states_effects = self.wording == Wording::Statement;
@@ -349,7 +351,8 @@ impl Model {
     /// The provisioner finds none of the disks. Afterwards the operator returns to the right server
     /// and state.
     fn run_on_wrong_server(&mut self) {
-        let (names, disks) = (self.site.names(), std::mem::take(&mut self.site.cloud().disks));
+        let names = self.site.names();
+        let disks = std::mem::take(&mut self.site.cloud().disks);
         let flags = ["--yes", "--allow-missing", "--allow-unknown-effect"]
             .into_iter()
             .filter(|_| self.random.percent(50));

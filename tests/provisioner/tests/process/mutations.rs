@@ -86,7 +86,8 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
     let check_rule = |id: &str, level: Level| {
         let operation_limit = if id == "P-55" { "1s" } else { "5m" };
         let report = check(&World::new(""), &["--broken", id, "--slow=20ms"], operation_limit);
-        let (findings, check) = (report.findings(), report.check(id));
+        let findings = report.findings();
+        let check = report.check(id);
         println!("{id}: {findings:?}");
         let (code, result) = if level == Level::Must { (1, "fail") } else { (0, "warn") };
         assert_eq!(

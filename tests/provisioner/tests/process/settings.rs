@@ -133,7 +133,8 @@ fn large_settings_get_their_own_requests_or_an_error_with_their_position() {
     );
 
     // Aliases make the file small enough to be read quickly.
-    let (text, copies) = ("x".repeat(8_100_000), "*text");
+    let text = "x".repeat(8_100_000);
+    let copies = "*text";
     site.declare(&[&format!("a, settings: {{note: [&text '{text}', {copies}]}}")], "");
     site.expect(2, "plan", "application.yaml:3:57: error: the settings are larger than 15 MiB");
     std::fs::File::create(site.world.file("application.yaml")).unwrap().set_len(65 << 20).unwrap();

@@ -62,7 +62,8 @@ fn a_second_apply_is_refused_until_the_first_has_ended_or_is_killed() {
     };
     let next_request = || eventually_blocking("a request arrives", || gate.accept().ok()).0;
 
-    let (mut holder, inspection) = (start(), next_request());
+    let mut holder = start();
+    let inspection = next_request();
     second.expect(1, &format!("apply {state}"), "another process is working on");
     pass_on(&inspection, first.origin.address());
     let ended = eventually_blocking("the first `apply` ends", || {
@@ -72,7 +73,8 @@ fn a_second_apply_is_refused_until_the_first_has_ended_or_is_killed() {
     assert!(ended.success());
     second.expect(0, &format!("apply {state}"), "everything is as the application declares it");
 
-    let (mut holder, _inspection) = (start(), next_request());
+    let mut holder = start();
+    let _inspection = next_request();
     let locks = || {
         postgres
             .query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")
@@ -135,7 +137,8 @@ fn a_wrong_export_changes_nothing() {
 #[test]
 fn the_password_of_the_state_is_never_printed() {
     let Some(postgres) = Postgres::start() else { return };
-    let (site, url) = (Site::applied(&["db"]), postgres.url_for("nobody", PASSWORD, "postgres"));
+    let site = Site::applied(&["db"]);
+    let url = postgres.url_for("nobody", PASSWORD, "postgres");
     for (code, command) in [
         (1, format!("status --state {url}")),
         (2, format!("status --state {}", url.replace("postgres://", "postgre://"))),
@@ -166,7 +169,8 @@ const CONNECTED: &str = "no state at";
 fn an_address_works_as_in_psql_or_the_difference_is_named() {
     let Some(postgres) = Postgres::start_with_tls() else { return };
     shared_state(&postgres);
-    let (site, address) = (Site::new(), postgres.address());
+    let site = Site::new();
+    let address = postgres.address();
     site.declare(&["db"], "");
     let check = |url: &str, texts: &[&str]| {
         let printed = status_at(&site, url);
@@ -175,7 +179,8 @@ fn an_address_works_as_in_psql_or_the_difference_is_named() {
             "{url}: {printed}"
         );
     };
-    let (port, authority) = (address.port(), postgres.authority());
+    let port = address.port();
+    let authority = postgres.authority();
     let socket = authority.parent().unwrap().display();
     check(&format!("postgres://team:{PASSWORD}@/team?host={socket}&port={port}"), &[CONNECTED]);
 
@@ -198,7 +203,8 @@ fn a_certificate_as_in_the_manual_of_postgresql_is_refused_with_a_remedy_that_wo
         "-addext basicConstraints=critical,CA:FALSE -addext subjectAltName=IP:127.0.0.1";
     let Some(mut postgres) = Postgres::start_with_tls() else { return };
     shared_state(&postgres);
-    let (site, data) = (Site::new(), postgres.authority().with_file_name("data"));
+    let site = Site::new();
+    let data = postgres.authority().with_file_name("data");
     site.declare(&["db"], "");
     let openssl = |arguments: &str| {
         let output =

@@ -20,7 +20,8 @@ fn surface() -> &'static Surface {
 
 /// A scene and a request with this problem and no other. `None` if the operation cannot have it.
 fn provoke(operation: &str, fault: Fault) -> Option<(Scene, HttpMessage)> {
-    let (mut scene, request) = (Scene::success(operation), good(operation));
+    let mut scene = Scene::success(operation);
+    let request = good(operation);
     let request = match fault {
         Fault::MediaType => request.without("Content-Type"),
         Fault::TooLarge => request.with_body(" ".repeat((16 << 20) + 1)),

@@ -45,7 +45,8 @@ async fn polling_ends_with_the_work() {
     for (case, state) in
         [("succeeded", OperationState::Succeeded), ("failed", OperationState::Failed)]
     {
-        let (scene, start) = (accepting(2, case), Instant::now());
+        let scene = accepting(2, case);
+        let start = Instant::now();
         let waited = scene.client().apply_wait(&apply()).await.expect("the work ends");
         let WaitOutcome::Finished(GetOperationResponse::Ok(outcome)) = waited else {
             panic!("{waited:?}")
@@ -61,7 +62,8 @@ async fn polling_ends_with_the_work() {
 
 #[tokio::test(start_paused = true)]
 async fn polling_ends_after_the_documented_time() {
-    let (scene, start) = (accepting(usize::MAX, "succeeded"), Instant::now());
+    let scene = accepting(usize::MAX, "succeeded");
+    let start = Instant::now();
     let waited = scene.client().apply_wait(&apply()).await;
     assert!(matches!(waited, Err(WaitError::TimedOut)), "{waited:?}");
     assert_eq!(

@@ -79,7 +79,8 @@ fn compare(
         _ if is_tolerated(expected, actual, pointer, tolerance) => {}
         (Value::Object(left), Value::Object(right)) => {
             for name in left.keys().chain(right.keys().filter(|name| !left.contains_key(*name))) {
-                let (left, right) = (left.get(name), right.get(name));
+                let left = left.get(name);
+                let right = right.get(name);
                 let pointer = format!("{pointer}/{name}");
                 match (left, right) {
                     (Some(left), Some(right)) => {

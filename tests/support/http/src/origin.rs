@@ -24,7 +24,8 @@ impl Origin {
         let respond = Arc::new(respond);
         let address = listen(|listener| async move {
             while let Ok((mut stream, _)) = listener.accept().await {
-                let (recorded, respond) = (recorded.clone(), respond.clone());
+                let recorded = recorded.clone();
+                let respond = respond.clone();
                 tokio::spawn(async move {
                     let Ok(request) = read(&mut stream).await else { return };
                     let response = respond(&request);

@@ -130,7 +130,8 @@ impl Image {
 
 /// Creates or replaces a file at once, as Kubernetes does in volumes.
 pub fn write_below(root: &Path, path: &str, content: &[u8]) {
-    let (file, next) = (root.join(path.trim_start_matches('/')), root.join("next"));
+    let file = root.join(path.trim_start_matches('/'));
+    let next = root.join("next");
     std::fs::create_dir_all(file.parent().unwrap()).unwrap();
     std::fs::write(&next, content).unwrap();
     std::fs::rename(next, file).unwrap();

@@ -16,8 +16,9 @@ impl Postgres {
     #[must_use]
     pub fn start_standby(&self) -> Self {
         let account = Account::find();
-        let (programs, folder, address) =
-            (self.programs.clone(), account.create_folder(), Some(reserve_address()));
+        let programs = self.programs.clone();
+        let folder = account.create_folder();
+        let address = Some(reserve_address());
         self.copy_data(&folder);
         let server = account.serve(&programs, &folder, address);
         let standby = Self { programs, folder, address, server };

@@ -139,7 +139,8 @@ impl Postgres {
     /// A URL over TCP, with which the client verifies the certificate of the server.
     #[must_use]
     pub fn tls_url_for(&self, user: &str, password: &str, database: &str) -> String {
-        let (address, authority) = (self.address(), self.authority());
+        let address = self.address();
+        let authority = self.authority();
         format!(
             "postgres://{user}:{password}@{address}/{database}?sslmode=verify-full&sslrootcert={}",
             authority.display()

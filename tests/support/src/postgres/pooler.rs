@@ -27,9 +27,12 @@ impl PgBouncer {
     #[must_use]
     pub fn start(postgres: &Postgres, user: &str, password: &str, sessions: usize) -> Option<Self> {
         let program = component("COUNTERPART_PGBOUNCER")?;
-        let (account, server, address) = (Account::find(), postgres.address(), reserve_address());
+        let account = Account::find();
+        let server = postgres.address();
+        let address = reserve_address();
         let name = format!("pgbouncer-{}", address.port());
-        let (settings_file, log) = (format!("{name}.ini"), format!("{name}.log"));
+        let settings_file = format!("{name}.ini");
+        let log = format!("{name}.log");
         let settings = format!(
             "[databases]\n* = host={} port={} user={user} password={password}\n[pgbouncer]\nlisten_addr = {}\n\
              listen_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\n\
@@ -42,7 +45,8 @@ impl PgBouncer {
         account.write(&postgres.folder.join(&settings_file), &settings);
         let mut command = account.command(&program, &postgres.folder);
         let process = Program::start(command.arg(&settings_file).stderr(Stdio::null()));
-        let (log, greeting) = (postgres.folder.join(&log), format!("listening on {address}"));
+        let log = postgres.folder.join(&log);
+        let greeting = format!("listening on {address}");
         eventually_blocking("PgBouncer listens", || {
             fs::read_to_string(&log).is_ok_and(|log| log.contains(&greeting))
         });

@@ -7,11 +7,12 @@ use crate::measure::{compare, here};
 use crate::{Case, by_hand};
 
 pub(crate) fn cases() -> Vec<Case> {
-    let (free, typed) = (free_form(), typed());
+    let free = free_form();
+    let typed = typed();
     let named =
         |what: &str, text: &str, kind: &str| format!("{what}, {} KB, {kind}", text.len() / 1000);
-    let (free_kind, typed_kind) =
-        ("free-form members, against derive with Value", "all typed, against derive");
+    let free_kind = "free-form members, against derive with Value";
+    let typed_kind = "all typed, against derive";
     vec![
         decode(named("decode", &free, free_kind), Some(0.6), free.clone()),
         decode(named("decode", &typed, typed_kind), Some(0.9), typed.clone()),

@@ -54,7 +54,8 @@ fn run(arguments: &Arguments) -> Outcome {
         table::load()
     );
     table::head();
-    let (mut left_out, mut met) = (0, Vec::new());
+    let mut left_out = 0;
+    let mut met = Vec::new();
     for (name, aim, measure) in cases() {
         if arguments.only.as_ref().is_some_and(|only| !name.contains(only.as_str())) {
             left_out += 1;

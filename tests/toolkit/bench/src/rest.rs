@@ -78,7 +78,8 @@ fn measure(program: &Path, budget: Budget) -> Fallible<Comparison> {
 
 /// Returns the CPU time of the server.
 fn serve_calls(runtime: &Runtime, address: &str, times: u32) -> Outcome<Duration> {
-    let (address, before) = (address.to_owned(), cpu()?);
+    let address = address.to_owned();
+    let before = cpu()?;
     let called = runtime.block_on(runtime.spawn_blocking(move || call(&address, times)));
     called.map_err(|error| error.to_string())?.map_err(|error| error.to_string())?;
     Ok(cpu()?.saturating_sub(before))

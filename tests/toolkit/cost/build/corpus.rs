@@ -56,7 +56,8 @@ const SUBJECTS: [Subject; 3] = [
 pub(crate) fn generate() -> Outcome {
     println!("cargo::rerun-if-env-changed={VARIABLE}");
     let out = PathBuf::from(std::env::var_os("OUT_DIR").ok_or("cargo sets `OUT_DIR`")?);
-    let (mut bodies, mut routes) = (String::new(), Vec::new());
+    let mut bodies = String::new();
+    let mut routes = Vec::new();
     if let Some(corpus) = std::env::var_os(VARIABLE).map(PathBuf::from) {
         for subject in &SUBJECTS {
             bodies += &subject.generate(&corpus, &out)?;
@@ -119,7 +120,8 @@ fn read_routes(document: &Path) -> Outcome<Vec<Route>> {
             if let (Some(tag), Some(id)) =
                 (operation["tags"][0].as_str(), operation["operationId"].as_str())
             {
-                let (method, path) = (method.to_uppercase(), path.clone());
+                let method = method.to_uppercase();
+                let path = path.clone();
                 routes.push(Route { method, path, tag: tag.to_owned(), id: id.to_owned() });
             }
         }
@@ -140,7 +142,8 @@ fn print_tables(routes: &[Route]) -> String {
 
 /// Prints routes, and the `match` by tag and id with which a generated router selects a handler.
 fn print_table(routes: &[&Route]) -> String {
-    let (mut list, mut arms) = (String::new(), BTreeMap::<&str, String>::new());
+    let mut list = String::new();
+    let mut arms = BTreeMap::<&str, String>::new();
     for (index, Route { method, path, tag, id }) in routes.iter().enumerate() {
         list +=
             &format!("Route {{ method: {method:?}, path: {path:?}, tag: {tag:?}, id: {id:?} }},\n");

@@ -130,7 +130,9 @@ impl Profile {
     }
 
     pub fn counts(&self) -> Outcome<Counts> {
-        let (mut instructions, mut allocations, mut callee) = (None, 0.0, "");
+        let mut instructions = None;
+        let mut allocations = 0.0;
+        let mut callee = "";
         for line in self.text.lines() {
             if let Some(total) = line.strip_prefix("totals:") {
                 instructions = Some(first_number(total)?);

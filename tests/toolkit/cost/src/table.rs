@@ -54,7 +54,8 @@ impl Selection {
     }
 
     fn row(&self, case: &Case) -> Outcome {
-        let (ours, baseline) = (self.counts(case, Side::Ours)?, self.counts(case, Side::Baseline)?);
+        let ours = self.counts(case, Side::Ours)?;
+        let baseline = self.counts(case, Side::Baseline)?;
         let ratio = ours.instructions / baseline.instructions;
         let aim = case.aim.map_or_else(|| "-".to_owned(), |aim| format!("{aim:.2}"));
         let verdict = case.aim.map_or("", |aim| if ratio <= aim { "met" } else { "not met" });

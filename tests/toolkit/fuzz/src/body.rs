@@ -155,8 +155,8 @@ impl Bodies {
     }
 
     fn array(&mut self, all: &Conjunction<'_>) -> Option<Value> {
-        let (min, max) =
-            (all.length("minItems").unwrap_or(0), all.length("maxItems").unwrap_or(usize::MAX));
+        let min = all.length("minItems").unwrap_or(0);
+        let max = all.length("maxItems").unwrap_or(usize::MAX);
         let often = if max > MANY { 300 } else { 6 };
         let count = match max {
             _ if self.is_growing() => self.extent?.width.min(max).max(min),
@@ -185,7 +185,8 @@ impl Bodies {
     /// An array with this many items. In long arrays all items are equal, unless the schema forbids
     /// that.
     pub fn items(&mut self, all: &Conjunction<'_>, count: usize) -> Option<Vec<Value>> {
-        let (document, schemas) = (all.document(), all.items());
+        let document = all.document();
+        let schemas = all.items();
         if let Some(members) = all.noted("unique-by").and_then(Value::as_array) {
             let members: Vec<&str> = members.iter().filter_map(Value::as_str).collect();
             return self.different_items(document, &schemas, &members, count);
@@ -225,8 +226,8 @@ impl Bodies {
     }
 
     fn integer(&mut self, all: &Conjunction<'_>) -> Value {
-        let (min, max) =
-            (all.min("minimum").unwrap_or(i64::MIN), all.max("maximum").unwrap_or(i64::MAX));
+        let min = all.min("minimum").unwrap_or(i64::MIN);
+        let max = all.max("maximum").unwrap_or(i64::MAX);
         let near = |limit: i64, offset: i64| limit.saturating_add(offset).clamp(min, max);
         let candidates =
             [min, near(min, 1), near(0, 7), near(9_007_199_254_740_993, 0), near(max, -1), max];
@@ -235,7 +236,8 @@ impl Bodies {
 
     /// A string that satisfies the schemas.
     pub fn text(&mut self, all: &Conjunction<'_>) -> String {
-        let (min, max) = (all.length("minLength"), all.length("maxLength"));
+        let min = all.length("minLength");
+        let max = all.length("maxLength");
         let extreme = match self.random.below(8) {
             0 => max.filter(|max| *max < LONG || self.random.once_in(8)),
             1 => min,

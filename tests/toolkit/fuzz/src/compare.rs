@@ -28,7 +28,8 @@ fn faults_of(length: usize, places: usize) -> usize {
 pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Amount) -> Report {
     let judged: Vec<(Type, Oracle)> =
         types.iter().map(|one| (*one, Oracle::new(document, one.schema))).collect();
-    let (mut report, mut bodies) = (Report::default(), Bodies::new(amount.seed));
+    let mut report = Report::default();
+    let mut bodies = Bodies::new(amount.seed);
     let mut judge = Judge::default();
     // Every body yields at least one fault, unless none of these faults can be applied to it.
     for (one, oracle) in judged.iter().cycle().take(amount.faulty) {
@@ -53,8 +54,9 @@ pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Am
 
 /// Compares a generated type with its schema on a large valid body of each extent.
 pub fn compare_large(one: &Type, document: &Document, extents: &[Extent], seed: u64) -> Report {
-    let (mut report, mut bodies, oracle) =
-        (Report::default(), Bodies::new(seed), &Oracle::new(document, one.schema));
+    let mut report = Report::default();
+    let mut bodies = Bodies::new(seed);
+    let oracle = &Oracle::new(document, one.schema);
     for extent in extents {
         bodies.extent = Some(*extent);
         let text = write(&bodies.valid(document, one.schema, oracle), None, &mut bodies.random);
@@ -127,7 +129,8 @@ impl Subject<'_> {
             Err(DecodeError::Invalid(invalid)) => invalid.to_string(),
         };
         let body = String::from_utf8_lossy(body).into_owned();
-        let (schema, place) = (self.one.schema, place.to_owned());
+        let schema = self.one.schema;
+        let place = place.to_owned();
         self.report.differ(Difference { kind, schema, fault, place, body, said });
     }
 

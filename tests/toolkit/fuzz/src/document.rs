@@ -31,7 +31,8 @@ impl Document {
     ///
     /// If it has a syntax error.
     pub fn parse(text: &str) -> Self {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let id = sources.add("openapi.yaml", text);
         let source = sources.get(id);
         let document =

@@ -9,7 +9,9 @@ pub(crate) struct Spelled<'t> {
 
 /// All numbers in a JSON text. In invalid JSON, everything that looks like a number.
 pub(crate) fn numbers(text: &str) -> Vec<Spelled<'_>> {
-    let (mut inside, mut escaped, mut start) = (false, false, None);
+    let mut inside = false;
+    let mut escaped = false;
+    let mut start = None;
     let mut found = Vec::new();
     for (at, byte) in text.bytes().chain([b' ']).enumerate() {
         let part =

@@ -89,7 +89,8 @@ impl<'de> Visitor<'de> for Look {
         Ok(all.deeper())
     }
     fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Features, A::Error> {
-        let (mut all, mut names) = (Features::default(), HashSet::new());
+        let mut all = Features::default();
+        let mut names = HashSet::new();
         while let Some((name, Seen(member))) = members.next_entry::<String, Seen>()? {
             all = all.and(&member);
             all.repeats |= !names.insert(name);

@@ -15,8 +15,8 @@ use counterpart_test_support::root;
 
 #[test]
 fn the_score_matches_the_table() {
-    let (documents, tools) =
-        (component("COUNTERPART_SPECTOR"), component("COUNTERPART_SPECTOR_TOOLS"));
+    let documents = component("COUNTERPART_SPECTOR");
+    let tools = component("COUNTERPART_SPECTOR_TOOLS");
     let (Some(documents), Some(tools)) = (documents, tools) else { return };
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("spector");
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("../spector/documents");

@@ -40,8 +40,8 @@ const SAMPLED_OPERATIONS: u64 = 50;
 
 #[test]
 fn the_operations_and_the_official_client_work() {
-    let (mock, python) =
-        (component("COUNTERPART_STRIPE_MOCK"), component("COUNTERPART_STRIPE_PYTHON"));
+    let mock = component("COUNTERPART_STRIPE_MOCK");
+    let python = component("COUNTERPART_STRIPE_PYTHON");
     let (Some(mock), Some(python)) = (mock, python) else { return };
     let path = mock.join("spec3.json");
     let document = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();

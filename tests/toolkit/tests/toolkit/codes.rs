@@ -182,7 +182,8 @@ fn of_resource_definition(path: &Path) -> Product {
         runtime: Runtime::Workspace,
         membership: Membership::Inheriting,
     };
-    let (definitions, command) = (vec![path.to_owned()], "cargo test".to_owned());
+    let definitions = vec![path.to_owned()];
+    let command = "cargo test".to_owned();
     let request = counterpart_crd::Request {
         name: "fixture".to_owned(),
         definitions,
@@ -201,7 +202,8 @@ fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product 
     let is_about_servers =
         [codes::policy::FAULT_UNANSWERED.id, codes::lint::UNCHECKED_SCOPES.id].contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };
-    let (name, command) = ("fixture".to_owned(), "cargo test".to_owned());
+    let name = "fixture".to_owned();
+    let command = "cargo test".to_owned();
     let settings = Settings { name, published, command, sides, ..Settings::new(document) };
     let mut product = generate(&settings, &mut |_| ());
     let for_progenitor = codes::progenitor::ALL.iter().any(|own| own.id == code);

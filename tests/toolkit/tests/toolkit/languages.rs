@@ -174,7 +174,8 @@ fn compiles_everything(sandbox: &Sandbox) {
         counterpart-grpc = { version = \"0.1\", features = [\"client\", \"server\"] }\n\
         counterpart-kube = \"0.1\"\nprost = \"0.14\"\nprost-types = \"0.14\"\n"
             .to_owned();
-    let (mut script, mut library) = (String::new(), String::new());
+    let mut script = String::new();
+    let mut library = String::new();
     for Language { name, input, .. } in &LANGUAGES {
         manifest += &format!("{name} = {{ path = \"{name}\" }}\n");
         let command =

@@ -38,7 +38,8 @@ impl Transport for Issuer {
 
 /// The request for the token of one call.
 async fn token_request(with_scheme: fn(Client, OAuth2) -> Client, login: OAuth2) -> String {
-    let (api, issuer) = (TestDouble::default(), Issuer::default());
+    let api = TestDouble::default();
+    let issuer = Issuer::default();
     api.respond::<ClearRequest>(204, &());
     let client = with_scheme(Client::new(api.clone()), login.with_transport(issuer.clone()));
     client.clear(&ClearRequest {}).await.unwrap();

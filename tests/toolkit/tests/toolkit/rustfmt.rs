@@ -19,7 +19,8 @@ fn generated_crates() -> Vec<(String, Vec<File>)> {
         let product = match &project.kind {
             ProjectKind::Proto { .. } => generate_proto(&project, "cargo test"),
             ProjectKind::OpenApi { document } => {
-                let (runtime, membership) = (Runtime::Workspace, Membership::Plain);
+                let runtime = Runtime::Workspace;
+                let membership = Membership::Plain;
                 let package = Package { name: project.name.clone(), runtime, membership };
                 generate(
                     &Settings { layout: Layout::Crate(package), ..Settings::new(document) },

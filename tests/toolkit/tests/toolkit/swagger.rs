@@ -97,11 +97,13 @@ async fn the_error_of_a_download_is_json() {
 
 #[tokio::test]
 async fn media_types_of_an_operation_apply_to_shared_bodies_and_responses() {
-    let (double, none) = (TestDouble::default(), Vec::<Pet>::new());
+    let double = TestDouble::default();
+    let none = Vec::<Pet>::new();
     double.respond::<InheritsRequest>(200, &none);
     double.respond::<ReplacesRequest>(200, &none);
     double.respond::<ClearsRequest>(200, &none);
-    let (client, pet) = (Client::new(double.clone()), || Pet::Pet(PetBase::default()));
+    let client = Client::new(double.clone());
+    let pet = || Pet::Pet(PetBase::default());
     client.inherits(&InheritsRequest::new(pet())).await.unwrap();
     client.replaces(&ReplacesRequest::new(pet())).await.unwrap();
     client.clears(&ClearsRequest::new(pet())).await.unwrap();

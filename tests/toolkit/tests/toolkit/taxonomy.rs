@@ -55,8 +55,9 @@ fn without(text: &str, operation: &str, code: &str) -> Option<String> {
     let own = &text[start..end];
     let list = own.find("problems:")?;
     let listed = &own[list..];
-    let (block, inline, closing) =
-        (format!("          - {code}\n"), format!("{code}, "), format!(", {code}]"));
+    let block = format!("          - {code}\n");
+    let inline = format!("{code}, ");
+    let closing = format!(", {code}]");
     let shorter = if listed.contains(&block) {
         listed.replacen(&block, "", 1)
     } else if listed.contains(&closing) {

@@ -10,8 +10,8 @@ use crate::workspace::Outcome;
 pub(super) fn run(bench: &Bench) -> Outcome {
     let needed = require("COUNTERPART_OASDIFF").and_then(|program| Ok((program, bench.corpus()?)));
     let Some((oasdiff, corpus)) = available("diff", needed) else { return Ok(()) };
-    let (present, edited) =
-        (corpus.join("github-full.json"), bench.folder.join("github-edited.json"));
+    let present = corpus.join("github-full.json");
+    let edited = bench.folder.join("github-edited.json");
     write_edited(&present, &edited)?;
 
     print_heading("diff, seconds", "oasdiff");

@@ -90,7 +90,8 @@ fn print_heading(title: &str, peer: &str) {
 }
 
 fn print_row(work: &str, ours: Duration, peer: Duration) {
-    let (ours, peer) = (ours.as_secs_f64(), peer.as_secs_f64());
+    let ours = ours.as_secs_f64();
+    let peer = peer.as_secs_f64();
     println!("{work:<56} {ours:>11.3} {peer:>12.3} {:>7.1}", peer / ours);
 }
 

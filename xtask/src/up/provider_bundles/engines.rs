@@ -38,7 +38,8 @@ impl Engine {
     /// Keeps its data in the folder `postgres`.
     pub(super) fn postgres(place: &Place, programs: &Path) -> Outcome<Self> {
         place.create("postgres.password", || random(24))?;
-        let (data, password_file) = (place.file("postgres"), place.file("postgres.password"));
+        let data = place.file("postgres");
+        let password_file = place.file("postgres.password");
         if !data.exists() {
             let mut initdb = without_root(&programs.join("initdb"));
             initdb.args([

@@ -121,7 +121,8 @@ pub(super) async fn require_agreement(
     yes: YesFlag,
     question: &str,
 ) -> Result<(), Failure> {
-    let (question, (sender, answer)) = (printable(question, usize::MAX), oneshot::channel());
+    let question = printable(question, usize::MAX);
+    let (sender, answer) = oneshot::channel();
     // Not a task: the program would wait for a read that never ends.
     std::thread::spawn(move || drop(sender.send(yes.confirm(&question))));
     let agrees = tokio::select! {

@@ -24,7 +24,8 @@ use crate::store::{Ending, SUCCEEDED, Update};
 
 pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit> {
     let record = project.existing(&arguments.stack.environment).await?;
-    let (stack, id) = (project.stack_name(&arguments.stack.environment), Uuid::now_v7());
+    let stack = project.stack_name(&arguments.stack.environment);
+    let id = Uuid::now_v7();
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
         let start = ExecStart {

@@ -19,7 +19,9 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
     const COLUMNS: &[&str] =
         &["begun_at", "ended_at", "operation", "outcome", "code", "provider", "result", "author"];
     let stack = project.stack_name(&arguments.stack.environment);
-    let (mut entries, mut authors, mut is_locked) = (Vec::new(), BTreeMap::new(), false);
+    let mut entries = Vec::new();
+    let mut authors = BTreeMap::new();
+    let mut is_locked = false;
     if let Some(mut store) = project.find_store().await? {
         // An operation can end or begin while the entries are read.
         is_locked = store.is_locked(&stack).await?;
@@ -62,7 +64,8 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
 pub(super) async fn stacks(project: &Project) -> Result<(), Failure> {
     const COLUMNS: &[&str] =
         &["stack", "condition", "configured", "protected", "provider", "region"];
-    let (mut rows, mut damage) = (Vec::new(), None);
+    let mut rows = Vec::new();
+    let mut damage = None;
     if let Some(mut store) = project.find_store().await? {
         for name in store.stacks().await? {
             match store.observe(&name).await {

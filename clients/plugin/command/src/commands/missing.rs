@@ -98,7 +98,8 @@ impl Search<'_> {
         if missing.with_data == 0 {
             return None;
         }
-        let (reporter, stack) = (self.session.reporter, envelope(&self.record.plan).stack);
+        let reporter = self.session.reporter;
+        let stack = envelope(&self.record.plan).stack;
         reporter.note(&format!(
             "warning: the provider does not find {} of the resources that the state knows of \
              `{stack}`; {consequence}",

@@ -106,10 +106,8 @@ pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Fail
             .value("plan_id", plan_id);
         let mut report = report.value("runtime", runtime).value("tier", tier).value("image", image);
         if let Some(path) = &arguments.out {
-            let (client, stack) = (
-                client(session, arguments.limit),
-                Subject { name: &name, record: draft.present.as_ref() },
-            );
+            let client = client(session, arguments.limit);
+            let stack = Subject { name: &name, record: draft.present.as_ref() };
             let review =
                 Review { project, session, client: &client, stack, planned: &draft.planned };
             if let Some(changes) = Box::pin(save(review, draft.for_names, path)).await? {
@@ -164,7 +162,8 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
 
 pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<(), Exit> {
     let show = async |session: &Session<'_>, draft: Draft| -> Result<ChangeReport, Failure> {
-        let (client, planned) = (client(session, arguments.limit), &draft.planned);
+        let client = client(session, arguments.limit);
+        let planned = &draft.planned;
         let call = client.preview(stack_request(
             call_context(Uuid::now_v7()),
             planned.plan.clone(),

@@ -127,7 +127,8 @@ async fn install_locked(
             return Err(not_locked(host, only));
         }
     }
-    let (mut rows, mut problems) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut problems = Vec::new();
     for (id, provider) in providers {
         let result = match launcher.install_locked(&id).await {
             Ok(Reproduction::AlreadyInstalled) => "already installed",
@@ -189,7 +190,8 @@ async fn prune(host: &Host) -> Result<(), Failure> {
 
 /// Fails without providers: in the wrong folder, a script must not take that for success.
 fn locked(host: &Host, launcher: &Launcher) -> Result<LockFile, Failure> {
-    let (file, path) = (launcher.lock_file()?, host.lock_file());
+    let file = launcher.lock_file()?;
+    let path = host.lock_file();
     if !file.providers.is_empty() {
         return Ok(file);
     }

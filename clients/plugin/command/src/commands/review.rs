@@ -56,7 +56,8 @@ impl Review<'_> {
     }
 
     fn show_losses(&self, changes: &ChangeReport) -> Option<Risk> {
-        let (count, reporter) = (announced_losses(changes), self.session.reporter);
+        let count = announced_losses(changes);
+        let reporter = self.session.reporter;
         if count == 0 {
             return None;
         }
@@ -95,7 +96,8 @@ impl Review<'_> {
         if self.stack.record.is_some_and(|record| record.facts.is_destroyed) {
             return None;
         }
-        let (name, reporter) = (self.stack.name, self.session.reporter);
+        let name = self.stack.name;
+        let reporter = self.session.reporter;
         reporter.note(
             "warning: this change may delete data: without a complete preview, it is unknown \
              whether `apply` deletes any",
@@ -105,7 +107,8 @@ impl Review<'_> {
         else {
             return Some(Risk::Unknown);
         };
-        let (from, to) = (place(&moved.plan), place(&self.planned.plan));
+        let from = place(&moved.plan);
+        let to = place(&self.planned.plan);
         reporter.note(&format!(
             "`{name}` moves from {from} to {to}; expect that all its data will be lost"
         ));

@@ -173,7 +173,8 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
         }
         record = record.in_place_of(present);
     }
-    let (action, time) = (&version.action, Timestamp::from(version.kept_at));
+    let action = &version.action;
+    let time = Timestamp::from(version.kept_at);
     confirm(
         arguments,
         &format!(

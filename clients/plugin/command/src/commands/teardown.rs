@@ -94,7 +94,8 @@ async fn lock_if_readable(
     project: &Project,
     arguments: &Teardown,
 ) -> Result<Option<Stack>, Failure> {
-    let (location, name) = (project.location()?, project.stack_name(&arguments.stack.environment));
+    let location = project.location()?;
+    let name = project.stack_name(&arguments.stack.environment);
     let mut locked = None;
     let read = async {
         let Some(store) = Store::find(&location).await? else { return Ok(()) };
@@ -122,7 +123,8 @@ fn requests(
     let Teardown { delete_backups, dry_run, .. } = *arguments;
     let mut requests = Vec::new();
     for region in regions {
-        let (project, marker) = (envelope.project.clone(), envelope.stack.clone());
+        let project = envelope.project.clone();
+        let marker = envelope.stack.clone();
         let region = arguments.region.clone().unwrap_or(region);
         let request =
             TeardownRequest { context: None, project, region, marker, delete_backups, dry_run };

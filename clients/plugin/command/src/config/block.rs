@@ -139,8 +139,8 @@ impl Block {
         let mut problems = Vec::new();
         for error in validator.iter_errors(&block) {
             let path = error.instance_path().as_str();
-            let (at, message) =
-                (self.node.locate(path), error.masked_with("the value").to_string());
+            let at = self.node.locate(path);
+            let message = error.masked_with("the value").to_string();
             match error.kind() {
                 ValidationErrorKind::AdditionalProperties { unexpected } => {
                     problems.extend(unexpected.iter().map(|name| self.unknown_key(path, name)));

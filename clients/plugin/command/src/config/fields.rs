@@ -156,7 +156,8 @@ impl<'n, 'p> Fields<'n, 'p> {
     pub(super) fn finish(self) {
         for entry in self.entries.iter().filter(|entry| !self.known.contains(&entry.name.as_str()))
         {
-            let (name, place) = (entry.name.escape_debug(), &self.place);
+            let name = entry.name.escape_debug();
+            let place = &self.place;
             let message = format!(
                 "unknown key `{name}` in {place}; the keys are `{}`",
                 self.known.join("`, `")

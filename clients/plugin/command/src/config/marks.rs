@@ -106,8 +106,9 @@ mod tests {
     fn marks_are_found_however_the_schema_is_composed() {
         let mark = json!({"writeOnly": true});
         let db = json!({"properties": {"a": mark}});
-        let (flat, nested, list) =
-            ("{a: hidden, b: shown}", "{db: {a: hidden, b: shown}}", "[shown, hidden]");
+        let flat = "{a: hidden, b: shown}";
+        let nested = "{db: {a: hidden, b: shown}}";
+        let list = "[shown, hidden]";
         for (settings, schema) in [
             (nested, json!({"properties": {"db": {"$ref": "#/$defs/D"}}, "$defs": {"D": db}})),
             (flat, json!({"$ref": "#/definitions/a%20b~1c", "definitions": {"a b/c": db}})),

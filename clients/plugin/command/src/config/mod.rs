@@ -64,7 +64,8 @@ pub(crate) struct Environment {
 impl Configuration {
     /// Reads a file, or returns all of its problems.
     pub(crate) fn read(text: &str) -> Result<Self, Vec<Problem>> {
-        let (mut tagged, mut problems) = (Vec::new(), Vec::new());
+        let mut tagged = Vec::new();
+        let mut problems = Vec::new();
         let root = counterpart_yaml::read_with_tags(text, &mut tagged, &mut problems);
         let references = References::new(tagged, &mut problems);
         if root.is_none() && problems.is_empty() {

@@ -135,7 +135,8 @@ impl Record {
 
     /// Sets the origin of the present plan, and forgets those of plans that are gone.
     pub(crate) fn set_origin(&mut self, origin: Option<Origin>) {
-        let (present, Facts { origins, elsewhere, .. }) = (&self.plan.plan_id, &mut self.facts);
+        let present = &self.plan.plan_id;
+        let Facts { origins, elsewhere, .. } = &mut self.facts;
         origins.retain(|old| {
             old.plan_id != *present && elsewhere.iter().any(|plan| plan.plan_id == old.plan_id)
         });
@@ -224,7 +225,8 @@ impl Record {
 
     /// The values for the columns of the table, in their order.
     pub(super) fn encode(&self, stack: &str) -> [Value; 4] {
-        let (plan, facts) = (self.plan.encode_to_vec(), self.facts.encode_to_vec());
+        let plan = self.plan.encode_to_vec();
+        let facts = self.facts.encode_to_vec();
         let sha256 = digest(&plan, &facts);
         [stack.into(), plan.into(), sha256.into(), facts.into()]
     }
@@ -240,7 +242,8 @@ impl Decoded {
     /// Returns nothing if the row is damaged.
     pub(super) fn from_row(row: &Row) -> Option<Self> {
         let columns = || Ok::<_, JournalError>((row.bytes("plan")?, row.bytes("sha256")?));
-        let ((plan, sha256), facts) = (columns().ok()?, row.bytes("facts").ok());
+        let (plan, sha256) = columns().ok()?;
+        let facts = row.bytes("facts").ok();
         if digest(plan, facts.unwrap_or_default()) != sha256 {
             return None;
         }
@@ -319,7 +322,8 @@ pub(crate) fn envelope(plan: &StoredPlan) -> Envelope {
 /// Whether a provider that receives one plan looks for resources where the other one has created
 /// them.
 pub(crate) fn is_same_place(left: &StoredPlan, right: &StoredPlan) -> bool {
-    let (ours, theirs) = (envelope(left), envelope(right));
+    let ours = envelope(left);
+    let theirs = envelope(right);
     left.runtime == right.runtime
         && ours.region == theirs.region
         && ours.state_backend == theirs.state_backend

@@ -30,7 +30,8 @@ impl Connection {
     /// Signs of work are processes in its group that an operation has started and, on Linux,
     /// writing to files, pipes or the network.
     pub async fn idle(&self, time: Duration) {
-        let (mut idle_since, mut written) = (Instant::now(), self.process.written_bytes());
+        let mut idle_since = Instant::now();
+        let mut written = self.process.written_bytes();
         while self.process.ended(POLL).await.is_none() {
             let before = std::mem::replace(&mut written, self.process.written_bytes());
             let has_written =

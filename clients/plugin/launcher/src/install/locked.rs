@@ -28,7 +28,8 @@ impl Launcher {
         &self,
         id: &ProviderId,
     ) -> Result<Option<LockedProvider>, ProviderError> {
-        let (launcher, id) = (self.clone(), id.clone());
+        let launcher = self.clone();
+        let id = id.clone();
         let removed = blocking(move || {
             Lock::update(&launcher.lock_file, |lock| {
                 let Some(entry) = lock.providers.remove(&id) else { return Ok::<_, Reason>(None) };
@@ -61,7 +62,8 @@ impl Launcher {
                 platform()
             ))
         })?;
-        let (trust, release) = (self.trust(&entry)?, self.fetch(source).await?);
+        let trust = self.trust(&entry)?;
+        let release = self.fetch(source).await?;
         let launcher = self.clone();
         blocking(move || {
             let program =

@@ -43,15 +43,17 @@ impl Launcher {
     ) -> Result<Installation, InstallError> {
         let location =
             |text: &OsStr| Location::parse(text, Path::new("")).map_err(InstallError::Request);
-        let (source, signature) =
-            (location(&request.source)?, request.signature.as_deref().map(location).transpose()?);
+        let source = location(&request.source)?;
+        let signature = request.signature.as_deref().map(location).transpose()?;
         let named: Result<Vec<_>, _> =
             request.platforms.iter().map(|text| platform::parse(text)).collect();
         let named = named.map_err(InstallError::Request)?;
         let lock = Lock::read(&self.lock_file)?;
         let offer = Offer::find(&self.fetcher, &source, signature).await?;
-        let (launcher, signed, known, wish) =
-            (self.clone(), offer.signed.clone(), lock.clone(), request.clone());
+        let launcher = self.clone();
+        let signed = offer.signed.clone();
+        let known = lock.clone();
+        let wish = request.clone();
         let mut voucher =
             blocking(move || Voucher::find(&launcher, &known, &wish, &signed)).await?;
         if let Basis::Undecided(signer) = &voucher.basis {
@@ -115,14 +117,17 @@ impl Installer<'_> {
                 self.record(&mut new, platform, &opened);
             }
         }
-        let (launcher, request) = (self.launcher.clone(), self.request);
+        let launcher = self.launcher.clone();
+        let request = self.request;
         blocking(move || commit(&launcher, &request, (id, new), own.as_ref())).await
     }
 
     async fn open(&self, platform: &str) -> Result<Opened, Reason> {
         let release = self.offer.release(&self.launcher.fetcher, platform).await?;
-        let (trust, name) = (self.voucher.trust.clone(), self.request.executable.clone());
-        let (place, platform) = (self.launcher.fetcher.place, platform.to_owned());
+        let trust = self.voucher.trust.clone();
+        let name = self.request.executable.clone();
+        let place = self.launcher.fetcher.place;
+        let platform = platform.to_owned();
         blocking(move || {
             let program =
                 release.open(&trust, name.as_deref().map_or(Wanted::Only, Wanted::Named), place)?;

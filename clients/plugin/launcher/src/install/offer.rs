@@ -96,8 +96,8 @@ impl Offer {
             Form::File => None,
             Form::Listed(file) => Some(file.clone()),
             Form::Checksums => {
-                let (checksums, location) =
-                    (self.signed.content.checksums()?, &self.signed.content.location);
+                let checksums = self.signed.content.checksums()?;
+                let location = &self.signed.content.location;
                 let name =
                     checksums.file_for(platform).map_err(|problem| location.problem(problem))?;
                 let name = name.or(checksums.only_file()).ok_or_else(|| {

@@ -73,7 +73,8 @@ struct Entry {
 
 impl Entry {
     fn parse(id: &str, group: &str, state: &str) -> Option<Self> {
-        let (id, group) = (Pid::from_raw(id.parse().ok()?), Pid::from_raw(group.parse().ok()?));
+        let id = Pid::from_raw(id.parse().ok()?);
+        let group = Pid::from_raw(group.parse().ok()?);
         Some(Self { id, group, is_zombie: state.starts_with(['Z', 'X']) })
     }
 }

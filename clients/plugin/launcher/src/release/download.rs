@@ -105,7 +105,8 @@ impl Fetcher {
                 _ => failure(&error),
             })?,
             Location::Url(url) => {
-                let (limit, name) = (self.limits.time, location.name());
+                let limit = self.limits.time;
+                let name = location.name();
                 let download =
                     timeout(limit, Box::pin(with_retries(|| self.download(url, &name)))).await;
                 download.map_err(|_| {

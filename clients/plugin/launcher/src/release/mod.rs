@@ -122,7 +122,8 @@ impl Release {
         self.signed.verify(trust)?;
         let file = self.file();
         if self.listed.is_some() && !self.signed.content.checksums()?.contains(file.copy.digest) {
-            let (digest, checksums) = (file.copy.digest.to_hex(), &self.signed.content.location);
+            let digest = file.copy.digest.to_hex();
+            let checksums = &self.signed.content.location;
             return Err(file
                 .location
                 .problem(format!("its SHA-256 digest {digest} is not listed in `{checksums}`")));

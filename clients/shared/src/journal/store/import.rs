@@ -179,7 +179,8 @@ impl Import<'_, '_> {
                 present.get_mut(&Begin::of(&row)?).and_then(VecDeque::pop_front)
             {
                 if let Some(outcome) = row.optional_text("outcome")? {
-                    let (detail, at) = (row.text("outcome_detail")?, row.integer("ended_at")?);
+                    let detail = row.text("outcome_detail")?;
+                    let at = row.integer("ended_at")?;
                     self.transaction
                         .query(END, &[outcome.into(), detail.into(), at.into(), id.into()])
                         .await?;
@@ -268,7 +269,8 @@ struct Begin {
 
 impl Begin {
     fn of(row: &Row) -> Result<Self, JournalError> {
-        let (action, detail) = (row.text("action")?.to_owned(), row.text("detail")?.to_owned());
+        let action = row.text("action")?.to_owned();
+        let detail = row.text("detail")?.to_owned();
         Ok(Self { at: entry::time(row.integer("begun_at")?), action, detail })
     }
 }

@@ -92,7 +92,8 @@ impl Server {
     pub(super) async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
         const SQL: &str = "INSERT INTO subject VALUES ($1, 1) ON CONFLICT (name) DO UPDATE SET \
                            generation = subject.generation + 1 RETURNING generation";
-        let (address, schema) = (self.address.clone(), self.schema);
+        let address = self.address.clone();
+        let schema = self.schema;
         let claim =
             Claim { address, schema, subject: subject.to_owned(), generation: OnceLock::new() };
         let lock = Arc::new(Box::pin(ServerLock::take(claim)).await?);

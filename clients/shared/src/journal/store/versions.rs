@@ -43,7 +43,8 @@ impl Store {
         const SQL: &str = "SELECT number, kept_at, action FROM state_version WHERE subject = $1 \
                            ORDER BY number DESC";
         let version = |row: &Row| {
-            let (number, kept_at) = (row.integer("number")?, entry::time(row.integer("kept_at")?));
+            let number = row.integer("number")?;
+            let kept_at = entry::time(row.integer("kept_at")?);
             Ok(Version { number, kept_at, action: row.text("action")?.to_owned() })
         };
         self.query(SQL, &[subject.into()]).await?.iter().map(version).collect()

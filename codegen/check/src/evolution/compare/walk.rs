@@ -167,7 +167,8 @@ impl<'c, 'g> Walk<'c, 'g> {
     fn part(&mut self, part: &Part, holders: [NodeId; 2], location: &Location) {
         let [old, new] = holders
             .map(|node| self.node(node).parts.get(part).map(Vec::as_slice).unwrap_or_default());
-        let (classes, on_wire) = (&self.comparison.classes, &self.comparison.on_wire);
+        let classes = &self.comparison.classes;
+        let on_wire = &self.comparison.on_wire;
         let are_equal =
             |classes: &Classes| old.iter().zip(new).all(|(old, new)| classes.same(*old, *new));
         if old.len() == new.len() && are_equal(classes) {
@@ -275,14 +276,16 @@ impl<'c, 'g> Walk<'c, 'g> {
 
     /// Describes the replacement of a schema by one of another type, or by another component.
     fn replaced(&self, old: &Node, new: &Node) -> Option<String> {
-        let (before, after) = (old.facts.get(&Topic::TYPE), new.facts.get(&Topic::TYPE));
+        let before = old.facts.get(&Topic::TYPE);
+        let after = new.facts.get(&Topic::TYPE);
         if before != after {
             let texts = words::changes(&Topic::TYPE, before?, after?)
                 .into_iter()
                 .map(|difference| difference.text);
             return Some(texts.collect::<Vec<_>>().join(", "));
         }
-        let (before, after) = (old.name.as_ref()?.name(), new.name.as_ref()?.name());
+        let before = old.name.as_ref()?.name();
+        let after = new.name.as_ref()?.name();
         let is_other = before != after
             && [before, after].iter().all(|name| self.comparison.common.contains(name));
         is_other.then(|| format!("type changed from `{before}` to `{after}`"))

@@ -73,7 +73,8 @@ impl<'c> Values<'c> {
 
     /// Returns true if a caller that expects the response `plain` can read the problem.
     pub(super) fn describes(self, plain: NodeId, problem: NodeId) -> bool {
-        let (plain, problem) = (self.graph.node(plain), self.graph.node(problem));
+        let plain = self.graph.node(plain);
+        let problem = self.graph.node(problem);
         let mut headers = plain.parts.keys().filter(|part| !part.is_media());
         let is_kept = |part: &Part| {
             plain.first(part).zip(problem.first(part)).is_some_and(|(a, b)| self.on_wire.same(a, b))
@@ -95,7 +96,8 @@ impl<'c> Values<'c> {
     /// Returns true if a condition of the schema refers to a property by its name.
     pub(super) fn mentions(self, schema: NodeId, name: &str) -> bool {
         let property = Part::Property(name.to_owned());
-        let (mut seen, mut waiting) = (HashSet::new(), vec![schema]);
+        let mut seen = HashSet::new();
+        let mut waiting = vec![schema];
         while let Some(id) = waiting.pop() {
             let node = self.graph.node(id);
             let Data { required, dependent, discriminator, .. } = &node.data;
@@ -170,7 +172,8 @@ impl<'c> Values<'c> {
         if takes_null(one, left) && takes_null(other, right) {
             return false;
         }
-        let (left, right) = (self.graph.node(left), self.graph.node(right));
+        let left = self.graph.node(left);
+        let right = self.graph.node(right);
         match (left.facts.get(&Topic::ENUM), right.facts.get(&Topic::ENUM)) {
             _ if left_type != right_type => true,
             // Numbers have several spellings.

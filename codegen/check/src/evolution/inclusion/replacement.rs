@@ -32,7 +32,8 @@ impl Proof<'_> {
         else {
             return false;
         };
-        let (parameter, array) = (self.node(list), self.node(array));
+        let parameter = self.node(list);
+        let array = self.node(array);
         let is_plain_array = array.data.kind == Some(Kind::Array) && array.parts.len() == 1;
         let Some(item) = array.first(&Part::Items).and_then(|items| self.values.schema(items))
         else {

@@ -30,7 +30,8 @@ impl<'c> Proof<'c> {
         own: NodeId,
         narrow: &Subset<'c>,
     ) -> bool {
-        let (wide_node, own_node) = (self.node(wide), self.node(own));
+        let wide_node = self.node(wide);
+        let own_node = self.node(own);
         if wide_node
             .parts
             .keys()
@@ -132,7 +133,8 @@ impl<'c> Proof<'c> {
         else {
             return false;
         };
-        let (wide, narrow) = (self.node(wide), self.node(narrow));
+        let wide = self.node(wide);
+        let narrow = self.node(narrow);
         let holds = |topic: &Topic| match topic {
             _ if wide.facts.get(topic) == narrow.facts.get(topic) => true,
             Topic::Required => narrow.has(topic),

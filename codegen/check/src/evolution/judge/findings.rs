@@ -46,7 +46,8 @@ impl<'s> Subject<'s> {
         };
         let query = node.texts(Topic::FixedQuery).join("&").replace('`', "");
         let separator = if query.is_empty() { "" } else { "?" };
-        let (method, spelled) = (node.texts(Topic::Method).concat(), spelled_path(node));
+        let method = node.texts(Topic::Method).concat();
+        let spelled = spelled_path(node);
         let route = format!("{kind}{method} {path}{separator}{query}");
         let title = if is_webhook {
             spelled.trim_start_matches('/').to_owned()
@@ -280,6 +281,7 @@ fn narrowing(note: &Note, ruling: Ruling) -> Option<Narrowing> {
         }
         _ => None,
     };
-    let (start, path) = (note.location.start.clone()?, note.location.path.clone());
+    let start = note.location.start.clone()?;
+    let path = note.location.path.clone();
     Some(Narrowing { operations: Vec::new(), start, path, keyword: ruling.keyword, value })
 }

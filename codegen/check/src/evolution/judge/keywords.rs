@@ -15,7 +15,8 @@ use crate::verdict::Breaks;
 
 impl Case<'_> {
     pub(super) fn value_fact(&self, fact: &Difference) -> Option<Ruling> {
-        let (topic, verb) = (&fact.topic, fact.verb);
+        let topic = &fact.topic;
+        let verb = fact.verb;
         let restricting = |keyword, pair| Some(Ruling { keyword, ..self.pair(pair) });
         let pair = match (topic, verb) {
             (Topic::Keyword(keyword), _) => return self.keyword(*keyword, verb),

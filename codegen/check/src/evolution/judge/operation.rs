@@ -50,7 +50,8 @@ impl Case<'_> {
 
     /// Judges a part that was added to an operation or removed from it.
     pub(super) fn operation_part(&self, id: NodeId, verb: Verb) -> Option<Ruling> {
-        let (node, is_added) = (self.node(id), verb == Verb::Added);
+        let node = self.node(id);
+        let is_added = verb == Verb::Added;
         let is_required = node.has(Topic::Required);
         Some(match node.role {
             // The operations that use the scheme have a change of their security.

@@ -12,7 +12,8 @@ use crate::verdict::{Breaks, Start};
 impl Case<'_> {
     /// Judges a part that was added or removed.
     pub(super) fn value_part(&self, part: &Part, id: NodeId, verb: Verb) -> Option<Ruling> {
-        let (node, is_added) = (self.node(id), verb == Verb::Added);
+        let node = self.node(id);
+        let is_added = verb == Verb::Added;
         if matches!(node.role, Role::Media(_) | Role::Header) {
             return self.message_part(node, verb);
         }

@@ -134,7 +134,8 @@ impl<'c> Builder<'c, '_> {
     /// A node with a part for each schema under `components`, which has a Rust type even if no
     /// operation uses it.
     pub(super) fn catalog(&mut self) -> NodeId {
-        let (types, mut catalog) = (&self.contract.types, Node::default());
+        let types = &self.contract.types;
+        let mut catalog = Node::default();
         let root = self.contract.origin.span.source;
         let request_names: BTreeMap<_, _> = types.request_types();
         for (id, definition) in types.iter().filter(|(_, definition)| definition.is_component(root))

@@ -86,8 +86,8 @@ impl<'c, 'g> Builder<'c, 'g> {
         schemes: &'g Schemes,
         graph: &'g mut Graph,
     ) -> Self {
-        let (definitions, problems) =
-            (vec![None; contract.types.len()], vec![None; contract.problems.len()]);
+        let definitions = vec![None; contract.types.len()];
+        let problems = vec![None; contract.problems.len()];
         Self { contract, remainder, schemes, graph, definitions, problems, waiting: Vec::new() }
     }
 
@@ -118,8 +118,8 @@ impl<'c, 'g> Builder<'c, 'g> {
             let service =
                 services.get(operation.service.0 as usize).filter(|_| operation.is_served());
             let node = self.operation(operation);
-            let (name, service) =
-                (&operation.names.wire, service.map(|service| service.wire.as_str()));
+            let name = &operation.names.wire;
+            let service = service.map(|service| service.wire.as_str());
             all.push(Operation { name, service, node: self.graph.add(node) });
         }
         // Callers receive webhooks, so their changes concern the version of clients.

@@ -33,8 +33,8 @@ impl<'c> Builder<'c, '_> {
             detail: _,
             docs: _,
         } = problem;
-        let (name, role) =
-            (Some(Component::Problem(code.clone())), Role::Problem(Status::Exact(*status)));
+        let name = Some(Component::Problem(code.clone()));
+        let role = Role::Problem(Status::Exact(*status));
         let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
         self.remark(&mut node, Topic::RustName, rust);
         node.value("property with the code", Some(format!("`{discriminator}`")));

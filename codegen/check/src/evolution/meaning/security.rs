@@ -40,7 +40,8 @@ impl Schemes {
     pub(super) fn words(&self, scheme: &Scheme) -> String {
         // The URLs of flows are compared with the remainder of the document.
         let Scheme { name, kind, docs: _, origin: _, flows: _ } = scheme;
-        let (kind, name) = (kind_of(kind), self.old_names.get(&name.wire).unwrap_or(&name.wire));
+        let kind = kind_of(kind);
+        let name = self.old_names.get(&name.wire).unwrap_or(&name.wire);
         if self.shared.contains(&kind) { format!("{kind} (`{name}`)") } else { kind }
     }
 }
@@ -52,7 +53,8 @@ impl Builder<'_, '_> {
         let Security { alternatives, ignores_credentials: _ } = security;
         let mut credentials = Vec::new();
         for Alternative { schemes } in alternatives {
-            let (mut words, mut required) = (BTreeSet::new(), BTreeSet::new());
+            let mut words = BTreeSet::new();
+            let mut required = BTreeSet::new();
             for (id, scopes) in schemes {
                 let Some(scheme) = self.contract.schemes.get(id.0 as usize) else { continue };
                 let scheme = self.schemes.words(scheme);

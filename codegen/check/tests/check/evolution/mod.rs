@@ -28,7 +28,8 @@ fn edit(edits: &[Edit]) -> Contract {
 }
 
 fn contract(text: &str) -> Contract {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let files = BTreeMap::from([(PathBuf::from("shop.yaml"), text.as_bytes().to_vec())]);
     let workspace = Workspace::load(Path::new("shop.yaml"), &files, &mut sources, &mut diagnostics)
         .expect("a document");

@@ -65,8 +65,8 @@ fn clients_keep_a_version_after_changes_that_cannot_hurt_them() {
         Acceptance { by_client: accepts(None), by_trait: accepts(Some("people")) }
     };
     let name = "name: { type: string, maxLength: 60 }";
-    let (for_client, for_neither) =
-        (Acceptance { by_client: true, by_trait: false }, Acceptance::default());
+    let for_client = Acceptance { by_client: true, by_trait: false };
+    let for_neither = Acceptance::default();
     assert_eq!(accepts_first((name, "name: { type: string, maxLength: 90 }")), for_client);
     assert_eq!(accepts_first((name, "name: { type: string, maxLength: 30 }")), for_neither);
     let ping = "  /ping:\n    get: { operationId: Ping, tags: [people], responses: { '204': { description: Up. } } }\n  /people:\n";

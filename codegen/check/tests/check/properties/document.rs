@@ -70,7 +70,8 @@ fn with_workspace<T>(
     files: &dyn Files,
     then: impl FnOnce(&Workspace, Version) -> T,
 ) -> Option<T> {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics)?;
     workspace.root().get("openapi")?;
     let version = Version::of(workspace.root(), &mut diagnostics)?;

@@ -51,7 +51,8 @@ fn edits_without_a_meaning_make_no_difference() {
             let small = shrink::document(&document, &|document| {
                 found(document).is_ok_and(|found| !found.is_empty())
             });
-            let (found, small) = (found(&small), small.to_json());
+            let found = found(&small);
+            let small = small.to_json();
             panic!(
                 "{name}, seed {seed}: {steps:?} should make no difference, but {found:#?}\nin {small}"
             );
@@ -65,7 +66,8 @@ fn users_and_reported(document: &Literal, place: &Pointer) -> Option<[BTreeSet<S
     let mut edited = document.clone();
     let schema = edited.at_mut(place)?;
     *schema = changes::change(schema)?;
-    let (old, new) = (lowered(document).ok()?, lowered(&edited).ok()?);
+    let old = lowered(document).ok()?;
+    let new = lowered(&edited).ok()?;
     let generated: BTreeSet<&str> =
         new.operations.iter().map(|operation| operation.names.wire.as_str()).collect();
     let users = changes::users(document, place)?
@@ -96,7 +98,8 @@ fn a_change_is_reported_for_the_operations_that_it_reaches() {
             };
             if !is_exact(&document) {
                 let small = shrink::document(&document, &|document| !is_exact(document));
-                let (found, small) = (users_and_reported(&small, &place), small.to_json());
+                let found = users_and_reported(&small, &place);
+                let small = small.to_json();
                 panic!(
                     "{name}, seed {seed}: [users, reported] of {place:?} are {found:#?}\nin {small}"
                 );

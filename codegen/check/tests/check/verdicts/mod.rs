@@ -28,7 +28,8 @@ struct Loaded {
 impl Loaded {
     /// Returns `None` if the document has errors.
     fn from_files(path: &Path, files: &dyn Files) -> Option<Self> {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics)?;
         let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
         let mut options = Options::default();

@@ -104,7 +104,8 @@ fn each_disagreement_with_oasdiff_has_a_reason() {
     };
     let module = download();
     let data = module.join("data");
-    let (mut found, mut compared) = (BTreeMap::new(), 0);
+    let mut found = BTreeMap::new();
+    let mut compared = 0;
     for pair in pairs(&module) {
         let Some(theirs) = breaking_for_oasdiff(&program, &data, &pair) else { continue };
         compared += 1;

@@ -26,7 +26,8 @@ fn ids(report: &Report) -> Vec<String> {
 #[test]
 fn an_id_depends_on_its_own_change_only() {
     let since_nine = |limits: &[u32]| ids(&compare(&with_limits(&[9, 9]), &with_limits(limits)));
-    let (first, second) = (since_nine(&[3, 9]), since_nine(&[9, 3]));
+    let first = since_nine(&[3, 9]);
+    let second = since_nine(&[9, 3]);
     assert_ne!(first, second);
     assert_ne!(first, since_nine(&[2, 9]));
     assert_eq!(since_nine(&[3, 3]), [first, second].concat());

@@ -128,7 +128,8 @@ fn a_soak_run_finds_all_that_schemathesis_finds() {
     else {
         return;
     };
-    let (tracker, faults) = (Tracker::start(&python, &[]), faults());
+    let tracker = Tracker::start(&python, &[]);
+    let faults = faults();
     let is_found_by_peer = |fault: &&Fault| {
         let mut command = Command::new(&peer);
         command.args([

@@ -160,7 +160,8 @@ fn most_operations_of_chroma_succeed_and_its_data_stays() {
 /// Returns its URL. This server computes no embeddings, so it calls no embedding function that a
 /// request names.
 fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
-    let (address, log) = (reserve_address(), folder.join("log"));
+    let address = reserve_address();
+    let log = folder.join("log");
     let mut command = Command::new(program);
     command
         .args(["run", "--host=127.0.0.1", &format!("--port={}", address.port()), "--path"])

@@ -103,7 +103,8 @@ fn a_mistake_in_the_arguments_gets_advice() {
     let printed = text(&scene.conform(&["--skip=lifecycle"]));
     assert!(printed.contains("did you mean the check `life-cycle`?"), "{printed}");
 
-    let (document, server) = (format!("{}/openapi.json", scene.url), format!("{}/v1", scene.url));
+    let document = format!("{}/openapi.json", scene.url);
+    let server = format!("{}/v1", scene.url);
     for (first, second, is_swapped) in
         [(&document, &server, true), (&server, &format!("{server}/lost.json"), false)]
     {

@@ -102,7 +102,8 @@ fn a_removed_operation_is_named_by_its_method_and_path() {
     let item = format!(
         "{{ get: {{ parameters: [{id}], responses: {{ '204': {{ description: Done. }} }} }} }}"
     );
-    let (old, new) = (format!("{head} {{ '/pets/{{id}}': {item} }}"), format!("{head} {{}}"));
+    let old = format!("{head} {{ '/pets/{{id}}': {item} }}");
+    let new = format!("{head} {{}}");
     let found =
         report(&folder_with(&[("old.yaml", &old), ("new.yaml", &new)]), &["old.yaml", "new.yaml"]);
     assert_eq!(found["changes"][0]["message"], "operation `GET /pets/{id}` was removed");
@@ -288,7 +289,8 @@ fn each_version_of_protos_takes_the_imports_of_its_own_folder() {
                 Pay(Money) returns (Money); }";
     let money =
         |ty| format!("syntax = \"proto3\"; package shop; message Money {{ {ty} cents = 1; }}");
-    let (old, new) = (money("int64"), money("string"));
+    let old = money("int64");
+    let new = money("string");
     let folder = folder_with(&[
         ("old/shop.proto", shop),
         ("old/money.proto", &old),

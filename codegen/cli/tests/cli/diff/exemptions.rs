@@ -27,8 +27,8 @@ fn document(operations: &[(&str, &str)], max_length: u32) -> String {
 
 /// A folder in which `/beta/a`, with these further properties, was removed.
 fn removal(more: &str) -> PathBuf {
-    let (old, new) =
-        (document(&[("/pets", ""), ("/beta/a", more)], 9), document(&[("/pets", "")], 9));
+    let old = document(&[("/pets", ""), ("/beta/a", more)], 9);
+    let new = document(&[("/pets", "")], 9);
     folder_with(&[("old.yaml", &old), ("new.yaml", &new)])
 }
 
@@ -88,8 +88,8 @@ fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
     let folder = removal("x-sunset: 2001-01-01");
     check(&folder, DIFF, &[("", 1), ("exempt sunset", 0)]);
     // The change itself cannot declare the sunset.
-    let (old, new) =
-        (document(&[("/pets", "")], 9), document(&[("/pets", "x-sunset: 2001-01-01")], 3));
+    let old = document(&[("/pets", "")], 9);
+    let new = document(&[("/pets", "x-sunset: 2001-01-01")], 3);
     write(&folder, &[("old.yaml", &old), ("new.yaml", &new)]);
     run(&folder, DIFF, 1);
 

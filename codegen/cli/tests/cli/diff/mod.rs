@@ -85,7 +85,8 @@ fn lines(report: &Value) -> String {
     let words =
         |list: &Value| list.as_array().unwrap().iter().map(word).collect::<Vec<_>>().join(", ");
     let changes = report["changes"].as_array().unwrap().iter().map(|change| {
-        let (breaks, operations) = (words(&change["breaks"]), words(&change["operations"]));
+        let breaks = words(&change["breaks"]);
+        let operations = words(&change["operations"]);
         format!("{} [{breaks}] {operations}: {}\n", word(&change["rule"]), word(&change["message"]))
     });
     let gaps = report["not_compared"].as_array().unwrap().iter();

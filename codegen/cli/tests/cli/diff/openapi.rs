@@ -63,8 +63,8 @@ fn a_repeated_variant_of_one_of_breaks_callers() {
             );
             OLD.replace("operationId: Put", &format!("operationId: Put\n      {body}"))
         });
-        let (added, removed) =
-            (check("openapi.yaml", &once, &twice), check("openapi.yaml", &twice, &once));
+        let added = check("openapi.yaml", &once, &twice);
+        let removed = check("openapi.yaml", &twice, &once);
         assert!(added.contains("request-constraint-added [callers"), "{added}");
         assert!(removed.contains("request-constraint-removed [implementations"), "{removed}");
     }

@@ -121,8 +121,8 @@ impl<'c> Campaign<'c> {
             .filter(|_| operation.method == Method::Get)
             .cloned();
         let (Some(path), Some(item)) = (path, success.listed().next()) else { return };
-        let (identity, parents) =
-            (self.resources.identity(&path, item, &Value::Null), success.draft.ids());
+        let identity = self.resources.identity(&path, item, &Value::Null);
+        let parents = success.draft.ids();
         let guess = self.resources.guessed(&path, item, &parents);
         self.search(at, &Sought { path: &path, identity: &identity, parents: &parents }, guess);
     }
@@ -329,7 +329,8 @@ impl<'c> Campaign<'c> {
     /// A value that the operation is not known to take may be the name or the number of another
     /// resource. It is only tried if that is impossible.
     fn spellings(&self, draft: &Draft<'c>) -> Vec<Spelling> {
-        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let operation = draft.layout.operation;
+        let ids = draft.ids();
         let Some(path) = item_paths(operation).pop() else { return Vec::new() };
         let address = Address::new(&path, &ids);
         let may_try = is_reading(operation) || self.resources.state(&address) == Some(State::Own);

@@ -51,7 +51,8 @@ enum Renewal {
 
 impl<'c> Campaign<'c> {
     pub(super) fn establish(&mut self, at: usize) {
-        let (mut tried, mut last) = (HashSet::new(), None);
+        let mut tried = HashSet::new();
+        let mut last = None;
         for (layout, recipe) in self.attempts(at) {
             if self.has_ended() || self.room(at) == 0 {
                 break;
@@ -73,7 +74,8 @@ impl<'c> Campaign<'c> {
                 draft.values = values;
             }
             if has_succeeded || last.is_none() {
-                let (renewal, references) = (Renewal::Nothing, Vec::new());
+                let renewal = Renewal::Nothing;
+                let references = Vec::new();
                 let baseline = Baseline {
                     draft: draft.clone(),
                     recipe,
@@ -186,10 +188,8 @@ impl<'c> Campaign<'c> {
     /// disturbs no other.
     fn aim(&mut self, at: usize, draft: &mut Draft<'c>, choice: usize) {
         let operation = self.subjects[at].operation;
-        let (paths, changes) = (
-            item_paths(operation),
-            !is_reading(operation) && !self.resources.is_creator(operation),
-        );
+        let paths = item_paths(operation);
+        let changes = !is_reading(operation) && !self.resources.is_creator(operation);
         // Every other attempt of a `POST` keeps its invented id, at which it may create something.
         let keeps_id = choice % 2 == 1
             && !changes
@@ -215,7 +215,8 @@ impl<'c> Campaign<'c> {
     /// Some resources in each state that fit the start of a request's path, and the user's values
     /// for it.
     fn known_targets(&self, draft: &Draft<'c>, path: &ItemPath, states: &[State]) -> Vec<Address> {
-        let (operation, validator) = (draft.layout.operation, self.sampler.validator());
+        let operation = draft.layout.operation;
+        let validator = self.sampler.validator();
         let named: Vec<_> =
             item_paths(operation).iter().map(|path| self.plan.value(&path.parameter)).collect();
         let agrees = |address: &Address| {
@@ -494,7 +495,8 @@ impl<'c> Campaign<'c> {
         let operation = self.subjects[at].operation;
         let path = item_paths(operation).pop().filter(|path| path.template == template(operation));
         let Some(path) = path.filter(|_| !is_reading(operation)) else { return };
-        let (before, address) = (draft.clone(), Address::new(&path, &draft.ids()));
+        let before = draft.clone();
+        let address = Address::new(&path, &draft.ids());
         for (spot, leaf) in
             self.leaves(&before).into_iter().filter(|(spot, _)| changed != Some(spot))
         {

@@ -84,7 +84,8 @@ impl Campaign<'_> {
 
     /// Adds what an operation may have created, and the run could not take for its own.
     fn list_untouched(&self, at: usize, leftovers: &mut Leftovers) {
-        let (creator, evidence) = (title(self.subjects[at].operation), &self.subjects[at].evidence);
+        let creator = title(self.subjects[at].operation);
+        let evidence = &self.subjects[at].evidence;
         let is_gone = |address: &Address| self.resources.state(address) == Some(State::Gone);
         for doubt in evidence.doubts.iter().filter(|doubt| !is_gone(&doubt.address)) {
             let reason = format!("{creator} has not shown whether it responds with a new resource");

@@ -81,7 +81,8 @@ impl<'c> Campaign<'c> {
             let Some(draft) = draft.filter(|_| blend.steps.len() > 1) else { continue };
             let steps =
                 blend.steps.iter().copied().filter(|other| other.spot != step.spot).collect();
-            let (smaller, end) = (Blend { draft, steps }, self.subjects[at].findings.end());
+            let smaller = Blend { draft, steps };
+            let end = self.subjects[at].findings.end();
             // A declared 503 is no finding, so it cannot take the place of one.
             if self.causes_server_error(at, smaller.probe())
                 && self.subjects[at].findings.end() > end
@@ -142,7 +143,8 @@ impl<'c> Campaign<'c> {
         let choices = choices.get(..MOST).unwrap_or(choices);
         let pairs =
             || (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
-        let (mut covered, mut blends) = (HashSet::new(), Vec::new());
+        let mut covered = HashSet::new();
+        let mut blends = Vec::new();
         for (first, second) in pairs() {
             if blends.len() == MOST
                 || covered.contains(&(first, second))
@@ -150,8 +152,8 @@ impl<'c> Campaign<'c> {
             {
                 continue;
             }
-            let (mut blend, mut taken) =
-                (Blend { draft: full.clone(), steps: Vec::new() }, Vec::new());
+            let mut blend = Blend { draft: full.clone(), steps: Vec::new() };
+            let mut taken = Vec::new();
             for next in [first, second].into_iter().chain(0..choices.len()) {
                 let is_new =
                     |other: &usize| !covered.contains(&(next.min(*other), next.max(*other)));

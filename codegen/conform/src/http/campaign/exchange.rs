@@ -192,7 +192,8 @@ impl<'c> Campaign<'c> {
         mut sent: Sent,
         response: Response,
     ) -> Exchange {
-        let (operation, status) = (self.subjects[at].operation, response.status);
+        let operation = self.subjects[at].operation;
+        let status = response.status;
         let comparison = compare(self.contract, &self.responses, operation, &response);
         let is_success = (200..300).contains(&status)
             || (status < 400 && comparison.status == Some(Status::Exact(status)));
@@ -254,7 +255,8 @@ impl<'c> Campaign<'c> {
         exchange: &Exchange,
         comparison: Comparison<'_>,
     ) {
-        let (status, sent) = (exchange.response.status, &exchange.sent);
+        let status = exchange.response.status;
+        let sent = &exchange.sent;
         // A declared 503 may be the response to all requests, such as for a feature that is turned
         // off.
         let is_expected = status != 500

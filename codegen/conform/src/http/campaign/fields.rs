@@ -138,7 +138,8 @@ impl<'c> Campaign<'c> {
 
     /// The kind of a field by its name and its place.
     fn guess_kind(&self, at: usize, field: &Field) -> Kind {
-        let (target, name) = (&self.subjects[at].target, stem(&field.name));
+        let target = &self.subjects[at].target;
+        let name = stem(&field.name);
         // True for `name`, `metadata/name` and `job/name`, but not for `owner/name`.
         let mut parents = field.place.rsplit('/').skip(1).map(stem);
         if !parents.all(|parent| target.nouns.contains(&parent) || WRAPPERS.contains(&parent)) {
@@ -176,8 +177,8 @@ impl<'c> Campaign<'c> {
                         continue;
                     };
                     for member in &object.members {
-                        let (name, ty) =
-                            (member.name.wire.as_str(), self.contract.types.behind(&member.ty));
+                        let name = member.name.wire.as_str();
+                        let ty = self.contract.types.behind(&member.ty);
                         declared.push((spot(step(name)), name, ty, &member.presence));
                     }
                 }
@@ -192,8 +193,9 @@ impl<'c> Campaign<'c> {
                 applies && matches!(ty, Type::Text(_)) && draft.at(spot).is_none_or(Value::is_null)
             })
             .filter_map(|(spot, name, ty, presence)| {
-                let (place, name, value) =
-                    (name.to_owned(), name.to_owned(), default_text(presence)?.into());
+                let place = name.to_owned();
+                let name = name.to_owned();
+                let value = default_text(presence)?.into();
                 Some(Field { spot, place, name, value, ty: Some(ty.clone()), kind: Kind::Other })
             })
             .collect()
@@ -306,7 +308,8 @@ impl<'c> Campaign<'c> {
     /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run
     /// encloses it.
     pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
-        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let operation = draft.layout.operation;
+        let ids = draft.ids();
         let paths = item_paths(operation);
         let (Some(path), Some(id), Some(input)) =
             (paths.last(), ids.last(), draft.layout.path.last())
@@ -325,7 +328,8 @@ impl<'c> Campaign<'c> {
         let spot = Spot { input: *input, pointer: String::new() };
         let Some(value) = draft.at(&spot).cloned() else { return };
         let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
-        let (place, name) = (path.parameter.clone(), path.parameter.clone());
+        let place = path.parameter.clone();
+        let name = path.parameter.clone();
         self.replace(draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
     }
 }
@@ -361,8 +365,8 @@ fn collect_fields(spot: Spot, place: &str, value: &Value, fields: &mut Vec<Field
         }
         Value::Null => {}
         _ => {
-            let (name, place) =
-                (place.rsplit('/').next().unwrap_or_default().to_owned(), place.to_owned());
+            let name = place.rsplit('/').next().unwrap_or_default().to_owned();
+            let place = place.to_owned();
             fields.push(Field {
                 spot,
                 place,

@@ -230,7 +230,8 @@ impl Campaign<'_> {
 
 impl Subject<'_> {
     fn summary(&self) -> Symptom {
-        let (responses, id) = (counted(&self.reach.responses), title(self.operation));
+        let responses = counted(&self.reach.responses);
+        let id = title(self.operation);
         let note = |outcome, message: String, cause: &str| {
             Symptom::note(check(&id, outcome, message), cause)
         };

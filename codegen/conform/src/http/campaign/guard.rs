@@ -20,7 +20,8 @@ use crate::http::wire::scalar;
 
 impl<'c> Campaign<'c> {
     pub(super) fn is_harmless(&mut self, at: usize, probe: &Probe<'c>) -> bool {
-        let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
+        let draft = &probe.draft;
+        let operation = probe.draft.layout.operation;
         let name = last_segment(operation);
         if (is_reading(operation) && !is_removal(name)) || self.plan.may_overwrite(operation) {
             return true;
@@ -58,7 +59,8 @@ impl<'c> Campaign<'c> {
 
     /// Returns true if the user has allowed a request that the guard would have withheld.
     pub(super) fn may_have_replaced(&self, at: usize, probe: &Probe<'c>) -> bool {
-        let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
+        let draft = &probe.draft;
+        let operation = probe.draft.layout.operation;
         let is_named = || {
             item_paths(operation)
                 .last()
@@ -129,7 +131,8 @@ impl<'c> Campaign<'c> {
     /// A new resource only gets an existing parent if the run can create neither one nor a resource
     /// around it.
     fn has_fit_parent(&mut self, at: usize, draft: &Draft<'c>) -> bool {
-        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let operation = draft.layout.operation;
+        let ids = draft.ids();
         let paths = item_paths(operation);
         let Some((parent, outer)) = paths.split_last() else { return true };
         let can_create = |path: &ItemPath| self.creators.contains_key(&path.template);
@@ -224,8 +227,10 @@ impl<'c> Campaign<'c> {
     }
 
     fn has_own_target(&mut self, at: usize, draft: &Draft<'c>, path: &ItemPath) -> bool {
-        let (operation, ids) = (draft.layout.operation, draft.ids());
-        let (address, id) = (Address::new(path, &ids), ids.last().map_or("", String::as_str));
+        let operation = draft.layout.operation;
+        let ids = draft.ids();
+        let address = Address::new(path, &ids);
+        let id = ids.last().map_or("", String::as_str);
         if self.plan.value(&path.parameter) == Some(id) {
             return true;
         }

@@ -229,7 +229,8 @@ impl<'c> Campaign<'c> {
         });
         ordered.sort_by_key(|at| Some(*at) != reader);
         for at in ordered {
-            let (cause, knows_absence) = (format!("deleted {at}"), self.subjects[at].knows_absence);
+            let cause = format!("deleted {at}");
+            let knows_absence = self.subjects[at].knows_absence;
             let is_found = |exchange: &Exchange| exchange.response.status < 300;
             let is_suspect = self
                 .call(at, address, "the resource was deleted")

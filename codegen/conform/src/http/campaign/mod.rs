@@ -300,7 +300,8 @@ impl<'c> Campaign<'c> {
         let established =
             |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
         for _ in 0..ROUNDS {
-            let (known, succeeded) = (self.resources.knowledge(), established(self));
+            let known = self.resources.knowledge();
+            let succeeded = established(self);
             for at in operations {
                 if !self.subjects[*at].is_established() && !self.has_ended() {
                     report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));

@@ -119,7 +119,8 @@ impl Campaign<'_> {
     pub(super) fn undeclared_methods(&mut self) {
         let mut seen = HashSet::new();
         for at in 0..self.subjects.len() {
-            let (subject, text) = (&self.subjects[at], &self.contract.operations[at].path.text);
+            let subject = &self.subjects[at];
+            let text = &self.contract.operations[at].path.text;
             let Some(baseline) =
                 subject.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
             else {

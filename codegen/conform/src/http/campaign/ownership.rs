@@ -85,8 +85,8 @@ impl<'c> Campaign<'c> {
         success: &Success<'_, 'c>,
         links: &[(&Link, &Operation)],
     ) -> Written {
-        let (operation, is_created) =
-            (success.draft.layout.operation, success.response.status == 201);
+        let operation = success.draft.layout.operation;
+        let is_created = success.response.status == 201;
         let is_creator = is_created || self.resources.is_creator(operation);
         let linked = self.resources.linked_by(success, links);
         let addressed =
@@ -111,8 +111,9 @@ impl<'c> Campaign<'c> {
         let Some(path) = self.resources.added_by(success.draft.layout.operation).cloned() else {
             return located;
         };
-        let (object, sent, parents) =
-            (resource_in(&success.body, &path), success.sent(), success.draft.ids());
+        let object = resource_in(&success.body, &path);
+        let sent = success.sent();
+        let parents = success.draft.ids();
         let in_body = self.resources.guessed(&path, object, &parents);
         if in_body.is_none() && located.is_some() {
             return located;
@@ -162,8 +163,8 @@ impl<'c> Campaign<'c> {
 
     /// A request may create a resource at its own path, which the guard has found vacant.
     fn learn_created_at(&mut self, success: &Success<'_, 'c>, path: &ItemPath) -> Option<Address> {
-        let (operation, is_created) =
-            (success.draft.layout.operation, success.response.status == 201);
+        let operation = success.draft.layout.operation;
+        let is_created = success.response.status == 201;
         let address = Address::new(path, &success.draft.ids());
         let is_new = match operation.method {
             Method::Put => is_created || !success.may_have_replaced,
@@ -187,7 +188,8 @@ impl<'c> Campaign<'c> {
 
     /// Returns true if the resource in the response to a `POST` belongs to the run.
     fn claim(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
-        let (draft, status) = (success.draft, success.response.status);
+        let draft = success.draft;
+        let status = success.response.status;
         // If an operation has 201 for a new resource, another status means an existing one.
         let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
         let is_known =
@@ -235,7 +237,8 @@ impl<'c> Campaign<'c> {
 
     /// Whether an earlier response has shown the resource, or the request refers to it.
     fn was_known(&self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
-        let (draft, roles) = (success.draft, &self.subjects[at].roles);
+        let draft = success.draft;
+        let roles = &self.subjects[at].roles;
         let refuses_duplicates =
             !roles.is_empty() && roles.values().all(|role| *role == Role::Inert);
         let (operation, Some(id)) = (draft.layout.operation, address.ids.last()) else {

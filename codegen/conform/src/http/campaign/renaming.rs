@@ -36,7 +36,8 @@ impl<'c> Campaign<'c> {
 
     /// The addresses that the resource in a response may have.
     fn shown_addresses(&self, success: &Success<'_, 'c>, path: &ItemPath) -> Vec<Address> {
-        let (object, parents) = (resource_in(&success.body, path), success.draft.ids());
+        let object = resource_in(&success.body, path);
+        let parents = success.draft.ids();
         if !self.resources.has_key(path) {
             return Vec::from_iter(self.resources.guessed(path, object, &parents));
         }

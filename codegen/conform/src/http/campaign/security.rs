@@ -85,7 +85,8 @@ impl<'c> Campaign<'c> {
             for scheme in schemes {
                 let others: Vec<&Scheme> =
                     schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
-                let (name, without) = (&scheme.name.wire, self.only(&others));
+                let name = &scheme.name.wire;
+                let without = self.only(&others);
                 // The other schemes may suffice by themselves.
                 if alternatives
                     .iter()

@@ -68,10 +68,8 @@ impl<'c> Campaign<'c> {
             if !self.is_supplied(input) {
                 trials.extend(self.input_trials(at, base, index, input));
             } else if input.is_required && input.is_in(Place::Header) {
-                let (description, edit) = (
-                    format!("{} is missing", input.subject("")),
-                    Edit::RemoveHeader(input.name.to_owned()),
-                );
+                let description = format!("{} is missing", input.subject(""));
+                let edit = Edit::RemoveHeader(input.name.to_owned());
                 trials.push(Trial::edited(base, Purpose::Invalid, &description, vec![edit]));
             }
         }
@@ -117,8 +115,8 @@ impl<'c> Campaign<'c> {
             .collect();
         trials.extend(omission(base, index, input));
         if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
-            let (draft, edit) =
-                (base.with(index, Some(value)), Edit::AddQuery(input.name.to_owned(), text));
+            let draft = base.with(index, Some(value));
+            let edit = Edit::AddQuery(input.name.to_owned(), text);
             trials.push(Trial::edited(
                 &draft,
                 Purpose::Malformed,
@@ -138,7 +136,8 @@ impl<'c> Campaign<'c> {
         change: Change,
     ) -> Option<Trial<'c>> {
         let Change { value, pointer, intent, is_opaque } = change;
-        let (validator, part) = (self.sampler.validator(), value.pointer(&pointer));
+        let validator = self.sampler.validator();
+        let part = value.pointer(&pointer);
         let is_text = input.encoding() == Encoding::Text;
         // Many frameworks treat an empty text like a missing one, and an unknown property is just
         // another parameter.
@@ -185,7 +184,8 @@ impl<'c> Campaign<'c> {
 
     /// Requests for other resources and for other media types of the response.
     pub(super) fn further_reads(&mut self, at: usize, base: &Draft<'c>) -> Vec<Probe<'c>> {
-        let (operation, mut probes) = (base.layout.operation, Vec::new());
+        let operation = base.layout.operation;
+        let mut probes = Vec::new();
         for media in operation
             .responses
             .iter()

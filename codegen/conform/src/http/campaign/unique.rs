@@ -100,7 +100,8 @@ impl<'c> Campaign<'c> {
     }
 
     fn rewritten(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Rewritten<'c> {
-        let (mut draft, mut places) = (original.clone(), Vec::new());
+        let mut draft = original.clone();
+        let mut places = Vec::new();
         let fields = self.fields(at, original);
         let mut done = HashSet::new();
         for field in &fields {

@@ -102,8 +102,10 @@ impl<'c> Campaign<'c> {
         // The rest is for confirming refusals, and for creating and reading the resources of other
         // operations.
         self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
-        let (full, mut controls) = (self.full(at, base.draft), vec![base]);
-        let (mut refused, mut accepted): (Vec<Spot>, Vec<&Trial<'c>>) = (Vec::new(), Vec::new());
+        let full = self.full(at, base.draft);
+        let mut controls = vec![base];
+        let mut refused: Vec<Spot> = Vec::new();
+        let mut accepted: Vec<&Trial<'c>> = Vec::new();
         for trial in &trials {
             let is_moot = trial
                 .spot
@@ -230,7 +232,8 @@ impl<'c> Campaign<'c> {
         if !self.plan.checks(Topic::Acceptance) || !self.subjects[at].is_established() {
             return false;
         }
-        let (draft, spot) = (&trial.probe.draft, trial.spot.as_ref());
+        let draft = &trial.probe.draft;
+        let spot = trial.spot.as_ref();
         let with_all = spot.zip(full).and_then(|(spot, full)| self.transplanted(draft, spot, full));
         let levelled =
             spot.and_then(|spot| self.levelled(with_all.as_ref().unwrap_or(draft), spot));
@@ -283,8 +286,8 @@ impl<'c> Campaign<'c> {
     /// A request in which all numbers are equal to one of them where they can, so that no minimum
     /// exceeds a maximum.
     fn levelled(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
-        let (number, mut levelled) =
-            (draft.at(changed).filter(|value| value.is_number())?, draft.clone());
+        let number = draft.at(changed).filter(|value| value.is_number())?;
+        let mut levelled = draft.clone();
         for (spot, leaf) in self.leaves(draft) {
             if !is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
                 levelled.at_mut(&spot)?.clone_from(number);

@@ -46,7 +46,8 @@ impl ErrorSchemas {
             .find(|(_, known)| describes(known, &schema))
             .map(|(name, _)| name.clone());
         let name = found.unwrap_or_else(|| {
-            let (mut name, mut number) = (SCHEMA_NAME.to_owned(), 1);
+            let mut name = SCHEMA_NAME.to_owned();
+            let mut number = 1;
             while self.known.iter().any(|(known, _)| *known == name) {
                 number += 1;
                 name = format!("{SCHEMA_NAME}{number}");

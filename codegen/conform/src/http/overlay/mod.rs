@@ -108,7 +108,8 @@ impl Overlay {
     /// Writes the actions for all responses so far. Call it once, after the run.
     pub fn write(&self) -> Result<WrittenOverlay, String> {
         let observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
-        let (source, mut actions) = (self.original.source(), Actions::default());
+        let source = self.original.source();
+        let mut actions = Actions::default();
         observations.cases.describe(&source, &mut actions);
         observations.deviations.describe(&source, &mut actions);
         self.file.write(&actions.list)?;

@@ -41,7 +41,8 @@ struct Case {
 
 impl Cases {
     pub(super) fn observe(&mut self, operation: Node<'_>, observation: &Observation<'_>) {
-        let (response, declared) = (observation.response, observation.comparison.status);
+        let response = observation.response;
+        let declared = observation.comparison.status;
         let is_error = response.status >= 400;
         // `default` describes success too if the operation has no other response for it.
         let is_for_success =

@@ -177,7 +177,9 @@ impl<'w> Walk<'_, 'w, '_> {
 /// The schemas with the targets of their references and the parts of their `allOf`. With a value,
 /// the result also has the variants of unions that this value selects.
 fn flatten<'w>(source: &Source<'w>, schemas: &[Node<'w>], value: Option<&Value>) -> Vec<Node<'w>> {
-    let (mut parts, mut waiting, mut seen) = (Vec::new(), schemas.to_vec(), HashSet::new());
+    let mut parts = Vec::new();
+    let mut waiting = schemas.to_vec();
+    let mut seen = HashSet::new();
     while let Some(schema) = waiting.pop() {
         if !seen.insert(schema.identity()) {
             continue;
@@ -269,7 +271,8 @@ fn refuses_null<'w>(source: &Source<'w>, schema: Node<'w>, nesting: usize) -> bo
     if is_only_reference(source, schema) {
         return source.step(schema).is_some_and(refuses);
     }
-    let (parts, variants) = (items(schema, "allOf"), variants(schema));
+    let parts = items(schema, "allOf");
+    let variants = variants(schema);
     let is_nullable = is_true(schema, "nullable")
         || parts.iter().any(|part| part.len() == 1 && is_true(*part, "nullable"));
     // Generated code has a struct for properties even without `type`.

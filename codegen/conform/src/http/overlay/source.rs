@@ -56,7 +56,8 @@ impl Original {
             let text = texts.by_name.get(&file.display().to_string()).ok_or(ErrorKind::NotFound)?;
             Ok(text.as_bytes().to_vec())
         };
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let Some(workspace) =
             Workspace::load_unconverted(path, overlays, &files, &mut sources, &mut diagnostics)
         else {

@@ -21,7 +21,8 @@ pub(super) fn list(items: &[Literal], indent: usize) -> String {
 fn block(members: &[(String, Literal)], indent: usize) -> String {
     let mut text = String::new();
     for (name, value) in members {
-        let (start, line) = (format!("{}{}:", " ".repeat(indent), string(name)), flow(value));
+        let start = format!("{}{}:", " ".repeat(indent), string(name));
+        let line = flow(value);
         text += &match value {
             Literal::Object(inner) if start.len() + line.len() >= WIDTH && !inner.is_empty() => {
                 format!("{start}\n{}", block(inner, indent + 2))

@@ -102,12 +102,14 @@ impl Document {
         values: impl Iterator<Item = (Option<&'v str>, &'v Value)>,
         depth: usize,
     ) -> Edited {
-        let (mut all, start) = (self.children(parent), self.raw(parent).start);
+        let mut all = self.children(parent);
+        let start = self.raw(parent).start;
         for (name, value) in values {
             if self.nodes.len() >= MAX_NODES || depth >= MAX_DEPTH {
                 return Err(TOO_LARGE);
             }
-            let (id, mut index) = (u32::try_from(self.nodes.len()).map_err(|_| TOO_LARGE)?, NONE);
+            let id = u32::try_from(self.nodes.len()).map_err(|_| TOO_LARGE)?;
+            let mut index = NONE;
             if let Some(name) = name {
                 index = u32::try_from(self.names.len()).map_err(|_| TOO_LARGE)?;
                 let text = self.own(name)?;

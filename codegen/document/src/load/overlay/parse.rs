@@ -126,7 +126,8 @@ impl<'t> Parser<'t> {
         let Some(quote) = ["'", "\""].into_iter().find(|quote| self.take(quote)) else {
             return Ok(None);
         };
-        let (mut text, mut characters) = (String::new(), self.rest.chars());
+        let mut text = String::new();
+        let mut characters = self.rest.chars();
         while let Some(character) = characters.next() {
             if quote.starts_with(character) {
                 self.rest = characters.as_str();

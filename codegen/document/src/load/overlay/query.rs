@@ -143,7 +143,8 @@ pub(super) fn children(parent: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 }
 
 fn with_descendants(mut waiting: Vec<Node<'_>>) -> Vec<Node<'_>> {
-    let (mut found, mut seen) = (Vec::new(), HashSet::new());
+    let mut found = Vec::new();
+    let mut seen = HashSet::new();
     while let Some(node) = waiting.pop() {
         if !node.is_empty() && seen.insert(node.id()) {
             found.push(node);

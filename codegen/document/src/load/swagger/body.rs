@@ -46,7 +46,8 @@ impl<'w> Plan<'w> {
         }
         response.append(Object::copy_of(target));
         response.remove(&["schema", "examples"]);
-        let (schema, examples) = (target.get("schema"), target.get("examples"));
+        let schema = target.get("schema");
+        let examples = target.get("examples");
         let origin = schema.or(examples).unwrap_or(node);
         let mut content = Object::default();
         for media_type in media_types {
@@ -77,7 +78,8 @@ impl<'w> Plan<'w> {
 
     /// The request body for an item of `parameters`, which can be a reference.
     pub(super) fn body_of_operation(&mut self, item: Node<'w>, operation: Node<'w>) -> Object<'w> {
-        let (next, target) = (self.references.step(item), self.references.follow(item));
+        let next = self.references.step(item);
+        let target = self.references.follow(item);
         self.visit(next, Role::Parameter);
         let is_shared = !target.parent().is_some_and(Node::is_array);
         if is_shared && self.body_types(target, operation) == self.body_types(target, target) {
@@ -163,7 +165,8 @@ impl<'w> Plan<'w> {
         encoding: Encoding,
         origin: Node<'w>,
     ) -> Object<'w> {
-        let (mut properties, mut styles) = (Object::default(), Object::default());
+        let mut properties = Object::default();
+        let mut styles = Object::default();
         for field in fields {
             self.report_invalid(field.parameter, &["required"]);
             let Serialization { mut schema, style } = self.serialization(field.parameter, encoding);

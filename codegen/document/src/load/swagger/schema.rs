@@ -45,7 +45,8 @@ impl<'w> Inheritance<'w> {
 
     /// All schemas that extend a base, except for those below one that has another discriminator.
     fn descendants(&self, base: Node<'w>, property: &str) -> Vec<Node<'w>> {
-        let (mut all, mut seen) = (vec![base], HashSet::from([base.identity()]));
+        let mut all = vec![base];
+        let mut seen = HashSet::from([base.identity()]);
         let mut done = 0;
         while let Some(parent) = all.get(done).copied() {
             done += 1;

@@ -18,7 +18,8 @@ pub(super) fn documents<'w>(workspace: &'w Workspace, plan: &Plan<'w>) -> Result
     let mut ledger = Ledger::default();
     let mut documents: HashMap<SourceId, Document> = HashMap::new();
     for document in workspace.documents() {
-        let (source, root) = (document.source(), document.root());
+        let source = document.source();
+        let root = document.root();
         let builder = Builder::new(source, Arc::clone(&document.text));
         let mut writer = Writer { plan, ledger: &mut ledger, source, builder };
         writer.value(&Value::Original(root), root.span())?;
@@ -133,7 +134,8 @@ impl<'w> Writer<'_, 'w> {
     }
 
     fn note_reference(&mut self, node: Node<'w>, written: &'w str) {
-        let (plan, text) = (self.plan, self.next_identity());
+        let plan = self.plan;
+        let text = self.next_identity();
         match plan.references.target(node) {
             Some(Ok(target)) => {
                 let file = written.split('#').next().unwrap_or_default();
@@ -178,8 +180,9 @@ impl<'w> Writer<'_, 'w> {
     }
 
     fn literal(&mut self, tag: Tag, content: &str, span: Span) -> Result<(), Fault> {
-        let (start, end, text) =
-            (span.start as usize, span.end as usize, self.store(content, span)?);
+        let start = span.start as usize;
+        let end = span.end as usize;
+        let text = self.store(content, span)?;
         match tag {
             Tag::StringOwned => self.builder.string(start, end, text),
             Tag::NumberOwned => self.builder.number(start, end, text),

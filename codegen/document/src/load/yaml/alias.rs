@@ -69,7 +69,8 @@ impl Reader<'_> {
         let mut pending = Vec::new();
         self.copy_one(from, cause, place, &mut pending)?;
         while let Some((next, end)) = pending.last_mut() {
-            let (node, end) = (*next, *end);
+            let node = *next;
+            let end = *end;
             let Some(raw) = self.builder.raw(node) else {
                 pending.pop();
                 self.builder.close(end);

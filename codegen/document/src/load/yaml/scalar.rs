@@ -14,7 +14,8 @@ impl Reader<'_> {
         let Range { start, end } = scalar.range;
         let quotes =
             usize::from(scalar.style.is_single_quoted() || scalar.style.is_double_quoted());
-        let (start, end) = (start + quotes, end.saturating_sub(quotes));
+        let start = start + quotes;
+        let end = end.saturating_sub(quotes);
         if self.text.get(start..end) == Some(scalar.value) {
             return Builder::source_text(start, end);
         }

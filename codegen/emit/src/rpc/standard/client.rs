@@ -40,7 +40,8 @@ fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut 
             "grpc::IntoStreamingRequest::into_streaming_request(requests)",
         ),
     };
-    let (response, error) = (rust_type::message(method.output.message()), &method.error_type);
+    let response = rust_type::message(method.output.message());
+    let error = &method.error_type;
     let response = match &method.output {
         Output::One(_) => response,
         Output::Stream(_) | Output::Events(_) => format!("grpc::Messages<{response}, {error}>"),

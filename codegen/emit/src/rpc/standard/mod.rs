@@ -53,7 +53,8 @@ fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
 }
 
 fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
-    let (name, wire) = (&method.error_type, &method.name.wire);
+    let name = &method.error_type;
+    let wire = &method.name.wire;
     sheet.blank();
     let Some(errors) = &method.errors else {
         sheet.docs(&Paragraphs::sentence(format!(

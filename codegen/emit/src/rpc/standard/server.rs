@@ -52,10 +52,8 @@ struct Handler<'a> {
 
 impl<'a> Handler<'a> {
     fn new(method: &'a StandardMethod) -> Self {
-        let (request, response) = (
-            rust_type::message(method.input.message()),
-            rust_type::message(method.output.message()),
-        );
+        let request = rust_type::message(method.input.message());
+        let response = rust_type::message(method.output.message());
         let mut parameters = vec![("call", "grpc::Call".to_owned())];
         parameters.push(match method.input {
             Sent::One(_) => ("request", request),

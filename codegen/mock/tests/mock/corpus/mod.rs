@@ -47,10 +47,8 @@ struct Visited {
 fn responses_satisfy_the_original_documents() {
     let documents = documents();
     let visit_all = move || {
-        let (runtime, mut tally) = (
-            tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap(),
-            Tally::default(),
-        );
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        let mut tally = Tally::default();
         documents.iter().for_each(|path| runtime.block_on(visit_document(path, &mut tally)));
         tally
     };
@@ -74,8 +72,9 @@ fn responses_satisfy_the_original_documents() {
 }
 
 async fn visit_document(path: &Path, tally: &mut Tally) {
-    let (mock, contract, mut oracle) =
-        (Mock::read(path).unwrap(), contract(path), Oracle::read(path));
+    let mock = Mock::read(path).unwrap();
+    let contract = contract(path);
+    let mut oracle = Oracle::read(path);
     let gaps = mock.gaps().to_vec();
     let caller = Caller {
         base: format!("http://{}", serve(Server::new(mock)).await),
@@ -190,7 +189,8 @@ impl Caller {
 
 /// The model, from which requests are derived.
 fn contract(path: &Path) -> Contract {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics).unwrap();
     let resolver =
         Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());

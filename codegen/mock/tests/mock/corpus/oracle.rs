@@ -66,7 +66,8 @@ impl Oracle {
     }
 
     pub(super) fn operations(&mut self) -> Vec<DeclaredOperation> {
-        let (paths, mut operations) = (self.root.get("paths"), Vec::new());
+        let paths = self.root.get("paths");
+        let mut operations = Vec::new();
         for path in paths.names() {
             let item = self.follow(paths.get(&path));
             for method in ["get", "put", "post", "delete", "options", "head", "patch", "trace"] {

@@ -17,12 +17,14 @@ pub(super) fn request(
     seed: u64,
 ) -> Option<reqwest::Request> {
     let mut sampler = Sampler::new(&contract.types, seed);
-    let (mut path, mut query, mut headers) =
-        (operation.path.text.clone(), operation.path.query.clone(), Pairs::new());
+    let mut path = operation.path.text.clone();
+    let mut query = operation.path.query.clone();
+    let mut headers = Pairs::new();
     for parameter in
         operation.parameters.iter().filter(|parameter| parameter.presence == Presence::Required)
     {
-        let (name, value) = (&parameter.name.wire, sampler.value(&parameter.ty)?);
+        let name = &parameter.name.wire;
+        let value = sampler.value(&parameter.ty)?;
         match parameter.place {
             Place::Path => path = path.replace(&format!("{{{name}}}"), &in_path(parameter, &value)),
             Place::Query => query.extend(pairs(name, &parameter.style, &value)),
@@ -106,7 +108,8 @@ fn content(sampler: &mut Sampler<'_>, media: &Media) -> Option<(String, String)>
                     content: part.content.clone(),
                     ends_with_done: false,
                 };
-                let (name, value) = (&part.name.wire, content(sampler, &one)?.1);
+                let name = &part.name.wire;
+                let value = content(sampler, &one)?.1;
                 text += &format!(
                     "--cut\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n"
                 );

@@ -146,7 +146,9 @@ fn named_kinds<'a>(lowering: &mut Lowering<'a>, event: Node<'a>) -> Option<Vec<N
 
 /// The variants of a union and of the unions in it, in the order of the document.
 fn innermost_variants<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
-    let (mut found, mut waiting, mut seen) = (Vec::new(), vec![schema], HashSet::new());
+    let mut found = Vec::new();
+    let mut waiting = vec![schema];
+    let mut seen = HashSet::new();
     while let Some(next) = waiting.pop() {
         // A variant can extend the schema that lists it.
         match union(lowering, next).filter(|union| seen.insert(union.identity())) {
@@ -172,7 +174,8 @@ fn union_by_name<'a>(
             Some(data) => variant_type(lowering, data, &hint.then(&rust), medium.direction),
             None => Type::Text(Text::default()),
         };
-        let (docs, tags) = (lowering.schema_docs(kind.schema), vec![kind.name.to_owned()]);
+        let docs = lowering.schema_docs(kind.schema);
+        let tags = vec![kind.name.to_owned()];
         variants.push(UnionVariant {
             rust,
             docs,

@@ -23,7 +23,8 @@ pub(super) fn remove_those_of_asp_net<'a>(
     let find =
         |name: &str| members.iter().find(|member| member.name == name).map(|member| member.value);
     let Some(main) = find(kept).filter(|_| find("text/json").is_some()) else { return };
-    let (content, is_string) = (literal(main), is_text(lowering, main.get("schema")));
+    let content = literal(main);
+    let is_string = is_text(lowering, main.get("schema"));
     members.retain(|member| {
         let is_synonym = others.contains(&member.name) && literal(member.value) == content;
         // A string is sent without quotes as text.

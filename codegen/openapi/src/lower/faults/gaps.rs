@@ -30,7 +30,8 @@ pub(super) enum Reason<'a> {
 
 impl<'a> Gap<'a> {
     pub(super) fn new(operation: &Operation, raised: &Raised, reason: Reason<'a>) -> Self {
-        let (operation, span) = (operation.names.wire.clone(), operation.origin.span);
+        let span = operation.origin.span;
+        let operation = operation.names.wire.clone();
         Self { fault: raised.fault, operation, span, reason }
     }
 
@@ -47,7 +48,8 @@ impl<'a> Gap<'a> {
     }
 
     fn diagnostic(&self) -> Diagnostic {
-        let (name, fault) = (&self.operation, fault_name(self.fault));
+        let name = &self.operation;
+        let fault = fault_name(self.fault);
         match &self.reason {
             Reason::Unanswered => Diagnostic::error(
                 codes::policy::FAULT_UNANSWERED,

@@ -71,7 +71,8 @@ pub(super) fn for_clients(
     site: &Site<'_>,
     first: &Site<'_>,
 ) -> Served {
-    let (own, serving) = (&site.names.wire, &first.names.wire);
+    let own = &site.names.wire;
+    let serving = &first.names.wire;
     lowering.diagnostics.push(
         Diagnostic::unsupported(
             codes::operation::PATH_CONFLICT,

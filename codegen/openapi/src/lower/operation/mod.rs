@@ -65,7 +65,10 @@ pub(super) fn lower<'a>(
     let body = body::lower(lowering, site);
     let answers = response::lower(lowering, site);
     let security = security::requirements(lowering, site);
-    let (parameters, body, mut answers, security) = (parameters?, body?, answers?, security?);
+    let parameters = parameters?;
+    let body = body?;
+    let mut answers = answers?;
+    let security = security?;
     if !is_webhook {
         problem::compact::cases(lowering, site, notation.as_ref(), &mut answers.errors);
     }

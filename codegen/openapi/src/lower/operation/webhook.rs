@@ -94,7 +94,8 @@ impl Unnamed<'_> {
     /// Returns true if another operation has the same callback: by a reference, or as a copy, which
     /// FastAPI writes.
     fn is_callback(&self, name: &str, other: &Found<'_>) -> bool {
-        let (own, Webhook { name: own_name, callers }) = (&self.found, &self.webhook);
+        let own = &self.found;
+        let Webhook { name: own_name, callers } = &self.webhook;
         let content = |found: &Found<'_>| -> Vec<_> {
             found.items.iter().map(|item| (item.source(), literal(*item))).collect()
         };
@@ -109,8 +110,8 @@ impl Unnamed<'_> {
 
     /// `operationId`, or the name of the webhook.
     fn claim(&self, id: Option<&str>) -> Claim {
-        let (name, method) =
-            (id.unwrap_or(self.webhook.name), self.found.method.as_str().to_ascii_lowercase());
+        let name = id.unwrap_or(self.webhook.name);
+        let method = self.found.method.as_str().to_ascii_lowercase();
         let qualified = match self.webhook.callers.iter().min() {
             Some(caller) => format!("{caller}{}", pascal(name)),
             None => format!("{name}Webhook"),
@@ -125,7 +126,8 @@ fn named<'a>(
     all: &[Unnamed<'a>],
     operations: &[Site<'a>],
 ) -> Vec<Site<'a>> {
-    let (mut wires, mut stems) = (Scope::new(), Scope::new());
+    let mut wires = Scope::new();
+    let mut stems = Scope::new();
     for operation in operations {
         wires.take(&operation.names.wire);
         // Inline schemas are named after the stem, and all of them are in one module.
@@ -148,7 +150,9 @@ fn named<'a>(
 
 /// Gives callbacks another path if they have the name of a webhook or of another callback.
 fn separate_paths(sites: &mut [Site<'_>]) {
-    let (mut scope, mut claims, mut templates) = (Scope::new(), Vec::new(), Vec::new());
+    let mut scope = Scope::new();
+    let mut claims = Vec::new();
+    let mut templates = Vec::new();
     for site in sites {
         let Some(Webhook { name, callers }) = &site.webhook else { continue };
         if callers.is_empty() {

@@ -78,9 +78,10 @@ struct Named<'t> {
 /// The rules that the names of an operation point to, the best one first. They need not fit.
 pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> {
     let Some(body) = operation.page_body() else { return Vec::new() };
-    let (inputs, outputs) = (inputs(operation, types), properties(types, body.ty, "", DEPTH));
-    let (input, output) =
-        (|names: &[&str]| find(&inputs, names), |names: &[&str]| find(&outputs, names));
+    let inputs = inputs(operation, types);
+    let outputs = properties(types, body.ty, "", DEPTH);
+    let input = |names: &[&str]| find(&inputs, names);
+    let output = |names: &[&str]| find(&outputs, names);
     let is_url = |named: &&Named<'_>| matches!(types.behind(named.ty), Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)));
     let url = output(URLS).or(output(&["next"]).filter(is_url));
     // Some APIs call their cursor `page`.
@@ -88,7 +89,9 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
         input(&["page"]).filter(|page| matches!(types.behind(page.ty), Type::Text(_)));
     let cursor = input(CURSOR_PARAMETERS).or(textual_page).zip(output(CURSORS));
     let written = |names: &[&str]| output(names).map(|named| named.written.clone());
-    let (more, done, page_count) = (written(MORE), written(DONE), written(PAGE_COUNTS));
+    let more = written(MORE);
+    let done = written(DONE);
+    let page_count = written(PAGE_COUNTS);
 
     let mut rules = vec![PageRule::link()];
     rules.extend(url.map(|url| PageRule::next_url(&url.written)));
@@ -133,8 +136,8 @@ fn properties<'t>(
     let mut found: Vec<Named<'t>> = Vec::new();
     let mut entered = Vec::new();
     for member in types.properties_of(object) {
-        let (written, folded) =
-            (format!("{pointer}{}", property(&member.name.wire)), folded(&member.name.wire));
+        let written = format!("{pointer}{}", property(&member.name.wire));
+        let folded = folded(&member.name.wire);
         // The variants of a large union can all have the same envelope.
         let is_envelope =
             depth > 0 && ENVELOPES.contains(&folded.as_str()) && !entered.contains(&folded);

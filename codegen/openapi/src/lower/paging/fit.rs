@@ -165,7 +165,8 @@ impl Trial<'_> {
     /// A pager sends its request many times, so the request must not change anything, and its body
     /// cannot be a stream.
     fn check_request(&self, input: Option<&PageInput>) -> Result<(), Misfit> {
-        let (operation, method) = (self.operation, self.operation.method);
+        let operation = self.operation;
+        let method = self.operation.method;
         let follows_urls = matches!(self.rule.style, Style::Link | Style::NextUrl);
         let is_search = self.is_named || matches!(input, Some(PageInput::Body(_)));
         let is_whole = |media: &Media| {

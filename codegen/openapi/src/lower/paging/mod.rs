@@ -100,13 +100,14 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
     if !errors.is_empty() {
         return errors;
     }
-    let (mut covered, mut shadowed) = (0, 0);
+    let mut covered = 0;
+    let mut shadowed = 0;
     let mut misfits: Vec<(&str, Misfit)> = Vec::new();
     for operation in &mut contract.operations {
         let site = sites.by_name.get(operation.names.wire.as_str());
         let Some(site) = site.filter(|site| scope.contains(site)) else { continue };
-        let (name, is_named) =
-            (site.names.wire.as_str(), !named.is_empty() && named.contains(site));
+        let name = site.names.wire.as_str();
+        let is_named = !named.is_empty() && named.contains(site);
         let outcome = Trial { rule, operation, types: &contract.types, is_named }.paging();
         match outcome {
             Ok(_) if operation.policy.paging.is_some() => shadowed += 1,

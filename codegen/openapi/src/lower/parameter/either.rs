@@ -103,8 +103,8 @@ impl Alternatives {
         if has(Kind::Guess) {
             return vec![Kind::Guess];
         }
-        let (number, boolean) =
-            (has(Kind::Number) || has(Kind::Bare), has(Kind::Boolean) || has(Kind::Bare));
+        let number = has(Kind::Number) || has(Kind::Bare);
+        let boolean = has(Kind::Boolean) || has(Kind::Bare);
         let bare: &[Kind] = match (number, has(Kind::Whole), boolean) {
             (true, _, true) => &[Kind::Bare],
             (true, _, false) => &[Kind::Number],
@@ -195,7 +195,8 @@ impl Reads {
 
 /// Returns whether some text is a string in one kind, and a number or boolean in the other.
 fn conflict(left: &Kind, right: &Kind) -> bool {
-    let (reads, others) = (Reads::of(left), Reads::of(right));
+    let reads = Reads::of(left);
+    let others = Reads::of(right);
     if reads.differs(others) || others.differs(reads) {
         return true;
     }

@@ -10,7 +10,8 @@ pub(in super::super) const BODY: &str = "body";
 /// `path_id` and `query_id`.
 pub(super) fn name(parameters: &mut [Parameter]) {
     let claim = |parameter: &Parameter| {
-        let (wire, place) = (&parameter.name.wire, word(parameter.place));
+        let wire = &parameter.name.wire;
+        let place = word(parameter.place);
         Claim::field(wire)
             .or(snake(&format!("{place} {wire}")))
             .ordered_by(&format!("{wire} {place}"))

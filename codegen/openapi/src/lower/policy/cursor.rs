@@ -24,7 +24,8 @@ pub(in super::super) fn apply(
     diagnostics: &mut Diagnostics,
 ) {
     for cursor in members {
-        let (mut id, mut ty) = (cursor.object, Type::Cursor(Box::new(cursor.ty.clone())));
+        let mut id = cursor.object;
+        let mut ty = Type::Cursor(Box::new(cursor.ty.clone()));
         if cursor.is_nullable {
             ty = Type::Nullable(Box::new(ty));
         }

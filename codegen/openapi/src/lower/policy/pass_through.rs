@@ -64,7 +64,8 @@ fn check_rest(
     rest: &Parameter,
     operation: &Operation,
 ) {
-    let (name, path) = (&rest.name.wire, &operation.path);
+    let name = &rest.name.wire;
+    let path = &operation.path;
     let is_last =
         path.segments.last().is_some_and(|last| last.parts == [PathPart::Parameter(name.clone())]);
     let is_string =

@@ -30,7 +30,8 @@ pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
 
 /// Names the fields of a problem: properties of its body and header fields are in one struct.
 fn fields(problem: &mut Problem) {
-    let (mut names, mut claims): (Vec<&mut Name>, Vec<Claim>) = (Vec::new(), Vec::new());
+    let mut names: Vec<&mut Name> = Vec::new();
+    let mut claims: Vec<Claim> = Vec::new();
     for member in &mut problem.members {
         if let MemberSource::Field(field) = &mut member.source {
             claims.push(Claim::field(&field.name.wire));

@@ -282,7 +282,8 @@ impl<'a> Schemas<'a> {
                 let mut branch = |name: &str| {
                     node.get(name).map(|node| self.assertions(node)).unwrap_or_default()
                 };
-                let (then, otherwise) = (branch("then"), branch("else"));
+                let then = branch("then");
+                let otherwise = branch("else");
                 // A condition without branches still matters for `unevaluated…` keywords.
                 if self.inlining.whole > 0 || !(then.is_empty() && otherwise.is_empty()) {
                     all.push(Assertion::If { condition: self.assertions(value), then, otherwise });

@@ -81,7 +81,8 @@ impl<'a> SchemaReader<'a> {
                 other => self.report_rounding(*format, other),
             }
         }
-        let (minimum, maximum) = (facts.number.minimum.map(bound), facts.number.maximum.map(bound));
+        let minimum = facts.number.minimum.map(bound);
+        let maximum = facts.number.maximum.map(bound);
         if let (Some(minimum), Some(maximum)) = (&minimum, &maximum) {
             let touching = minimum.value.total_cmp(&maximum.value);
             if touching.is_gt() || touching.is_eq() && (minimum.exclusive || maximum.exclusive) {
@@ -251,8 +252,7 @@ fn whole_factor(text: &str) -> Option<u64> {
     if scale <= 0 { digits.checked_mul(power) } else { Some(digits / gcd(digits, power)) }
 }
 
-fn gcd(left: u64, right: u64) -> u64 {
-    let (mut left, mut right) = (left, right);
+fn gcd(mut left: u64, mut right: u64) -> u64 {
     while right != 0 {
         (left, right) = (right, left % right);
     }

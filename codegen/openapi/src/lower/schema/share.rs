@@ -101,7 +101,8 @@ impl<'a> Schemas<'a> {
 
 impl Content {
     fn new(shape: &Shape, assertions: &[Assertion], sharing: &Sharing) -> Self {
-        let (mut shape, mut assertions) = (shape.clone(), assertions.to_vec());
+        let mut shape = shape.clone();
+        let mut assertions = assertions.to_vec();
         in_shape(&mut shape, &mut sharing.use_first());
         in_assertions(&mut assertions, &mut sharing.use_first());
         sort(&mut shape);

@@ -75,7 +75,8 @@ pub(super) fn read<'a>(
     let Some(codes) = node.get("codes").and_then(|codes| lowering.x_map(codes)) else {
         return Some((None, discriminator));
     };
-    let (mut entries, mut unread) = (Vec::new(), Vec::new());
+    let mut entries = Vec::new();
+    let mut unread = Vec::new();
     for member in codes.members() {
         match code(lowering, member.name, member.value) {
             Some(entry) => entries.push(entry),
@@ -93,7 +94,8 @@ fn code<'a>(lowering: &mut Lowering<'a>, code: &'a str, node: Node<'a>) -> Optio
     let written = lowering.x_member(object, "status")?;
     let status = error_status(lowering, written)?;
     let mut text = |member| object.get(member).and_then(|value| lowering.x_string(value));
-    let (title, means) = (text("title"), text("means"));
+    let title = text("title");
+    let means = text("means");
     Some(CodeEntry {
         code,
         node,

@@ -304,7 +304,8 @@ fn policy(contract: &Contract, policy: &Policy, out: &mut String) {
             writeln!(out, "  gate {} {} at {:?}", gate.object.wire, gate.permission.rust, gate.id);
     }
     if let Some(rows) = &policy.rows {
-        let (object, permission) = (&rows.object.wire, &rows.permission.rust);
+        let object = &rows.object.wire;
+        let permission = &rows.permission.rust;
         let _ =
             writeln!(out, "  rows {} by {} {object} {permission}", rows.items.rust, rows.id.rust);
     }

@@ -12,7 +12,8 @@ pub(crate) fn ty(contract: &Contract, ty: &Type) -> String {
         Type::Integer(integer) => {
             let end =
                 |end: i128| if end.abs() > 2_000_000_000 { String::new() } else { end.to_string() };
-            let (minimum, maximum) = (end(integer.minimum), end(integer.maximum));
+            let minimum = end(integer.minimum);
+            let maximum = end(integer.maximum);
             format!("{:?}({minimum}..{maximum})", integer.repr).to_lowercase().replace("(..)", "")
         }
         Type::Number(_) => "number".to_owned(),

@@ -95,7 +95,8 @@ impl FieldReader<'_> {
         let Some((name, given)) = &options.typed else { return value };
         match group.filter(|group| group.word() == name) {
             Some(group) => {
-                let (field, descriptor) = (self.field, self.descriptor);
+                let field = self.field;
+                let descriptor = self.descriptor;
                 value.rules =
                     GroupReader { group, given, field, descriptor, findings: self.findings }.read();
             }

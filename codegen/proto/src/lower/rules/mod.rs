@@ -41,7 +41,8 @@ pub(super) fn lower(
         streamed: streamed.map(|method| method.input().full_name().to_owned()).collect(),
     };
 
-    let (mut rules, mut findings) = (Rules::default(), Findings::default());
+    let mut rules = Rules::default();
+    let mut findings = Findings::default();
     for message in messages {
         rules.messages.insert(message.name.wire.clone(), reader.read(message, &mut findings));
     }
@@ -121,7 +122,8 @@ impl MessageReader<'_> {
             else {
                 continue;
             };
-            let (options, span) = (oneof.options(), self.span(oneof.path(), oneof.name()));
+            let options = oneof.options();
+            let span = self.span(oneof.path(), oneof.name());
             self.findings.legacy(&options, span);
             for (field, value) in
                 option(&options, "buf.validate.oneof").iter().flat_map(DynamicMessage::fields)

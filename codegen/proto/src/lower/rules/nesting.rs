@@ -66,7 +66,8 @@ pub(super) fn message_type(field: &Field) -> Option<&str> {
 
 /// Whether a message has options for rules, or contains one that has.
 pub(super) fn leads_to_rules(start: MessageDescriptor) -> bool {
-    let (mut waiting, mut seen) = (vec![start], BTreeSet::new());
+    let mut waiting = vec![start];
+    let mut seen = BTreeSet::new();
     while let Some(message) = waiting.pop() {
         if has_options(&message) {
             return true;

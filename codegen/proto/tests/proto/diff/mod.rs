@@ -66,7 +66,8 @@ fn edited(base: &str, edits: &[Edit]) -> String {
 /// Compares two contracts, and checks the properties that every report has.
 fn compare(old: &str, new: &str) -> Report {
     let mut sources = Sources::default();
-    let (old, new) = (load(old, &mut sources), load(new, &mut sources));
+    let old = load(old, &mut sources);
+    let new = load(new, &mut sources);
     assert_eq!(judge(&new, &new).changes, []);
     let report = judge(&old, &new);
     let ids: BTreeSet<String> = report.changes.iter().map(Change::id).collect();

@@ -122,7 +122,8 @@ mod tests {
 
     #[test]
     fn only_a_cancellation_after_the_deadline_is_a_timeout() {
-        let (passed, distant) = (Instant::now(), Instant::now() + Duration::from_hours(1));
+        let passed = Instant::now();
+        let distant = Instant::now() + Duration::from_hours(1);
         for (sent, deadline, expected) in [
             (Code::Cancelled, Some(passed), Code::DeadlineExceeded),
             (Code::Cancelled, Some(distant), Code::Cancelled),

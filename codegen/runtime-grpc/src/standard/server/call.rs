@@ -51,7 +51,8 @@ impl Call {
     pub(super) fn new(uri: Uri, request: Request<()>, backend_statuses: BackendStatuses) -> Self {
         let deadline =
             requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
-        let (caller, reply) = (OnceLock::new(), Mutex::default());
+        let caller = OnceLock::new();
+        let reply = Mutex::default();
         Self(Arc::new(Shared { request, uri, deadline, backend_statuses, caller, reply }))
     }
 

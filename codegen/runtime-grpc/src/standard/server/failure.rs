@@ -116,7 +116,9 @@ impl Internal {
     }
 
     fn log(&self, call: &Call) -> Status {
-        let (service, method, cause) = (call.service(), call.method(), self.cause() as &dyn Error);
+        let service = call.service();
+        let method = call.method();
+        let cause = self.cause() as &dyn Error;
         tracing::error!(service, method, cause, place = %self.place, "the handler failed");
         internal_error()
     }

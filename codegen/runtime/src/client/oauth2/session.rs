@@ -45,7 +45,8 @@ impl Session {
             .refresh_token
             .clone()
             .map(|token| RefreshToken { current: token.clone(), stored: token });
-        let (refresh_token, unclaimed) = (Mutex::new(first), Mutex::new(None));
+        let refresh_token = Mutex::new(first);
+        let unclaimed = Mutex::new(None);
         Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token, unclaimed }))
     }
 
@@ -74,7 +75,8 @@ impl Session {
     /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh
     /// token could be lost.
     fn start_renewal(&self) -> oneshot::Receiver<Finished> {
-        let (session, (sender, receiver)) = (self.clone(), oneshot::channel());
+        let session = self.clone();
+        let (sender, receiver) = oneshot::channel();
         spawn(async move {
             let outcome = session.request_token().await;
             drop(sender.send(Finished { outcome, at: Instant::now() }));

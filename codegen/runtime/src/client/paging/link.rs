@@ -37,7 +37,8 @@ fn relations(mut parameters: &str) -> &str {
 }
 
 fn split_outside_quotes(text: &str, separator: char) -> (&str, &str) {
-    let (mut is_quoted, mut is_escaped) = (false, false);
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     let separates = |character: char| {
         is_quoted ^= character == '"' && !is_escaped;
         is_escaped = is_quoted && character == '\\' && !is_escaped;

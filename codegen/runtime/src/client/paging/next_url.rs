@@ -95,7 +95,8 @@ const OUTSIDE: &str = "is not below the base URL";
 
 /// Scheme, host and port in one spelling.
 fn origin(url: &Uri) -> Option<String> {
-    let (scheme, host) = (url.scheme_str()?, url.host()?);
+    let scheme = url.scheme_str()?;
+    let host = url.host()?;
     let port = url.port_u16().unwrap_or(if scheme == "https" { 443 } else { 80 });
     Some(format!("{scheme}://{host}:{port}").to_ascii_lowercase())
 }

@@ -61,7 +61,9 @@ impl Progress {
             draft.headers.entry(ACCEPT).or_insert(accept);
         }
         let number = |input: PageInput| input.get(&draft)?.parse::<u64>().ok();
-        let (mut pages, mut items, mut seen) = (0, 0, Seen::default());
+        let mut pages = 0;
+        let mut items = 0;
+        let mut seen = Seen::default();
         match paging.style {
             Style::Cursor { input, .. } => {
                 seen.is_new(&input.get(&draft).unwrap_or_default());
@@ -83,7 +85,8 @@ impl Progress {
 
     /// A copy of the request for the next page.
     pub(super) fn draft(&self) -> Draft {
-        let (source, mut copy) = (&self.draft, Draft::request(&[]));
+        let source = &self.draft;
+        let mut copy = Draft::request(&[]);
         copy.path.clone_from(&source.path);
         copy.query.clone_from(&source.query);
         copy.headers.clone_from(&source.headers);
@@ -104,7 +107,8 @@ impl Progress {
     pub(super) fn follow(&mut self, url: &str, call: &mut UnsentCall<'_>) -> Result<(), PageError> {
         // An invalid request fails when it is awaited.
         let Ok(outgoing) = &mut call.outgoing else { return Ok(()) };
-        let (base, target) = (call.client.0.transport.base_url(), &mut outgoing.uri);
+        let base = call.client.0.transport.base_url();
+        let target = &mut outgoing.uri;
         let path = self.path.as_deref().unwrap_or(target.path());
         let sent_query = target.query().unwrap_or_default();
         let next =
@@ -129,7 +133,8 @@ impl Progress {
         if page.status == StatusCode::NO_CONTENT {
             return Ok(());
         }
-        let (spec, status) = (self.spec, page.status);
+        let spec = self.spec;
+        let status = page.status;
         let no_page = |reason: &str| {
             PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"))
         };

@@ -144,7 +144,8 @@ impl<'c, R: Response + Read, E: Response + Read, I> PageStream<'c, R, E, I> {
     }
 
     fn page(&mut self, reply: Reply<R>) -> Result<Page<R, I>, PageError> {
-        let (read, mut items) = (self.read, Vec::new());
+        let read = self.read;
+        let mut items = Vec::new();
         let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
         self.progress.receive(&raw, self.client.mode(), &mut |array| {
             items = array.array(0, usize::MAX, read)?;

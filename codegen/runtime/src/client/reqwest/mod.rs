@@ -174,7 +174,8 @@ fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
 
 impl Server {
     fn new(client: ::reqwest::Client, settings: Settings, mut base: Url) -> Self {
-        let (login, query) = (login(&base), base.query().unwrap_or_default().to_owned());
+        let login = login(&base);
+        let query = base.query().unwrap_or_default().to_owned();
         // These fail only for URLs without a host.
         let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
@@ -216,7 +217,8 @@ fn with_body(
     mut response: ::reqwest::Response,
     read: impl FnOnce(::reqwest::Response) -> Body,
 ) -> http::Response<Body> {
-    let (status, headers) = (response.status(), std::mem::take(response.headers_mut()));
+    let status = response.status();
+    let headers = std::mem::take(response.headers_mut());
     let mut converted = http::Response::new(read(response));
     (*converted.status_mut(), *converted.headers_mut()) = (status, headers);
     converted

@@ -112,7 +112,8 @@ mod tests {
     async fn respond(listener: TcpListener, reply: Vec<u8>) {
         let mut socket = listener.accept().await.unwrap().0;
         socket.write_all(&frame(SETTINGS, 0, &[])).await.unwrap();
-        let (mut preface, mut head) = ([0; 24], [0; 9]);
+        let mut preface = [0; 24];
+        let mut head = [0; 9];
         socket.read_exact(&mut preface).await.unwrap();
         while head[3] != HEADERS {
             socket.read_exact(&mut head).await.unwrap();

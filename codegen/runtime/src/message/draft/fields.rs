@@ -29,7 +29,8 @@ impl Draft {
         if w.has_unfit {
             return self.fault(parameter, error_text::UNFIT);
         }
-        let (unsealed, json) = (w.unsealed, w.into_bytes());
+        let unsealed = w.unsealed;
+        let json = w.into_bytes();
         // without the parameter, the request would ask for the first page
         if unsealed && json == b"null" {
             return self
@@ -201,7 +202,8 @@ mod tests {
             for json in
                 strings.into_iter().chain(["true", "false", "null", "-7", "1.0", "1e+30", "[1]"])
             {
-                let (mut quick, mut general) = (Draft::default(), Draft::default());
+                let mut quick = Draft::default();
+                let mut general = Draft::default();
                 for _ in 0..2 {
                     quick.field(parameter, json.as_bytes());
                     general.styled_field(parameter, json.as_bytes());

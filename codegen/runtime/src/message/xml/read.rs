@@ -129,7 +129,8 @@ struct Members {
 
 impl Members {
     fn new(named: &'static [Member], others: Others) -> Self {
-        let (seen, items) = (vec![false; named.len()], vec![String::new(); named.len()]);
+        let seen = vec![false; named.len()];
+        let items = vec![String::new(); named.len()];
         Self { named, others, seen, items, unnamed: HashSet::new(), empty: true }
     }
     fn read(mut self, source: &mut Source<'_, '_>, tag: &Tag, out: &mut String) -> Result<(), Why> {

@@ -235,7 +235,8 @@ impl Connection {
         let send_timeout = self.server.limits.send_timeout;
         let mut silence = Standstill::default();
         loop {
-            let (now, started) = (Instant::now(), self.started_requests.load(Relaxed));
+            let now = Instant::now();
+            let started = self.started_requests.load(Relaxed);
             let timeout = if started == 0 { patience.first } else { patience.further };
             let is_idle = match self.outbox.sweep(now, send_timeout) {
                 Sending::Done => !self.is_busy(),

@@ -72,7 +72,8 @@ impl HeadFault {
 
 /// Makes all checks in one pass over the fields.
 pub(super) fn inspect(request: &Request<Body>, limit: HeaderLimit) -> Result<Head, HeadFault> {
-    let (mut hosts, mut codings) = (0_usize, 0_usize);
+    let mut hosts = 0_usize;
+    let mut codings = 0_usize;
     let mut bytes = request.uri().path_and_query().map_or(0, |target| target.as_str().len());
     for (name, value) in request.headers() {
         bytes += name.as_str().len() + value.len() + ": \r\n".len();

@@ -58,7 +58,8 @@ impl RequestMetrics {
     /// The text of `/metrics`. `others` has further metrics in the same format, without the line
     /// `# EOF`.
     pub fn render(&self, others: &str) -> String {
-        let (mut registry, mut out) = (Registry::default(), String::new());
+        let mut registry = Registry::default();
+        let mut out = String::new();
         registry.register_collector(Box::new(Arc::clone(&self.0)));
         // Writing into a `String` cannot fail.
         let _ = text::encode_registry(&mut out, &registry);
@@ -123,8 +124,8 @@ impl Table {
     }
 
     fn totals(&self) -> (BTreeMap<Labels, u64>, BTreeMap<&'static str, Histogram>) {
-        let (mut counts, mut histograms) =
-            (BTreeMap::<Labels, u64>::new(), BTreeMap::<&str, Histogram>::new());
+        let mut counts = BTreeMap::<Labels, u64>::new();
+        let mut histograms = BTreeMap::<&str, Histogram>::new();
         for series in self
             .0
             .iter()
@@ -157,11 +158,12 @@ impl Collector for Table {
         for (labels, count) in &counts {
             family.encode_family(labels)?.encode_counter::<NoLabelSet, u64, u64>(count, None)?;
         }
-        let (name, help) =
-            ("counterpart_http_request_duration_seconds", "Time until a response began.");
+        let name = "counterpart_http_request_duration_seconds";
+        let help = "Time until a response began.";
         let mut family = encoder.encode_descriptor(name, help, None, MetricType::Histogram)?;
         for (operation, Histogram { buckets, sum }) in histograms {
-            let (labels, count) = ([("operation", operation)], buckets.iter().sum::<u64>());
+            let labels = [("operation", operation)];
+            let count = buckets.iter().sum::<u64>();
             let buckets: Vec<(f64, u64)> = BOUNDS.into_iter().zip(buckets).collect();
             family.encode_family(&labels)?.encode_histogram::<NoLabelSet>(
                 sum.as_secs_f64(),

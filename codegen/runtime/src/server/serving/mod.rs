@@ -112,7 +112,8 @@ impl Serve {
     }
 
     async fn run(self) -> io::Result<()> {
-        let (site, limits) = (Arc::new(self.site), open_files::fit(self.limits));
+        let site = Arc::new(self.site);
+        let limits = open_files::fit(self.limits);
         let header_limit = HeaderLimit::accepted(&limits).with_margin();
         let respond = move |request, peer| site.clone().respond(request, peer);
         if let Some(shutdown) = self.shutdown {

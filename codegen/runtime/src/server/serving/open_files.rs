@@ -30,8 +30,8 @@ pub(super) fn fit(mut limits: ConnectionLimits) -> ConnectionLimits {
 fn allow(wanted: usize) -> usize {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
-    let (present, allowed) =
-        (current.unwrap_or(u64::MAX), maximum.unwrap_or(u64::MAX).min(wanted as u64));
+    let present = current.unwrap_or(u64::MAX);
+    let allowed = maximum.unwrap_or(u64::MAX).min(wanted as u64);
     let is_raised = present < allowed
         && setrlimit(Resource::Nofile, Rlimit { current: Some(allowed), maximum }).is_ok();
     usize::try_from(if is_raised { allowed } else { present }).unwrap_or(usize::MAX)

@@ -105,8 +105,8 @@ pub(super) enum Sending {
 
 impl Outbox {
     pub(super) fn add(&self, parcel: Parcel) -> Arc<Parcel> {
-        let (parcel, mut entries) =
-            (Arc::new(parcel), self.0.lock().unwrap_or_else(PoisonError::into_inner));
+        let parcel = Arc::new(parcel);
+        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if entries.len() == entries.capacity() {
             entries.retain(|entry| entry.parcel.strong_count() > 0);
         }

@@ -72,7 +72,8 @@ mod tests {
     #[test]
     fn no_wake_is_lost_and_a_busy_future_yields() {
         for (own_wakes, expected_polls, expected_wakes) in [(0, 1, 0), (1, 2, 0), (9, 2, 1)] {
-            let (polls, kept) = (Cell::new(0), RefCell::new(None));
+            let polls = Cell::new(0);
+            let kept = RefCell::new(None);
             let future = pin!(poll_fn(|task| {
                 if polls.replace(polls.get() + 1) < own_wakes {
                     task.waker().wake_by_ref();

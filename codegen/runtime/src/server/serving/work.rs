@@ -137,7 +137,8 @@ impl Drop for Work {
             return;
         }
         tracing::info!(method, "the connection has ended; the request runs to its end");
-        let (head, method) = (self.summary.head.take(), self.summary.method.clone());
+        let head = self.summary.head.take();
+        let method = self.summary.method.clone();
         runtime.spawn(async move {
             tokio::select! {
                 biased;

@@ -46,7 +46,8 @@ fn is_resolved(schema: &Tree) -> bool {
 
 fn run(groups: &str, name: &str) -> (usize, Vec<String>) {
     let groups: Tree = serde_json::from_str(groups).expect(name);
-    let (mut passed, mut failed) = (0, Vec::new());
+    let mut passed = 0;
+    let mut failed = Vec::new();
     for group in groups.as_array().expect("groups") {
         if !is_resolved(&group["schema"]) {
             continue;
@@ -79,7 +80,8 @@ fn own_cases() {
 fn official_test_suite() {
     let Some(suite) = component("COUNTERPART_JSON_SCHEMA_SUITE") else { return };
     let folder = Path::new(&suite).join("tests/draft2020-12");
-    let (mut passed, mut failed) = (0, Vec::new());
+    let mut passed = 0;
+    let mut failed = Vec::new();
     for folder in [folder.clone(), folder.join("optional/format")] {
         for entry in std::fs::read_dir(folder).expect("a folder") {
             let path = entry.expect("an entry").path();

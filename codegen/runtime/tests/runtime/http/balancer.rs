@@ -29,8 +29,10 @@ struct Nginx {
 
 impl Nginx {
     fn start(program: &Path, servers: &[Running]) -> Self {
-        let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address());
-        let (mut upstreams, mut choice) = (String::new(), String::new());
+        let folder = tempfile::tempdir().unwrap();
+        let address = reserve_address();
+        let mut upstreams = String::new();
+        let mut choice = String::new();
         for (index, Running { address, .. }) in servers.iter().enumerate() {
             upstreams.push_str(&format!(
                 "upstream server{index} {{ server {address}; keepalive {CALLERS}; }}\n"
@@ -72,7 +74,8 @@ impl Nginx {
 }
 
 async fn call(address: SocketAddr) -> std::io::Result<String> {
-    let (mut stream, mut response) = (TcpStream::connect(address).await?, String::new());
+    let mut stream = TcpStream::connect(address).await?;
+    let mut response = String::new();
     stream
         .write_all(
             b"POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 2\r\n\r\nhi",
@@ -87,7 +90,8 @@ async fn call(address: SocketAddr) -> std::io::Result<String> {
 #[tokio::test(start_paused = true)]
 async fn a_restart_loses_no_request() {
     let Some(program) = component("COUNTERPART_NGINX") else { return };
-    let (_hold, restarts) = (hold_clock(), sample_or_all(2, 20));
+    let _hold = hold_clock();
+    let restarts = sample_or_all(2, 20);
     let mut servers = Vec::new();
     for index in 0..=restarts {
         let app = Router::new()
@@ -97,7 +101,8 @@ async fn a_restart_loses_no_request() {
     let nginx = Nginx::start(&program, &servers);
     let (report, mut responses) = mpsc::channel(1);
     for _ in 0..CALLERS {
-        let (report, address) = (report.clone(), nginx.address);
+        let report = report.clone();
+        let address = nginx.address;
         tokio::spawn(async move { while report.send(call(address).await).await.is_ok() {} });
     }
     let mut await_responses_of = async |server: usize| {

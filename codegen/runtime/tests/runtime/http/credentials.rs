@@ -200,7 +200,8 @@ async fn cookies_keep_the_characters_that_they_allow() {
         "note=a%20b%3Bc; sid=a%20b%3Bc",
     ];
     for (key, sent) in KEYS.into_iter().zip(sent) {
-        let (double, request) = (TestDouble::default(), Session { note: Some(key.to_owned()) });
+        let double = TestDouble::default();
+        let request = Session { note: Some(key.to_owned()) };
         double.respond::<Session>(204, &());
         for client in [Client::new(double.clone()), Client::new(service())] {
             let client = client.with_credential("session", Credential::cookie("sid", key));

@@ -115,7 +115,8 @@ async fn connections_fit_the_limit_on_open_files() {
     // The server raises its limit to 128, and keeps 32 files for the application and 48 for
     // refusals.
     let server = Server::start(128);
-    let (mut streams, mut statuses) = (Vec::new(), Vec::new());
+    let mut streams = Vec::new();
+    let mut statuses = Vec::new();
     for _ in 0..49 {
         let mut stream = send(server.address, "GET /small HTTP/1.1\r\nhost: a\r\n\r\n").await;
         statuses.push(status(&mut stream).await);
@@ -128,7 +129,8 @@ async fn connections_fit_the_limit_on_open_files() {
 async fn check_crowd(bytes_per_connection: usize, stall: impl AsyncFn(SocketAddr) -> Box<dyn Any>) {
     let maximum = getrlimit(Resource::Nofile).maximum;
     setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).unwrap();
-    let (callers, server) = (sample_or_all(64, 1000), Server::start(2048));
+    let callers = sample_or_all(64, 1000);
+    let server = Server::start(2048);
     let address = server.address;
     assert_eq!(call(address, "GET /small").await, 200);
     let before = server.memory("VmRSS:");
@@ -180,7 +182,8 @@ async fn callers_that_do_not_read_stay_within_the_budget() {
 #[tokio::test]
 async fn stalled_uploads_of_http_2_stay_within_the_budget() {
     let stall = async |address| {
-        let (mut client, mut uploads) = (http_2(address).await, Vec::new());
+        let mut client = http_2(address).await;
+        let mut uploads = Vec::new();
         for _ in 0..STREAMS {
             let (source, body) = feed();
             let request =
@@ -199,7 +202,8 @@ async fn stalled_uploads_of_http_2_stay_within_the_budget() {
 #[tokio::test]
 async fn callers_of_http_2_that_do_not_read_stay_within_the_budget() {
     let stall = async |address| {
-        let (mut client, mut responses) = (http_2(address).await, Vec::new());
+        let mut client = http_2(address).await;
+        let mut responses = Vec::new();
         for _ in 0..STREAMS {
             let request = http::Request::get("http://a/large").body(Body::empty()).unwrap();
             let response = client.send_request(request).await.unwrap();

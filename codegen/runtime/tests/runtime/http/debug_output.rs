@@ -153,7 +153,8 @@ impl Handler for Recorder {
 
 #[tokio::test]
 async fn servers_show_no_credentials_of_callers() {
-    let (recorder, login) = (Recorder::default(), "czNjcmV0OnMzY3JldA==");
+    let recorder = Recorder::default();
+    let login = "czNjcmV0OnMzY3JldA==";
     let request =
         format!("GET /visit?key={SECRET}\nauthorization: Basic {login}\ncookie: sid={SECRET}");
     assert!(exchange(&Service::new(&SURFACE, recorder.clone()), &request).await.starts_with("204"));

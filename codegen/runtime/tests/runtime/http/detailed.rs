@@ -32,8 +32,8 @@ async fn failed_deletion(status: u16, body: &'static str) -> DetailedError<Delet
 
 #[tokio::test]
 async fn a_reply_has_the_whole_response() {
-    let (double, body) =
-        (TestDouble::default(), r#"{"id": 7, "running": true, "token": "s3cret"}"#);
+    let double = TestDouble::default();
+    let body = r#"{"id": 7, "running": true, "token": "s3cret"}"#;
     double.respond_with_http::<GetJobRequest>(response(200, body));
     let reply = Client::new(double).get_job(&GetJobRequest { id: 7 }).detailed().await.unwrap();
     assert_eq!(reply.headers()["x-session"], "s3cret");

@@ -89,7 +89,8 @@ impl Transport for Proxy {
 
 impl Proxy {
     fn client(&self, options: ClientOptions, has_tokens: bool) -> Client {
-        let (client, proxy) = (Client::new(self.clone()).with_options(options), self.clone());
+        let client = Client::new(self.clone()).with_options(options);
+        let proxy = self.clone();
         let source = TokenSource::renewable(move || {
             // A token with a line break cannot be sent.
             let token = proxy.0.lock().unwrap().choose(["a", "b", "c", "d\n", ""]);
@@ -128,7 +129,8 @@ impl Proxy {
 }
 
 fn all_options() -> [ClientOptions; 5] {
-    let (mut disabled, mut with_policy) = (ClientOptions::default(), ClientOptions::default());
+    let mut disabled = ClientOptions::default();
+    let mut with_policy = ClientOptions::default();
     disabled.retries = false;
     with_policy.retry_policy = Some(RetryPolicy::default());
     let eager = Repetition::default().attempts(6).statuses([404, 408, 429, 500, 502, 503, 504]);

@@ -138,7 +138,8 @@ fn however_a_path_is_spelled_it_passes_the_layers_of_its_route() {
     ];
     let long = "/x".repeat(26);
     let paths = ["/ping", "/pets/7", "/pets/mine", "/pets/search", "/pets/7:archive", &long];
-    let (mut random, mut reached) = (Rng::with_seed(1), BTreeSet::new());
+    let mut random = Rng::with_seed(1);
+    let mut reached = BTreeSet::new();
     run(async {
         for _ in 0..10_000 {
             let (prefix, router) = random.choice(&routers).unwrap();

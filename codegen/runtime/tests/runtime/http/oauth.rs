@@ -94,7 +94,8 @@ async fn both_ways_to_authenticate_the_client() {
             "Basic YStiOmMlM0Fk grant_type=refresh_token&refresh_token=r1",
         ),
     ] {
-        let (issuer, api) = (Script::new(&[(200, r#"{"access_token":"t1"}"#)]), Script::default());
+        let issuer = Script::new(&[(200, r#"{"access_token":"t1"}"#)]);
+        let api = Script::default();
         ping(&api.client(issuer.issuing(login))).await.unwrap();
         assert_eq!(issuer.take(), [format!("/token?tenant=1 {expected}")]);
         assert_eq!(api.take(), ["/ping Bearer t1"]);
@@ -111,8 +112,8 @@ async fn tokens_are_kept_for_their_lifetime() {
         (r#"{"access_token":"t1","expires_in":1e300}"#, "t1"),
         (r#"{"access_token":"t1"}"#, "t1"),
     ] {
-        let (issuer, api) =
-            (Script::new(&[(200, response), (200, r#"{"access_token":"t2"}"#)]), Script::default());
+        let issuer = Script::new(&[(200, response), (200, r#"{"access_token":"t2"}"#)]);
+        let api = Script::default();
         let client = api.client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
         for _ in 0..3 {
             ping(&client).await.unwrap();
@@ -285,7 +286,8 @@ fn signed_in(transport: impl Transport + 'static, url: &str) -> Client {
 
 #[tokio::test]
 async fn token_urls_are_resolved_against_the_base_url_without_its_credentials() {
-    let (api, issuer) = (Script::default(), Script::default());
+    let api = Script::default();
+    let issuer = Script::default();
     let base = format!("http://ada:pw@{}/api/v1?key=1", serve(api.clone()).await);
     let call = "/api/v1/ping?key=1 Bearer t1";
     for (url, target) in

@@ -125,7 +125,8 @@ async fn each_call_has_one_key_for_all_attempts() {
 
 #[tokio::test(start_paused = true)]
 async fn a_conflict_with_an_earlier_attempt_passes() {
-    let (transfer, steps) = (TransferRequest { key: None }, ["silent", "409", "204"]);
+    let transfer = TransferRequest { key: None };
+    let steps = ["silent", "409", "204"];
     assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps).await, 3);
     assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps[1..]).await, 1);
     assert_eq!(attempts(&CancelRequest {}, repeating(Repetition::default()), &steps).await, 2);
@@ -149,8 +150,8 @@ async fn clones_share_a_budget_that_successes_refill() {
 async fn the_deadline_limits_the_whole_call() {
     let repetition = Repetition::default().attempts(9).deadline(Duration::from_secs(10));
     for (step, seconds, status) in [("silent", 10, None), ("429 4", 8, Some(429))] {
-        let (client, start) =
-            (Script::new(&[step]).client(repeating(repetition.clone())), Instant::now());
+        let client = Script::new(&[step]).client(repeating(repetition.clone()));
+        let start = Instant::now();
         let error = call(&client, &CancelRequest {})
             .with_timeout(Duration::from_secs(7))
             .await
@@ -162,7 +163,8 @@ async fn the_deadline_limits_the_whole_call() {
         );
     }
     for options in [ClientOptions::default(), repeating(repetition)] {
-        let (client, start) = (Script::new(&["silent"]).client(options), Instant::now());
+        let client = Script::new(&["silent"]).client(options);
+        let start = Instant::now();
         let error = call(&client, &CancelRequest {})
             .with_deadline(Duration::from_secs(2))
             .await

@@ -39,7 +39,8 @@ impl Running {
     }
     pub async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let (address, (stop, stopped)) = (listener.local_addr().unwrap(), oneshot::channel());
+        let address = listener.local_addr().unwrap();
+        let (stop, stopped) = oneshot::channel();
         let server = change(serve(listener, app)).with_shutdown(async { _ = stopped.await });
         Self { address, stop, server: tokio::spawn(server.into_future()) }
     }
@@ -125,7 +126,8 @@ impl Drop for Trace {
 
 /// A handler that waits to be notified, and its progress.
 fn waiting() -> (Router, Arc<Notify>, mpsc::UnboundedReceiver<&'static str>) {
-    let (go, (progress, seen)) = (Arc::new(Notify::new()), mpsc::unbounded_channel());
+    let go = Arc::new(Notify::new());
+    let (progress, seen) = mpsc::unbounded_channel();
     let notified = go.clone();
     let handler = move || async move {
         progress.send("started").unwrap();
@@ -309,7 +311,8 @@ async fn a_caller_of_http_2_may_send_a_mebibyte_ahead() {
         drop(request);
     };
     let running = Running::new(Router::new().route("/", any(hold)), |_| ()).await;
-    let (mut client, (source, body)) = (http_2(running.address).await, feed());
+    let mut client = http_2(running.address).await;
+    let (source, body) = feed();
     let _response = client.send_request(http::Request::post("http://a/").body(body).unwrap());
     for _ in 0..16 {
         soon(source.send(Ok(vec![0; 64 << 10].into()))).await.unwrap();

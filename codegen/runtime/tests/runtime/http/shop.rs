@@ -135,7 +135,8 @@ impl Transaction for Memory {
         audit: Option<AuditEntry>,
         event: Option<EventEntry>,
     ) -> Result<(), String> {
-        let (audit, event) = (audit.ok_or("no audit")?, event.ok_or("no event")?);
+        let audit = audit.ok_or("no audit")?;
+        let event = event.ok_or("no event")?;
         self.0.note(format!(
             "{} {} | {} {} {}",
             audit.relation, audit.context, event.name, event.aggregate, event.event
@@ -390,8 +391,8 @@ impl More for Shop {
 
 async fn multipart(parts: UploadParts) -> String {
     let UploadParts { meta, age, tags, file, more } = parts;
-    let (name, media_type) =
-        (file.file_name().map(str::to_owned), file.media_type().map(str::to_owned));
+    let name = file.file_name().map(str::to_owned);
+    let media_type = file.media_type().map(str::to_owned);
     let bytes = file.bytes(1000).await.unwrap();
     format!("{meta:?} {age:?} {tags:?} {name:?} {media_type:?} {} {}", bytes.len(), more.len())
 }

@@ -137,7 +137,8 @@ async fn a_client_skips_foreign_events_and_can_resume() {
 
 #[tokio::test(start_paused = true)]
 async fn idle_event_streams_have_heartbeats() {
-    let (shop, start) = (Shop::default(), tokio::time::Instant::now());
+    let shop = Shop::default();
+    let start = tokio::time::Instant::now();
     let response = shop
         .service()
         .send(http::Request::post("/v1/stream/events").body(Body::empty()).unwrap())
@@ -153,7 +154,8 @@ async fn idle_event_streams_have_heartbeats() {
 
 #[tokio::test(start_paused = true)]
 async fn a_client_limits_the_pauses_of_responses() {
-    let (shop, minute) = (Shop::default(), Duration::from_mins(1));
+    let shop = Shop::default();
+    let minute = Duration::from_mins(1);
     let mut options = ClientOptions::default();
     options.stream_timeout = Some(Duration::from_secs(20));
     let client = Client::new(shop.service()).with_options(options);

@@ -148,8 +148,8 @@ async fn events_and_lines() {
         (203, "{\"n\":1001,\"new\":0}\n{}\n{\"n\":1}\n"),
     ] {
         let reply = Reply { status, headers: &[], body };
-        let (strictly, tolerantly) =
-            ([Err(true), Err(false), Ok(1)], [Ok(1001), Err(false), Ok(1)]);
+        let strictly = [Err(true), Err(false), Ok(1)];
+        let tolerantly = [Ok(1001), Err(false), Ok(1)];
         assert_eq!(ticks(Client::new(reply)).await, strictly);
         assert_eq!(ticks(tolerant(reply)).await, tolerantly);
         assert_eq!(ticks(tolerant(reply).with_options(ClientOptions::default())).await, tolerantly);

@@ -21,8 +21,8 @@ async fn once(response: Vec<u8>) -> (String, JoinHandle<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap().to_string();
     let server = tokio::spawn(async move {
-        let (mut stream, mut request) =
-            (BufReader::new(listener.accept().await.unwrap().0), String::new());
+        let mut stream = BufReader::new(listener.accept().await.unwrap().0);
+        let mut request = String::new();
         drop(listener);
         while !request.ends_with("\r\n\r\n") {
             assert_ne!(stream.read_line(&mut request).await.unwrap(), 0);

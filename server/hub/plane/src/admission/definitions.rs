@@ -141,7 +141,8 @@ fn check_definition(definition: &Value, old: &Value) -> Vec<Value> {
 fn check_names(names: &Value) -> Vec<Value> {
     let mut causes = Vec::new();
     for field in ["plural", "singular", "kind", "listKind"] {
-        let (name, path) = (names[field].text(), format!("spec.names.{field}"));
+        let name = names[field].text();
+        let path = format!("spec.names.{field}");
         let name = if matches!(field, "kind" | "listKind") {
             name.to_lowercase()
         } else {

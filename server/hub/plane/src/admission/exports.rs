@@ -41,8 +41,8 @@ const CLAIMABLE: [(&str, &[&str]); 9] = [
 impl State {
     pub(super) fn admit_binding(&self, change: Change<'_>, new: &mut Value) -> Result<(), Failure> {
         for (index, claim) in new["spec"]["permissionClaims"].items().iter().enumerate() {
-            let (selector, field) =
-                (&claim["selector"], format!("spec.permissionClaims[{index}].selector"));
+            let selector = &claim["selector"];
+            let field = format!("spec.permissionClaims[{index}].selector");
             if (selector["matchAll"] == true) == selector["matchLabels"].members().next().is_some()
             {
                 return Err(change.forbidden(&format!(
@@ -118,7 +118,8 @@ pub(super) fn admit_export(change: Change<'_>, new: &Value) -> Result<(), Failur
 }
 
 fn is_built_in(claim: &Value) -> bool {
-    let (group, resource) = (claim["group"].text(), claim["resource"].text());
+    let group = claim["group"].text();
+    let resource = claim["resource"].text();
     group == "apis.kcp.io"
         || CLAIMABLE.iter().any(|(name, resources)| *name == group && resources.contains(&resource))
 }

@@ -52,8 +52,8 @@ impl State {
         old: &Value,
         new: &mut Value,
     ) -> Result<Vec<String>, Failure> {
-        let (address, mut findings) =
-            (&request.address, scope.kind.schema.complete_update(new, old));
+        let address = &request.address;
+        let mut findings = scope.kind.schema.complete_update(new, old);
         match request.options.field_validation.as_str() {
             "Strict" if !findings.warnings.is_empty() => {
                 return Err(Failure::bad_request(&findings.warnings.join(", ")));
@@ -110,7 +110,8 @@ impl State {
     /// Users grant only the permissions that they have, unless they may `escalate` or `bind` the
     /// role.
     fn check_escalation(&self, change: Change<'_>, new: &Value) -> Result<(), Failure> {
-        let (key, Request { user, address, .. }) = (change.key(), change.request);
+        let key = change.key();
+        let Request { user, address, .. } = change.request;
         let is_role = key.table == table::ROLES;
         let (verb, name) = if is_role {
             ("escalate", &*key.name)

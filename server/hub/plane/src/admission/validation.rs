@@ -73,7 +73,8 @@ fn check_update(change: Change<'_>, new: &Value) -> Vec<Value> {
 }
 
 fn check_metadata(change: Change<'_>, new: &Value) -> Vec<Value> {
-    let (metadata, mut causes) = (&new["metadata"], Vec::new());
+    let metadata = &new["metadata"];
+    let mut causes = Vec::new();
     let unqualified = |field: &str, name: &str| {
         cause("Invalid", field, &format!("{name:?} is not a qualified name"))
     };
@@ -111,7 +112,8 @@ fn check_metadata(change: Change<'_>, new: &Value) -> Vec<Value> {
 }
 
 fn check_data(change: Change<'_>, new: &Value) -> Vec<Value> {
-    let (old, mut causes) = (change.old, Vec::new());
+    let old = change.old;
+    let mut causes = Vec::new();
     let mut size = 0;
     for field in ["data", "binaryData"] {
         let is_encoded = field == "binaryData" || change.key().table == table::SECRETS;

@@ -14,7 +14,9 @@ impl State {
     /// shows them.
     pub(super) fn report_claims(&mut self, key: &Key, binding: &mut Value, exported: &[Value]) {
         let mut applied = Vec::new();
-        let (mut unexpected, mut mismatch, mut unknown) = (None, None, None);
+        let mut unexpected = None;
+        let mut mismatch = None;
+        let mut unknown = None;
         for claim in accepted_claims(binding) {
             let Some(offer) =
                 exported.iter().find(|offer| exported_table(offer) == exported_table(claim))

@@ -24,7 +24,8 @@ impl State {
         let export = self.store.get(key);
         let resources = export["spec"]["resources"].items().iter().filter_map(|resource| {
             let schema = self.store.get(&Key::new(table::SCHEMAS, &key.cluster, "", resource["schema"].text()));
-            let (spec, identity) = (schema.get("spec")?, export["status"]["identityHash"].as_str()?);
+            let spec = schema.get("spec")?;
+            let identity = export["status"]["identityHash"].as_str()?;
             Some(json!({
                 "group": spec["group"],
                 "resource": spec["names"]["plural"],

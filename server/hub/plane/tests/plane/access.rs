@@ -27,7 +27,8 @@ async fn only_a_new_account_gets_a_new_token() {
     let (_plane, admin) = start(Settings::default()).await;
     let robot = admin.account("root").await;
     let [account, _, secret] = account();
-    let (secret_path, maps) = (path("root", &secret), "/clusters/root/api/v1/configmaps");
+    let secret_path = path("root", &secret);
+    let maps = "/clusters/root/api/v1/configmaps";
     admin.delete(200, &secret_path).await;
     robot.get(401, maps).await;
     admin.create("root", secret.clone()).await;

@@ -75,7 +75,8 @@ async fn schemas() {
 #[tokio::test]
 async fn exports_slices_and_bindings() {
     let (_plane, admin) = start(Settings::default()).await;
-    let (provider, tenant) = (admin.workspace("provider").await, admin.workspace("tenant").await);
+    let provider = admin.workspace("provider").await;
+    let tenant = admin.workspace("tenant").await;
     let [schema, export, binding] = exported_widgets();
     admin.create(&provider, schema).await;
     let claim = |group: &str, resource: &str| {

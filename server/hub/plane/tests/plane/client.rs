@@ -109,7 +109,8 @@ impl Client {
     /// Creates the workspace `provider`, which exports widgets, and `tenant`, which binds them.
     /// Returns their ids.
     pub(crate) async fn provider_and_tenant(&self) -> (String, String) {
-        let (provider, tenant) = (self.workspace("provider").await, self.workspace("tenant").await);
+        let provider = self.workspace("provider").await;
+        let tenant = self.workspace("tenant").await;
         let [schema, export, binding] = exported_widgets();
         self.create(&provider, schema).await;
         self.create(&provider, export).await;

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 #[tokio::test]
 async fn a_namespace_is_removed_after_its_last_object() {
     let (_plane, admin) = start(Settings::default()).await;
-    let (namespace, names) = ("/clusters/root/api/v1/namespaces/shop", ["a", "b", "c", "d"]);
+    let namespace = "/clusters/root/api/v1/namespaces/shop";
+    let names = ["a", "b", "c", "d"];
     admin.create("root", object("Namespace", "shop", json!({}))).await;
     let post = format!("POST {namespace}/configmaps");
     for name in names {

@@ -23,7 +23,8 @@ async fn objects_and_pending_deletions_survive_a_restart() {
     admin.create(&tenant, object("Widget", "deleted", json!({}))).await;
     admin.delete(200, &format!("{WORKSPACES}/provider")).await;
     admin.delete(200, &binding).await;
-    let (held, version) = (admin.get(200, &format!("{widgets}/held")).await, plane.version());
+    let held = admin.get(200, &format!("{widgets}/held")).await;
+    let version = plane.version();
     drop(plane);
     // A child process that another test is starting shares the lock until it executes its program.
     let file = std::fs::File::open(&data).unwrap();

@@ -28,7 +28,8 @@ async fn objects_survive_a_new_version_and_are_served_in_each() {
     let (_plane, admin) = start(Settings::default()).await;
     let (provider, tenant) = admin.provider_and_tenant().await;
     let widgets = |version: &str| format!("/clusters/{tenant}/apis/example.com/{version}/widgets");
-    let (first, second) = (format!("{}/one", widgets("v1")), format!("{}/one", widgets("v2")));
+    let first = format!("{}/one", widgets("v1"));
+    let second = format!("{}/one", widgets("v2"));
     let created =
         admin.create(&tenant, object("Widget", "one", json!({"spec": {"size": 1}}))).await;
     admin.get(404, &second).await;

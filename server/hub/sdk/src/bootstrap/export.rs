@@ -49,7 +49,8 @@ pub(super) fn settle_claims(declared: &mut Declared, export: &APIExport) -> Vec<
     let mut warnings = Vec::new();
     let Some(claims) = &mut declared.permission_claims else { return warnings };
     claims.retain(|claim| {
-        let (group, resource) = (claim.group(), claim.resource.as_str());
+        let group = claim.group();
+        let resource = claim.resource.as_str();
         if export
             .spec
             .permission_claims

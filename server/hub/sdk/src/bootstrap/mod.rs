@@ -111,7 +111,8 @@ impl Provider {
             progress.warn(open_backend_warning(&self.0.entry.metadata));
         }
         let schemas = self.0.manifest.parse_schemas()?;
-        let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
+        let start = Instant::now();
+        let mut pause = FIRST_PAUSE;
         loop {
             match self
                 .run_steps(&schemas, options, &mut progress)

@@ -67,8 +67,8 @@ impl Address {
         let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
         let segments: Vec<_> =
             path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
-        let (path, query) =
-            (segments.join("/"), query.map(|query| format!("?{query}")).unwrap_or_default());
+        let path = segments.join("/");
+        let query = query.map(|query| format!("?{query}")).unwrap_or_default();
         let target = PathAndQuery::try_from(format!("{}/{path}{query}", self.path))?;
         Uri::builder()
             .scheme(self.scheme.clone())

@@ -175,7 +175,9 @@ mod tests {
 
     #[test]
     fn the_entries_of_a_lost_shard_stay_while_the_slice_may_be_wrong() {
-        let (mut entries, both, start) = (with_lost_shard(), ["one", "two"], Instant::now());
+        let mut entries = with_lost_shard();
+        let both = ["one", "two"];
+        let start = Instant::now();
         assert_eq!(settle(&mut entries, &both, start), (2, false));
         entries.slice = WatchState::Broken;
         assert_eq!(
@@ -198,7 +200,8 @@ mod tests {
 
     #[test]
     fn an_empty_slice_is_doubted_if_there_are_providers() {
-        let (mut entries, start) = (Entries::default(), Instant::now());
+        let mut entries = Entries::default();
+        let start = Instant::now();
         entries.set_endpoints([]);
         assert_eq!(settle(&mut entries, &[], start), (0, true));
         assert_eq!(settle(&mut entries, &["one"], start), (0, false));

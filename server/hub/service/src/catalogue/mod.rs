@@ -250,7 +250,8 @@ impl Content {
     fn listing(&self, provider: &Provider) -> Option<Listing> {
         let name = provider.metadata.name.clone()?;
         let status = provider.status.as_ref()?;
-        let (path, cluster) = (status.workspace_path.clone()?, status.workspace_cluster.clone()?);
+        let path = status.workspace_path.clone()?;
+        let cluster = status.workspace_cluster.clone()?;
         let entry =
             self.entries.get(&Key { cluster: cluster.clone(), name: name.clone() })?.clone();
         Some(Listing {

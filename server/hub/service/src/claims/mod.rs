@@ -96,7 +96,8 @@ async fn complete(
         own["metadata"]["annotations"] = json!({ COMPLETED: names.join(",") });
         own["spec"] = json!({ "permissionClaims": claims });
     }
-    let (name, apply) = (export.name_any(), PatchParams::apply(MANAGER).force());
+    let name = export.name_any();
+    let apply = PatchParams::apply(MANAGER).force();
     let applied = plane
         .objects::<APIExport>(&provider.cluster)
         .patch(&name, &apply, &Patch::Apply(own))

@@ -175,8 +175,8 @@ mod tests {
 
     #[test]
     fn a_decision_only_covers_its_verbs_and_its_identity() {
-        let (declared, exported) =
-            (declared(), [from_value(claim("get list", "new", "")).unwrap()]);
+        let declared = declared();
+        let exported = [from_value(claim("get list", "new", "")).unwrap()];
         for (decided, expected) in [
             (json!([]), "rejected undecided"),
             (json!([claim("get list", "new", "Accepted")]), "accepted"),
@@ -228,7 +228,8 @@ mod tests {
 
     #[test]
     fn a_new_decision_takes_the_identity_of_the_export_and_keeps_the_selector() {
-        let (declared, exported) = (declared(), [from_value(claim("*", "new", "")).unwrap()]);
+        let declared = declared();
+        let exported = [from_value(claim("*", "new", "")).unwrap()];
         let selector = json!({ "matchLabels": { "shared": "true" } });
         let decided = [BindingClaim {
             selector: selector.clone(),

@@ -104,7 +104,8 @@ impl Handlers {
     /// The response body for a provider; `None` if its name is not valid in the contract.
     fn provider(&self, listing: &Listing) -> Option<Provider> {
         let readiness = self.catalogue.readiness(&listing.entry);
-        let (spec, status) = (&listing.entry.spec, listing.entry.status.as_ref());
+        let spec = &listing.entry.spec;
+        let status = listing.entry.status.as_ref();
         let reported = status.and_then(|status| status.reported_version.clone());
         let children = spec.ui.as_ref().and_then(|ui| ui.children.as_ref()).map(|children| {
             let page = children.iter().map(|child| ProviderPage {

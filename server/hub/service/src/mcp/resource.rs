@@ -43,7 +43,8 @@ impl ProtectedResource {
         let url = format!("{}{WELL_KNOWN}{path}", self.public_address.origin(headers));
         // The path is the caller's text, and must not end the quoted string.
         let quotable = |text: String| text.replace('"', "%22").replace('\\', "%5C");
-        let (url, scope) = (quotable(url), quotable(self.scopes.join(" ")));
+        let url = quotable(url);
+        let scope = quotable(self.scopes.join(" "));
         HeaderValue::try_from(format!("Bearer resource_metadata=\"{url}\", scope=\"{scope}\"")).ok()
     }
 }

@@ -147,7 +147,8 @@ impl Account<'_> {
 impl Present {
     /// The Secret, if it belongs to the present account.
     fn usable_secret(&self) -> Option<&Secret> {
-        let (account, secret) = (self.account.as_ref()?, self.secret.as_ref()?);
+        let account = self.account.as_ref()?;
+        let secret = self.secret.as_ref()?;
         let annotation = |name| secret.annotations().get(name);
         let is_usable = secret.type_.as_deref() == Some(TOKEN_TYPE)
             && secret.metadata.deletion_timestamp.is_none()

@@ -143,7 +143,8 @@ impl Queue {
     ) {
         // Resource versions by key. A new list is compared with them, since the changes before it
         // have no events.
-        let (mut known, mut listed) = (HashMap::new(), HashMap::new());
+        let mut known = HashMap::new();
+        let mut listed = HashMap::new();
         let mut events = Box::pin(watch_objects(secrets, subject.selection()));
         while let Some(event) = events.next().await {
             match report.observe(event) {

@@ -86,7 +86,8 @@ impl OwnSecrets<'_> {
 
     /// Writes the kubeconfig, and deletes the Secrets under former names.
     pub(super) async fn write(&self, kubeconfig: &str) -> Result<(), Obstacle> {
-        let (name, secrets) = (secret_name(self.provider), &self.namespace.secrets);
+        let name = secret_name(self.provider);
+        let secrets = &self.namespace.secrets;
         let data: BTreeMap<_, _> =
             [(KEY.to_owned(), ByteString(kubeconfig.as_bytes().to_vec()))].into();
         let written = if self.kubeconfig() == Some(kubeconfig) {

@@ -99,7 +99,8 @@ fn status(
     let condition = condition(provider, obstacle(&outcome), now.clone());
     let (cluster, secret_ref) = match outcome {
         Ok(Provisioned { cluster, secret, .. }) => {
-            let (namespace, key) = (Some("default".to_owned()), Some(secret::KEY.to_owned()));
+            let namespace = Some("default".to_owned());
+            let key = Some(secret::KEY.to_owned());
             (Some(cluster), Some(ProviderStatusSecretRef { namespace, name: secret, key }))
         }
         Err(_) => old.clone().map_or((None, None), |old| (old.workspace_cluster, old.secret_ref)),

@@ -52,7 +52,8 @@ mod tests {
     #[test]
     fn each_provider_has_its_own_places() {
         let shares = Shares::new(2);
-        let (first, second) = (shares.take("slow").unwrap(), shares.take("slow").unwrap());
+        let first = shares.take("slow").unwrap();
+        let second = shares.take("slow").unwrap();
         assert!(shares.take("slow").is_none() && shares.take("other").is_some());
         drop(first);
         assert!(shares.take("slow").is_some());

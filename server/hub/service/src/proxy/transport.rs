@@ -141,7 +141,8 @@ fn set_upgrade(headers: &mut HeaderMap, protocol: HeaderValue) {
 /// Copies data between two connections until both are closed.
 async fn connect(caller: OnUpgrade, receiver: OnUpgrade, _places: Vec<Place>) {
     if let (Ok(caller), Ok(receiver)) = tokio::join!(caller, receiver) {
-        let (mut caller, mut receiver) = (TokioIo::new(caller), TokioIo::new(receiver));
+        let mut caller = TokioIo::new(caller);
+        let mut receiver = TokioIo::new(receiver);
         let _ = tokio::io::copy_bidirectional(&mut caller, &mut receiver).await;
     }
 }

@@ -55,8 +55,8 @@ mod tests {
     use serde_json::json;
 
     fn name(claim: Option<&str>, prefix: Option<&str>, claims: &Value) -> Option<String> {
-        let (username_claim, username_prefix) =
-            (claim.map(str::to_owned), prefix.map(str::to_owned));
+        let username_claim = claim.map(str::to_owned);
+        let username_prefix = prefix.map(str::to_owned);
         let options = Options { username_claim, username_prefix, ..Options::default() };
         UserNameRule::new("https://id", &options).name(claims.as_object().unwrap()).ok()
     }

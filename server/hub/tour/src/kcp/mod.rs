@@ -150,7 +150,8 @@ impl Kcp {
     }
 
     fn failure(&self, event: &str) -> Failure {
-        let (program, log) = (self.program.display(), self.process.end_of_log());
+        let program = self.program.display();
+        let log = self.process.end_of_log();
         Failure::new(format!("`{program}` {event}; its log ends with:\n{log}"))
     }
 }

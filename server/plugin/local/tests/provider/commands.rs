@@ -75,8 +75,8 @@ async fn a_command_gets_its_folder_port_and_variables_and_no_others() {
     settings["env"] = json!({"A": 7, "B": "{password}@{data}"});
     settings["secret_env"] = json!({"KEY": "key-of-{port}"});
     machine.deploy(settings).await.unwrap();
-    let (data, port) =
-        (machine.file("site/data").display().to_string(), &machine.process()["port"]);
+    let data = machine.file("site/data").display().to_string();
+    let port = &machine.process()["port"];
     let expected =
         format!("{port} {{other}} $A|7|{PASSWORD}@{data}|key-of-{{port}}|{data}|{port}|\n");
     assert_eq!(machine.written("site/data/seen").await, expected);
@@ -107,7 +107,8 @@ async fn a_command_that_never_listens_is_stopped() {
 async fn a_mistake_in_the_settings_does_not_stop_the_application() {
     let machine = Machine::in_process().await;
     machine.deploy(script("exec sleep 600")).await.unwrap();
-    let (before, other) = (machine.process(), TcpListener::bind("127.0.0.1:0").unwrap());
+    let before = machine.process();
+    let other = TcpListener::bind("127.0.0.1:0").unwrap();
     for settings in [
         json!({"command": ["no-such-program"]}),
         json!({"command": ["./no-such-program"]}),
@@ -257,9 +258,11 @@ async fn expired_backups_are_deleted_only_on_request() {
                 .location,
         )
     };
-    let (past, future) = (SystemTime::UNIX_EPOCH, SystemTime::now() + Duration::from_hours(24));
+    let past = SystemTime::UNIX_EPOCH;
+    let future = SystemTime::now() + Duration::from_hours(24);
     let stack = machine.deploy(json!({})).await.unwrap();
-    let (expired, valid) = (back_up(&stack, past).await, back_up(&stack, future).await);
+    let expired = back_up(&stack, past).await;
+    let valid = back_up(&stack, future).await;
     assert!(expired.exists());
     let stack = machine.deploy(json!({"delete_expired_backups": true})).await.unwrap();
     let newest = back_up(&stack, past).await;

@@ -197,7 +197,8 @@ impl Machine {
     }
 
     async fn with_subprocess() -> Self {
-        let (folder, mut command) = (tempfile::tempdir().unwrap(), Command::new(PROGRAM));
+        let folder = tempfile::tempdir().unwrap();
+        let mut command = Command::new(PROGRAM);
         command
             .env("COUNTERPART_LOCAL_ROOT", folder.path().join("root"))
             .env("TMPDIR", folder.path());

@@ -38,7 +38,8 @@ impl TestPlugin {
             types::ValidateConfigRequest { target: target.clone(), runtime: runtime.clone() };
         let problems = success(self.validate_config(request).await).problems;
         assert!(!problems.iter().any(is_error), "the settings are invalid: {problems:?}");
-        let (project, environment) = ("example".to_owned(), "test".to_owned());
+        let project = "example".to_owned();
+        let environment = "test".to_owned();
         let envelope =
             Some(Envelope { project, environment, stack: STACK.to_owned(), ..Envelope::default() });
         let request =

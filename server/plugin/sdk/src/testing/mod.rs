@@ -102,7 +102,8 @@ impl TestPlugin {
             .stderr(Stdio::piped())
             .kill_on_drop(true);
         let mut process = command.spawn().expect("the program starts");
-        let (stdout, stderr) = (process.stdout.take(), process.stderr.take());
+        let stdout = process.stdout.take();
+        let stderr = process.stderr.take();
         let log = tokio::spawn(async move {
             let mut log = String::new();
             let _ = stderr.expect("standard error is a pipe").read_to_string(&mut log).await;

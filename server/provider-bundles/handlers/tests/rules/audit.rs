@@ -22,7 +22,8 @@ async fn each_read_and_each_change_writes_one_row() {
     let world = World::new().await;
     let (path, id) = world.bundle("hetzner").await;
     let (cloud_path, cloud_id) = world.cloud(with_bundle("shop", &id)).await;
-    let (bundle, cloud) = (format!("provider_bundle:{id}"), format!("cloud:{cloud_id}"));
+    let bundle = format!("provider_bundle:{id}");
+    let cloud = format!("cloud:{cloud_id}");
     for read in [
         &path,
         "/v1/provider-bundles",

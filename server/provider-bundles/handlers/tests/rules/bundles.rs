@@ -62,7 +62,8 @@ async fn new_content_publishes_a_version_and_a_new_name_does_not() {
     let world = World::new().await;
     let (path, _) = world.bundle("hetzner").await;
     let version = |body: Value| {
-        let (world, path) = (&world, &path);
+        let world = &world;
+        let path = &path;
         async move {
             let response = world.patch(path, body).await;
             assert_eq!(response.status, 200, "{response:?}");
@@ -124,7 +125,8 @@ async fn a_patch_is_checked_in_the_order_of_the_contract() {
 async fn concurrent_changes_make_a_patch_stale() {
     let world = World::new().await;
     let (path, id) = world.bundle("hetzner").await;
-    let (service, other) = (world.service.clone(), path.clone());
+    let service = world.service.clone();
+    let other = path.clone();
     world.store.before_change(async move {
         let body = json!({ "display_name": "The other one" }).to_string();
         let request = http::Request::patch(other).header("Authorization", "Bearer ada");

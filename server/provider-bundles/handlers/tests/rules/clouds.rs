@@ -165,7 +165,8 @@ async fn concurrent_changes_make_a_patch_stale_and_slugs_are_unique() {
         world.post(CLOUDS, without_bundle("shop")).await.problem(),
         (409, "cloud_slug_conflict")
     );
-    let (service, other) = (world.service.clone(), path.clone());
+    let service = world.service.clone();
+    let other = path.clone();
     world.store.before_change(async move {
         let request = http::Request::delete(other)
             .header("Authorization", "Bearer ada")

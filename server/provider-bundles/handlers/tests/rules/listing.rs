@@ -6,7 +6,8 @@ use crate::world::{World, with_bundle};
 
 /// Follows the cursors to the last page.
 async fn pages(world: &World, who: &str, path: &str, member: &str) -> Vec<Vec<String>> {
-    let (mut pages, mut query) = (Vec::new(), String::new());
+    let mut pages = Vec::new();
+    let mut query = String::new();
     loop {
         let page = world.get(who, &format!("{path}?limit=2{query}")).await;
         assert_eq!(page.status, 200, "{page:?}");

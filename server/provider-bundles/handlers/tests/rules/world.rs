@@ -87,7 +87,8 @@ impl World {
         let sqlite = Sqlite::open(directory.path().join("world.db")).await.expect("a database");
         let graph =
             PersistentGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
-        let (store, checker) = (Faulty::new(sqlite), Arc::new(Recording::new(graph)));
+        let store = Faulty::new(sqlite);
+        let checker = Arc::new(Recording::new(graph));
         let composition = Composition {
             store: store.clone(),
             checker: checker.clone(),

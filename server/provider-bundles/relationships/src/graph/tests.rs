@@ -70,11 +70,13 @@ fn deleting_an_object_keeps_it_as_a_subject() {
 
 #[test]
 fn random_writes_and_deletions_match_a_set() {
-    let (mut graph, mut model) = (graph(), BTreeSet::new());
+    let mut graph = graph();
+    let mut model = BTreeSet::new();
     let mut numbers = fastrand::Rng::with_seed(7);
     let mut random = |below: u64| numbers.u64(..below);
     for step in 0..20_000 {
-        let (object, subject) = (random(4), random(90));
+        let object = random(4);
+        let subject = random(90);
         let text = match random(4) {
             0 => format!("group:g{object}#parent@group:g{}", subject % 5),
             1 => format!("group:g{object}#member@group:g{}#member", subject % 5),

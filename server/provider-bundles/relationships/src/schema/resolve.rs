@@ -181,7 +181,8 @@ impl Resolver<'_> {
     fn find_aliases(&self, members: &mut [Member]) -> Result<(), SchemaError> {
         let direct: Vec<Option<u32>> = members.iter().map(renamed_member).collect();
         for (index, member) in members.iter_mut().enumerate() {
-            let (mut end, mut steps) = (direct.get(index).copied().flatten(), 0);
+            let mut end = direct.get(index).copied().flatten();
+            let mut steps = 0;
             while let Some(further) =
                 end.and_then(|end| direct.get(end as usize).copied().flatten())
             {

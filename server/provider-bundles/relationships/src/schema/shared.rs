@@ -53,8 +53,11 @@ struct DefinitionText<'a> {
 }
 
 fn definitions(schema: &str) -> Vec<DefinitionText<'_>> {
-    let (mut found, mut depth, mut offset) = (Vec::new(), 0_usize, 0);
-    let (mut start, mut name) = (None, None);
+    let mut found = Vec::new();
+    let mut depth = 0_usize;
+    let mut offset = 0;
+    let mut start = None;
+    let mut name = None;
     while let Some(piece) = schema.get(offset..).and_then(next_piece) {
         match piece {
             "definition" if depth == 0 => start = Some(offset),

@@ -90,7 +90,8 @@ async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Uns
 
 /// Describes the mismatch between the `end` of the last archive and the `anchor` of the database.
 fn explain_gap(end: &AuditHead, anchor: &AuditHead) -> String {
-    let (last, archived) = (end.sequence, anchor.sequence);
+    let last = end.sequence;
+    let archived = anchor.sequence;
     match archived.cmp(&last) {
         Ordering::Greater => {
             format!("it has archived the rows up to {archived}; name the later archives too")

@@ -49,7 +49,8 @@ fn format_columns(event: &Event) -> String {
         EventState::Pending => "pending",
         EventState::Dead => "dead",
     };
-    let (at, error) = (humantime::format_rfc3339_micros(*at), last_error.as_deref().unwrap_or("-"));
+    let at = humantime::format_rfc3339_micros(*at);
+    let error = last_error.as_deref().unwrap_or("-");
     format!(
         "{id}\t{state}\t{attempts}\t{at}\t{name}\t{aggregate}\t{request_id}\t{}\n",
         error.escape_debug()

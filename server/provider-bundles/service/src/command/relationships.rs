@@ -164,7 +164,8 @@ fn parse_subject(text: &str) -> Result<Subject, String> {
         error => format!("{error}; {help}"),
     })?;
     let schema = schema().map_err(|failure| failure.to_string())?;
-    let (object_type, known) = (subject.object_type(), schema.object_types().collect::<Vec<_>>());
+    let object_type = subject.object_type();
+    let known = schema.object_types().collect::<Vec<_>>();
     if !known.contains(&object_type) {
         return Err(format!("`{object_type}` is not a type; use one of {}", known.join(", ")));
     }

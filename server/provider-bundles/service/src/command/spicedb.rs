@@ -44,8 +44,8 @@ pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
 }
 
 pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -> CommandResult {
-    let (options, location) =
-        (required_options(engines.spicedb)?, engines.database.into_database()?);
+    let options = required_options(engines.spicedb)?;
+    let location = engines.database.into_database()?;
     let actor = author.into_actor("TakeOverSpiceDb");
     // A mistake in the URL must not create an empty database that SpiceDB then follows.
     require_database(&location)?;
@@ -84,7 +84,8 @@ fn describe(comparison: &Comparison) -> String {
     if !comparison.has_differences() {
         return "the database and SpiceDB agree\n".to_owned();
     }
-    let (surplus, missing) = (&comparison.only_in_spicedb, &comparison.only_in_database);
+    let surplus = &comparison.only_in_spicedb;
+    let missing = &comparison.only_in_database;
     let mut text = String::new();
     surplus
         .iter()
@@ -99,7 +100,8 @@ fn describe(comparison: &Comparison) -> String {
 }
 
 fn confirm() -> Result<(), Failure> {
-    let (input, mut output) = (std::io::stdin(), std::io::stderr());
+    let input = std::io::stdin();
+    let mut output = std::io::stderr();
     if !input.is_terminal() {
         return Err(Failure::new(
             "nothing was changed, since there is no terminal to ask on; confirm with `--yes`",

@@ -7,7 +7,8 @@ use tokio::io::AsyncWriteExt;
 
 #[tokio::test]
 async fn every_response_has_the_id_of_its_request() {
-    let (world, close) = (World::new(), "Connection: close\r\n");
+    let world = World::new();
+    let close = "Connection: close\r\n";
     let running = world.start().await;
     let address = running.address();
     for line in [
@@ -33,7 +34,8 @@ async fn every_response_has_the_id_of_its_request() {
 
 #[tokio::test]
 async fn large_headers_and_targets_are_rejected() {
-    let (world, close) = (World::new(), "Connection: close\r\n");
+    let world = World::new();
+    let close = "Connection: close\r\n";
     let running = world.start().await;
     let address = running.address();
     let long = format!("X-Long: {}\r\n{close}", "x".repeat(17 << 10));

@@ -58,8 +58,9 @@ fn expected() -> ExpectedClaims {
 }
 
 pub(crate) fn token(subject: &str) -> String {
-    let (principal_type, from, ttl) =
-        (PrincipalType::User, SystemTime::now(), Duration::from_mins(10));
+    let principal_type = PrincipalType::User;
+    let from = SystemTime::now();
+    let ttl = Duration::from_mins(10);
     mint(
         &Secret::parse(SECRET).unwrap(),
         &expected(),
@@ -69,7 +70,8 @@ pub(crate) fn token(subject: &str) -> String {
 
 /// A request with a token for the subject, and additional header lines.
 pub(crate) fn request(line: &str, subject: &str, more: &str, body: &str) -> String {
-    let (token, length) = (token(subject), body.len());
+    let token = token(subject);
+    let length = body.len();
     let length =
         if body.is_empty() { String::new() } else { format!("Content-Length: {length}\r\n") };
     let body_type = if body.is_empty() { "" } else { "Content-Type: application/json\r\n" };

@@ -98,7 +98,8 @@ impl Postgres {
                               FROM audit_unsealed ORDER BY id DESC LIMIT 1";
         let mut session = self.session(Purpose::Background).await?;
         let Some(row) = session.row(NEWEST, &[]).await? else { return Ok(session) };
-        let (newest, may_write) = (row.integer(0)?, row.integer(1)? == 1);
+        let newest = row.integer(0)?;
+        let may_write = row.integer(1)? == 1;
         if may_write {
             while seal_batch(&mut session, newest).await? == BATCH as usize {}
         } else {
@@ -154,9 +155,11 @@ async fn seal_batch(session: &mut PooledSession, newest: i64) -> Result<usize, S
     let Some(head) = session.row(LOCK, &[]).await? else {
         return Err(corrupt("head of the audit log"));
     };
-    let (last_sequence, mut hash) = (head.integer(0)?, audit::hash(&head, 1)?);
+    let last_sequence = head.integer(0)?;
+    let mut hash = audit::hash(&head, 1)?;
     let rows = session.rows(OLDEST, &[newest.into(), BATCH.into()]).await?;
-    let (mut ids, mut hashes) = (Vec::new(), Vec::new());
+    let mut ids = Vec::new();
+    let mut hashes = Vec::new();
     for (sequence, row) in (last_sequence + 1..).zip(&rows) {
         ids.push(row.integer(0)?);
         hash = seal(&hash, &AuditRow { sequence, ..audit::audit_row(row)? });

@@ -18,7 +18,8 @@ pub struct PostgresOptions {
 
 impl PostgresOptions {
     pub fn new(address: Address) -> Self {
-        let (timeout, lease) = (Duration::from_secs(10), Duration::from_secs(15));
+        let timeout = Duration::from_secs(10);
+        let lease = Duration::from_secs(15);
         Self { address, max_connections: 16, timeout, lease, clock: Clock::default() }
     }
 

@@ -140,7 +140,8 @@ struct Claim {
 
 impl Claim {
     fn take_statements(&self, lost: &[Uuid]) -> String {
-        let (id, is_exclusive) = (self.id, self.role == ServerRole::Only);
+        let id = self.id;
+        let is_exclusive = self.role == ServerRole::Only;
         let millis = super::setting_millis(self.pool.options.lease);
         let lost = lost.iter().map(Uuid::to_string).collect::<Vec<_>>().join(",");
         let clear = format!(
@@ -189,7 +190,8 @@ impl Claim {
         mut released: oneshot::Receiver<()>,
     ) {
         let lease = self.pool.options.lease;
-        let (interval, patience) = (RENEWAL_INTERVAL.min(lease / 4), lease / 2);
+        let interval = RENEWAL_INTERVAL.min(lease / 4);
+        let patience = lease / 2;
         while timeout(interval, &mut released).await.is_err() {
             let renewed = timeout(patience, async {
                 connection.lock().await.run_script(&renewal, lease).await

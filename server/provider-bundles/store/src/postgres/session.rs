@@ -193,7 +193,8 @@ impl PooledSession {
         };
         // Without a runtime the connection is closed, which also rolls back.
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
-        let (pool, permit) = (self.pool.clone(), self.permit.take());
+        let pool = self.pool.clone();
+        let permit = self.permit.take();
         pool.count(self.purpose, 1);
         runtime.spawn(async move {
             pool.recover(connection, reset).await;

@@ -170,7 +170,8 @@ pub(crate) async fn update(
     ];
     let Some(row) = session.row(SQL, &args).await? else { return Ok(UpdateOutcome::Stale) };
     let updated = bundle(&row)?;
-    let (version, updated_at) = (row.integer(6)?, row.integer(8)?);
+    let version = row.integer(6)?;
+    let updated_at = row.integer(8)?;
     if let Some(content) = patch.content
         && !publish(session, &updated, version, &content, updated_at).await?
     {

@@ -325,7 +325,8 @@ fn texts(rows: &[impl Columns]) -> Result<Vec<String>, StoreError> {
 }
 
 fn change(row: &impl Columns) -> Result<RelationshipChange, StoreError> {
-    let (sequence, relationship) = (row.integer(0)?, row.text(1)?.to_owned());
+    let sequence = row.integer(0)?;
+    let relationship = row.text(1)?.to_owned();
     Ok(RelationshipChange { sequence, relationship, present: row.text(2)? == "present" })
 }
 

@@ -90,7 +90,8 @@ async fn another_replica_seals_the_rows_of_a_dead_one() {
 #[tokio::test]
 async fn a_user_who_may_only_read_verifies_the_sealed_rows() {
     let Some(database) = TestDatabase::create() else { return };
-    let (store, server) = (database.open().await, database.server);
+    let store = database.open().await;
+    let server = database.server;
     store.append(entry("sealed").into()).await.expect("append");
     store.head().await.expect("head");
     store.append(entry("unsealed").into()).await.expect("append");
@@ -118,7 +119,8 @@ async fn changes_by_sql_are_refused_or_found() {
         store.append(entry(id).into()).await.expect("append");
     }
     let first = store.rows(0, 1).await.expect("rows").remove(0);
-    let (start, archiver) = (AuditHead::EMPTY, Database::from(store.clone()));
+    let start = AuditHead::EMPTY;
+    let archiver = Database::from(store.clone());
     archiver.record_archive(&start, &start.followed_by(&first), &actor()).await.expect("record");
     for (sql, reason) in [
         ("UPDATE audit SET subject = 'user:eve'", "only grows"),

@@ -62,7 +62,8 @@ async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
         let report =
             copy(&path, &database.address(), Some("old keys"), |_| {}).await.expect("copy");
         assert!(std::fs::read(&path).unwrap() == bytes, "the file is unchanged");
-        let (source, target) = (Sqlite::open(&path).await.unwrap(), database.open().await);
+        let source = Sqlite::open(&path).await.unwrap();
+        let target = database.open().await;
         assert_eq!(content(&target).await, content(&source).await);
         assert!(report.tables[0].copied > 0 && report.head.sequence > 0, "{report:?}");
         assert_eq!(target.cursor_keys("new keys").await.unwrap(), "old keys");

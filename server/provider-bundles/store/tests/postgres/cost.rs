@@ -47,8 +47,8 @@ async fn work(store: &Postgres, name: &str) {
     store.bundle_clouds(bundle.id, None, 5).await.unwrap();
     store.cloud(cloud.id).await.unwrap();
     store.clouds(Some(slug("filler-2000")), 5).await.unwrap();
-    let (object, grant) =
-        (cloud.id.get().to_string(), vec![format!("cloud:{}#viewer@user:ada", cloud.id.get())]);
+    let object = cloud.id.get().to_string();
+    let grant = vec![format!("cloud:{}#viewer@user:ada", cloud.id.get())];
     store.touch(grant.clone()).await.unwrap();
     store.delete(grant.clone()).await.unwrap();
     store.revoke(grant.clone()).await.unwrap();
@@ -105,7 +105,8 @@ async fn a_read_takes_two_round_trips_and_a_create_five() {
     let mut counts = Vec::new();
     for name in ["prepared", "counted"] {
         let start = store.round_trips();
-        let (mut change, bundle) = (store.begin().await.unwrap(), new_bundle(name));
+        let mut change = store.begin().await.unwrap();
+        let bundle = new_bundle(name);
         change.insert_bundle(bundle.clone()).await.unwrap();
         change.append(Some(entry(name)), Some(event("Created", name))).await.unwrap();
         change.commit().await.unwrap();

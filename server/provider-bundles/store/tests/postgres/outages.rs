@@ -35,8 +35,8 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     server::create_database(&server, "shop");
     let address = server.tls_url_for(USER, PASSWORD, "shop").parse().expect("an address");
     let options = patient(address);
-    let (store, quiet) =
-        (Postgres::open(options.clone()).await.unwrap(), Postgres::open(options).await.unwrap());
+    let store = Postgres::open(options.clone()).await.unwrap();
+    let quiet = Postgres::open(options).await.unwrap();
     let bundle = insert(&store, new_bundle("kept")).await;
     quiet.append(entry("kept").into()).await.expect("append");
     let mut change = store.begin().await.expect("begin");

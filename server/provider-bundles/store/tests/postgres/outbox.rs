@@ -11,8 +11,10 @@ use tokio::task::JoinSet;
 
 /// Two replicas with leases of 15 seconds, on a server whose clock the test moves.
 async fn replicas() -> Option<(Postgres, Postgres, TestClock)> {
-    let (database, clock) = (TestDatabase::create()?, TestClock::default());
-    let (one, other) = (database.open().await, database.open().await);
+    let database = TestDatabase::create()?;
+    let clock = TestClock::default();
+    let one = database.open().await;
+    let other = database.open().await;
     database.follow(&clock);
     Some((one, other, clock))
 }
@@ -64,7 +66,8 @@ async fn the_results_of_a_paused_replica_do_not_count() {
 #[tokio::test]
 async fn the_clocks_of_replicas_have_no_effect() {
     let Some(database) = TestDatabase::create() else { return };
-    let (hour, year) = (Duration::from_hours(1), Duration::from_hours(24 * 365));
+    let hour = Duration::from_hours(1);
+    let year = Duration::from_hours(24 * 365);
     let slow = Clock::new(move || SystemTime::now() - year);
     let behind = database.open_with(|options| options.lease(hour).clock(slow)).await;
     let ahead = database
@@ -103,7 +106,8 @@ async fn concurrent_consumers_deliver_each_event_once_and_in_order() {
     let Some((one, other, _)) = replicas().await else { return };
     let aggregates = ["a", "b", "c", "d", "e", "f"];
     tell(&one, &aggregates.map(|aggregate| ("Updated", aggregate)).repeat(10)).await;
-    let (deliveries, mut consumers) = (Arc::new(Mutex::new(Vec::new())), JoinSet::new());
+    let deliveries = Arc::new(Mutex::new(Vec::new()));
+    let mut consumers = JoinSet::new();
     for store in [one, other] {
         let deliveries = deliveries.clone();
         consumers.spawn(async move {

@@ -28,7 +28,8 @@ async fn a_cloud_that_waits_for_the_deletion_of_its_bundle_finds_no_bundle() {
     let cloud = attach(&store, new_cloud("own", Source::Own(declaration("v7")))).await;
     for is_new in [true, false] {
         let id = insert(&store, new_bundle("shop")).await.id;
-        let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
+        let mut first = store.begin().await.unwrap();
+        let mut second = store.begin().await.unwrap();
         assert_eq!(first.delete_bundle(id).await.unwrap(), DeleteOutcome::Done);
         if is_new {
             let inserted = second.insert_cloud(new_cloud("late", Source::Bundle(id, None)));
@@ -50,7 +51,8 @@ async fn a_deletion_that_waits_for_a_new_cloud_counts_it() {
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open().await;
     let id = insert(&store, new_bundle("shop")).await.id;
-    let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
+    let mut first = store.begin().await.unwrap();
+    let mut second = store.begin().await.unwrap();
     first.insert_cloud(new_cloud("c", Source::Bundle(id, None))).await.unwrap();
     assert_eq!(
         after_waiting(&database, first, second.delete_bundle(id)).await,
@@ -62,7 +64,8 @@ async fn a_deletion_that_waits_for_a_new_cloud_counts_it() {
 async fn the_second_of_two_equal_changes_gets_its_outcome() {
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open().await;
-    let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
+    let mut first = store.begin().await.unwrap();
+    let mut second = store.begin().await.unwrap();
     let bundle = new_bundle("shop");
     first.insert_bundle(bundle.clone()).await.unwrap();
     assert_eq!(
@@ -76,7 +79,8 @@ async fn the_second_of_two_equal_changes_gets_its_outcome() {
     assert_eq!(after_waiting(&database, first, updated).await, UpdateOutcome::Stale);
     second.commit().await.unwrap();
 
-    let (mut first, mut second) = (store.begin().await.unwrap(), store.begin().await.unwrap());
+    let mut first = store.begin().await.unwrap();
+    let mut second = store.begin().await.unwrap();
     first.delete_bundle(bundle.id).await.unwrap();
     assert_eq!(
         after_waiting(&database, first, second.delete_bundle(bundle.id)).await,

@@ -23,7 +23,8 @@ async fn assert_sound(store: &Database, rows: i64) {
 }
 
 pub(crate) async fn only_real_changes_of_access_are_audited(store: Database, _: TestClock) {
-    let (ada, both) = (viewers(&["user:ada", "user:ada"]), viewers(&["user:ada", "user:bob"]));
+    let ada = viewers(&["user:ada", "user:ada"]);
+    let both = viewers(&["user:ada", "user:bob"]);
     for step in [
         AccessChange::Add(&ada),
         AccessChange::Revoke(&ada),

@@ -44,7 +44,8 @@ pub(crate) async fn rows_are_returned_as_written<S: Everything>(store: S, _: Tes
         AuditRow { item_count: None, fields: Vec::new(), correlation_id: None, ..row.clone() };
     store.append(row.clone()).await.expect("append");
     store.append(bare.clone()).await.expect("append");
-    let (first, second) = (AuditRow { sequence: 1, ..row }, AuditRow { sequence: 2, ..bare });
+    let first = AuditRow { sequence: 1, ..row };
+    let second = AuditRow { sequence: 2, ..bare };
     assert_eq!(store.rows(0, 10).await.expect("rows"), [first.clone(), second.clone()]);
     assert_eq!(store.rows(0, 1).await.expect("rows"), [first]);
     assert_eq!(store.rows(1, 10).await.expect("rows"), [second]);

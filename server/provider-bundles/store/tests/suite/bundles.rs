@@ -40,7 +40,8 @@ pub(crate) async fn bundles_are_paged_by_slug<S: Everything>(store: S, _: TestCl
     for text in ["b", "a0", "a-b", "a", "0", "ab", "z"] {
         insert(&store, new_bundle(text)).await;
     }
-    let (mut after, mut seen) = (None, Vec::new());
+    let mut after = None;
+    let mut seen = Vec::new();
     loop {
         let page = store.bundles(after, 2).await.expect("page");
         assert!(page.rows.len() <= 2);

@@ -39,7 +39,8 @@ pub(crate) async fn concurrent_updates_lose_no_version<S: Everything>(store: S, 
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut writers = JoinSet::new();
     for writer in 0..64 {
-        let (store, id) = (store.clone(), bundle.id);
+        let store = store.clone();
+        let id = bundle.id;
         writers.spawn(async move {
             let mut outcomes = Vec::new();
             for round in 0..3 {
@@ -68,7 +69,8 @@ pub(crate) async fn deletions_race_with_new_clouds<S: Everything>(store: S, _: T
         let bundle = insert(&store, new_bundle(&format!("b{round}"))).await;
         let mut attaches = JoinSet::new();
         for number in 0..4 {
-            let (store, id) = (store.clone(), bundle.id);
+            let store = store.clone();
+            let id = bundle.id;
             attaches.spawn(async move {
                 let mut change = store.begin().await.expect("begin");
                 let new = new_cloud(&format!("c{round}-{number}"), Source::Bundle(id, None));
@@ -97,7 +99,8 @@ pub(crate) async fn one_of_many_equal_slugs_wins<S: Everything>(store: S, _: Tes
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut attaches = JoinSet::new();
     for _ in 0..16 {
-        let (store, id) = (store.clone(), bundle.id);
+        let store = store.clone();
+        let id = bundle.id;
         attaches.spawn(async move {
             let mut change = store.begin().await.expect("begin");
             let inserted = change
@@ -130,7 +133,8 @@ pub(crate) async fn cancelled_changes_are_complete_or_absent<S: Everything>(
     let bundle = insert(&store, new_bundle("shop")).await;
     let mut tasks = Vec::new();
     for number in 0..60_u64 {
-        let (store, id) = (store.clone(), bundle.id);
+        let store = store.clone();
+        let id = bundle.id;
         let task = tokio::spawn(async move {
             let mut change = store.begin().await.expect("begin");
             let new = new_cloud(&format!("c{number}"), Source::Bundle(id, None));

@@ -45,8 +45,9 @@ pub(crate) async fn relationships_of_deleted_objects_are_found<S: Everything>(
     let bundle = insert(&store, new_bundle("shop")).await;
     let kept = insert(&store, new_bundle("kept")).await;
     let cloud = attach(&store, new_cloud("c", Source::Own(declaration("v7")))).await;
-    let (id, kept, cloud_id) =
-        (bundle.id.get().to_string(), kept.id.get().to_string(), cloud.id.get().to_string());
+    let id = bundle.id.get().to_string();
+    let kept = kept.id.get().to_string();
+    let cloud_id = cloud.id.get().to_string();
     let grants = [
         format!("provider_bundle:{id}#viewer@user:ada"),
         format!("provider_bundle:{id}#auditor@user:ada"),
@@ -182,7 +183,8 @@ pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everyth
             store.touch(vec![format!("cloud:{number}#viewer@user:ada")]).await.expect("touch")
         });
     }
-    let (mut position, mut seen) = (0, 0);
+    let mut position = 0;
+    let mut seen = 0;
     loop {
         let is_last = writers.join_next().await.transpose().expect("a writer").is_none();
         for change in store.changes(position, 100).await.expect("changes") {

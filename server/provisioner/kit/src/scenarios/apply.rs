@@ -35,7 +35,8 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
             &again.request,
         );
     }
-    let (earlier, later) = (first.outputs(&resource), again.outputs(&resource));
+    let earlier = first.outputs(&resource);
+    let later = again.outputs(&resource);
     let changed: Vec<&str> = earlier
         .keys()
         .filter(|name| earlier.get(*name) != later.get(*name))
@@ -146,7 +147,8 @@ pub(super) fn failing(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn one_failing(session: &mut Session<'_>) -> Checked {
-    let (good, failing) = (session.new_resource("good"), failing_resource(session, "bad")?);
+    let good = session.new_resource("good");
+    let failing = failing_resource(session, "bad")?;
     let old = session.new_resource("good-before");
     session.prepare(from_ref(&old))?;
     session.subject = Some("P-36");
@@ -165,7 +167,8 @@ pub(super) fn order(session: &mut Session<'_>) -> Checked {
             failing_resource(session, &other).unwrap_or_else(|_| session.new_resource(&other)),
         )
     };
-    let ((early, after), (late, before)) = (pair("early"), pair("late"));
+    let (early, after) = pair("early");
+    let (late, before) = pair("late");
     // A missing result next to a failing change has a rule of its own.
     session.subject = session.fixture.failing.as_ref().map(|_| "P-36");
     let forward = session.apply(&[early.clone(), after])?;

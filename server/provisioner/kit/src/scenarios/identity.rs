@@ -148,7 +148,8 @@ fn long_ids(session: &Session<'_>) -> Family {
 }
 
 fn similar_environments(session: &Session<'_>) -> Family {
-    let (resource, own) = (session.new_resource("place"), &session.fixture.environment);
+    let resource = session.new_resource("place");
+    let own = &session.fixture.environment;
     let place = |end: &str| resource.at(Some(&format!("{own}{end}")), &resource.id);
     let long = |letter: char| place(&format!("-{}{letter}", "x".repeat(60)));
     let members = [place("-a"), place("-A"), place("_a"), place("-a-b"), long('a'), long('b')];
@@ -158,12 +159,14 @@ fn similar_environments(session: &Session<'_>) -> Family {
 /// `a-b` with `c`, and `a` with `b-c`, are the same once environment and id are joined, in either
 /// order.
 fn concatenations(session: &Session<'_>) -> Vec<Family> {
-    let (middle, own) = (session.new_resource("joined"), session.fixture.environment.as_str());
+    let middle = session.new_resource("joined");
+    let own = session.fixture.environment.as_str();
     let family = |separator: &str| {
         let id = &middle.id;
         // The digit keeps the families apart, even for a provisioner that drops punctuation.
         let id = &format!("{id}{}", separator.bytes().next().unwrap_or_default());
-        let (before, after) = (format!("{own}{separator}x"), format!("x{separator}{own}"));
+        let before = format!("{own}{separator}x");
+        let after = format!("x{separator}{own}");
         let members = vec![
             middle.at(Some(own), format!("x{separator}{id}{separator}x")),
             middle.at(Some(&before), format!("{id}{separator}x")),
@@ -184,7 +187,8 @@ fn check(
     if session.is_violated(rule) {
         return Ok(members.len());
     }
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     session.focus(rule);
     session.has_unusual_names = true;
     session.watch(&[members.as_slice(), ghosts].concat());
@@ -235,7 +239,8 @@ pub(super) fn compare_outputs(
     work: &Work,
     earlier: &[(&Change, Settings)],
 ) {
-    let (outputs, telling) = (work.outputs(member), session.telling_outputs().to_vec());
+    let outputs = work.outputs(member);
+    let telling = session.telling_outputs().to_vec();
     for (other, others) in earlier.iter().filter(|_| !telling.is_empty()) {
         session.exercise(&["P-19"]);
         let differing = differing_outputs(&outputs, others);

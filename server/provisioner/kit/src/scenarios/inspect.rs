@@ -67,7 +67,8 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
 /// After drift, a request has other settings than the resource. The kit cannot cause drift, so it
 /// changes the request.
 pub(super) fn real_settings(session: &mut Session<'_>) -> Checked {
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     let resource = session.new_resource("real");
     session.prepare(from_ref(&resource))?;
     session.require_inspections()?;

@@ -42,8 +42,8 @@ pub(super) fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
     let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
     // A provisioner that accepts 1001 changes must not create 1001 resources.
     let removal = session.change_set(pair, &[session.new_resource("invalid").removed()]);
-    let (set, inspection) =
-        (session.change_set(pair, from_ref(&resource)), session.inspect_request(pair, &[resource]));
+    let set = session.change_set(pair, from_ref(&resource));
+    let inspection = session.inspect_request(pair, &[resource]);
     let validator = Validator::new(&session.document.contract.types, Side::Request);
     let mut variants = Vec::new();
     for (path, body) in [("/plan", &set), ("/apply", &removal), ("/inspect", &inspection)] {
@@ -88,7 +88,9 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         is_ruling: false,
     }));
     session.subject = Some("P-70");
-    let (mut successful, mut accepted, mut crashing) = (Vec::new(), Vec::new(), Vec::new());
+    let mut successful = Vec::new();
+    let mut accepted = Vec::new();
+    let mut crashing = Vec::new();
     for fault in faults {
         let response = session.send(&fault.request)?;
         if matches!(response.status, 200 | 202) {

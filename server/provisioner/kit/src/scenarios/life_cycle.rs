@@ -11,13 +11,16 @@ use crate::session::{Cause, Checked, Session};
 /// Each action follows each other, and every request is sent twice, with others in between. That
 /// finds provisioners that skip what they believe to have done.
 pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     let resource = session.new_resource("life");
-    let (there, back, removal) =
-        (resource.updated(second), resource.updated(good), resource.removed());
+    let there = resource.updated(second);
+    let back = resource.updated(good);
+    let removal = resource.removed();
     // A control plane that has lost its record creates what exists, and one with an old record
     // updates what does not.
-    let (overwrite, create) = (resource.with("created", Some(second)), resource);
+    let overwrite = resource.with("created", Some(second));
+    let create = resource;
     let steps = [
         &create, &there, &back, &there, &removal, &create, &removal, &there, &create, &overwrite,
         &removal, &create,
@@ -40,7 +43,8 @@ pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
 /// Both directions are needed, because either of the fixture's settings may have one that the other
 /// lacks.
 pub(super) fn history(session: &mut Session<'_>) -> Checked {
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     compare_with_new(session, "history", good, second)?;
     // The fixture does not promise that a resource can be created with the second settings.
     let _ = compare_with_new(session, "history-back", second, good);
@@ -90,7 +94,8 @@ fn compare_with_new(
 
 /// Each action at each position of a change set, next to older and younger resources.
 pub(super) fn several_resources(session: &mut Session<'_>) -> Checked {
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     let all = ["alpha", "bravo", "charlie", "delta", "echo"].map(|name| session.new_resource(name));
     let [alpha, bravo, charlie, delta, echo] = all.clone();
     let work = session.prepare(&[alpha.clone(), bravo.clone(), charlie.clone()])?;

@@ -45,7 +45,8 @@ fn refuse(session: &mut Session<'_>, id: &'static str, pair: (&str, &str)) -> Ch
 }
 
 pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
-    let (kind, resource) = (session.fixture.kind.clone(), session.new_resource("pair-inspected"));
+    let kind = session.fixture.kind.clone();
+    let resource = session.new_resource("pair-inspected");
     let _ = session.prepare(from_ref(&resource));
     session.subject = Some("P-42");
     let (request, results) = session.inspect_pair((&kind, UNKNOWN), &[resource])?;
@@ -61,7 +62,8 @@ pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
 /// A failed outcome usually repeats the unknown type.
 pub(super) fn description(session: &mut Session<'_>) -> Checked {
     let name = format!("\u{1b}[31m{}\r\n\u{202e}", "x".repeat(240));
-    let (kind, resources) = (session.fixture.kind.clone(), [session.new_resource("text")]);
+    let kind = session.fixture.kind.clone();
+    let resources = [session.new_resource("text")];
     let request = Request::new("POST", "/plan")
         .with_json(session.change_set((&kind, &name), &resources).to_string());
     session.subject = Some("P-75");

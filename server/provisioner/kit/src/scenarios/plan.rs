@@ -42,7 +42,8 @@ pub(super) fn unusual_names(session: &mut Session<'_>) -> Checked {
 
 /// Plans every action for resources that exist and for some that do not.
 pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
-    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let good = &session.fixture.good;
+    let second = &session.fixture.second;
     let [old, other, new, missing] =
         ["plan", "plan-other", "plan-new", "plan-missing"].map(|name| session.new_resource(name));
     session.prepare(&[old.clone(), other.clone()])?;

@@ -89,7 +89,8 @@ pub(crate) struct Inputs<'s> {
 impl<'s> Session<'s> {
     pub(crate) fn new(client: &'s Client, inputs: &Inputs<'s>, report: &'s mut Report) -> Self {
         let mut random = Random::new(inputs.seed);
-        let (application, run) = (uuid(&mut random), format!("{:06x}", random.number() >> 40));
+        let application = uuid(&mut random);
+        let run = format!("{:06x}", random.number() >> 40);
         Self {
             client,
             document: inputs.document,
@@ -170,8 +171,8 @@ impl<'s> Session<'s> {
             self.subject.filter(|_| is_general && !self.verdicts.contains_key(id)).unwrap_or(id);
         let outcome = if is_advice(id) { Outcome::Warn } else { Outcome::Fail };
         if !matches!(self.verdicts.get(id), Some(known) if known.outcome != Outcome::Skip) {
-            let (message, curl) =
-                (self.client.redact(&message.into()), Some(self.client.curl(request)));
+            let message = self.client.redact(&message.into());
+            let curl = Some(self.client.curl(request));
             self.verdicts.insert(id, Verdict { outcome, message, curl });
         }
     }

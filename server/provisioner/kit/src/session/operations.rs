@@ -22,7 +22,9 @@ impl Session<'_> {
     ) -> Checked<Work> {
         let id = self.accepted(request, response)?;
         let poll = Request::new("GET", format!("/operations/{id}"));
-        let (started, mut pause, mut is_first) = (Instant::now(), Duration::from_millis(10), true);
+        let started = Instant::now();
+        let mut pause = Duration::from_millis(10);
+        let mut is_first = true;
         loop {
             let response = self.send(&poll)?;
             self.exercise(&["P-51", "P-55", "P-58"]);
@@ -65,7 +67,8 @@ impl Session<'_> {
             return Ok(body);
         };
         let poll = Request::new("GET", format!("/operations/{id}"));
-        let (started, mut pause) = (Instant::now(), Duration::from_millis(10));
+        let started = Instant::now();
+        let mut pause = Duration::from_millis(10);
         loop {
             let body = self.send(&poll)?.json().unwrap_or_default();
             if body["outcome"] != "in_progress" || started.elapsed() > self.limit {

@@ -216,7 +216,8 @@ impl Session<'_> {
         for _ in 0..2 {
             let before = read(self)?;
             let Some(work) = step(self) else { return Ok(()) };
-            let (after, later) = (read(self)?, read(self)?);
+            let after = read(self)?;
+            let later = read(self)?;
             let unsteady = differing_outputs(&after, &later);
             let changed = differing_outputs(&before, &after)
                 .into_iter()
@@ -308,7 +309,8 @@ impl Session<'_> {
     /// Inspects resources, with a request for each application and environment. Also returns the
     /// last request in which one was present.
     fn look_at(&mut self, identities: &BTreeSet<Identity>) -> (Sightings, Option<Request>) {
-        let (mut sightings, mut witness) = (Sightings::new(), None);
+        let mut sightings = Sightings::new();
+        let mut witness = None;
         if self.is_cleaning || self.is_violated("P-66") {
             return (sightings, witness);
         }

@@ -84,7 +84,8 @@ impl Request {
     /// A response with this outcome for each change.
     fn outcome(&self, outcome: &str) -> Response {
         let result = |change: &Value| {
-            let (id, environment) = (&change["id"], &change["environment"]);
+            let id = &change["id"];
+            let environment = &change["environment"];
             json!({ "id": id, "environment": environment, "outcome": outcome, "description": "planted", "outputs": null })
         };
         let results: Vec<Value> = self.changes().map(result).collect();

@@ -41,7 +41,8 @@ impl Postgres {
         };
         // The rename is the step that fails while the database is in use, so it comes before all
         // others.
-        let (name, limit) = (identifier(&site.name), database.connection_limit);
+        let name = identifier(&site.name);
+        let limit = database.connection_limit;
         let comment = literal(&with_mark(&database.comment, &site.name, Some(limit)));
         let mut statements = format!("COMMENT ON DATABASE {name} IS {comment}");
         if source != site.name {

@@ -127,8 +127,8 @@ impl Site<'_> {
     /// contain references.
     pub(super) fn changed_limit(&self) -> Option<String> {
         let database = self.survey.database.as_ref()?;
-        let (limit, applied) =
-            (database.connection_limit, applied_limit(&database.comment, &self.name));
+        let limit = database.connection_limit;
+        let applied = applied_limit(&database.comment, &self.name);
         (limit != applied.unwrap_or(NO_LIMIT))
             .then(|| format!("the connection limit was changed to {limit}"))
     }

@@ -45,8 +45,9 @@ impl Site<'_> {
         if self.is_empty() {
             return Ok(());
         }
-        let (server, secrets, name) =
-            (&self.postgres.server, &self.postgres.secrets, identifier(&self.name));
+        let server = &self.postgres.server;
+        let secrets = &self.postgres.secrets;
+        let name = identifier(&self.name);
         secrets.check_removable(&self.secret_name()).await?;
         self.mark_role().await?;
         if let Some(owner) = self.other_owner().filter(|owner| !owner.is_inherited) {
@@ -68,7 +69,8 @@ impl Site<'_> {
     }
 
     async fn drop_database(&self) -> Result<(), Failure> {
-        let (server, name) = (&self.postgres.server, identifier(&self.name));
+        let server = &self.postgres.server;
+        let name = identifier(&self.name);
         let Err(failure) =
             server.execute(&format!("DROP DATABASE IF EXISTS {name} WITH (FORCE)")).await
         else {

@@ -35,7 +35,8 @@ impl Site<'_> {
     pub(super) async fn repair(&self, limit: i32) -> Result<(), Failure> {
         self.mark_role().await?;
         self.admit_role().await?;
-        let (server, name) = (&self.postgres.server, identifier(&self.name));
+        let server = &self.postgres.server;
+        let name = identifier(&self.name);
         if self.survey.database.is_none() {
             // Other applications can change `template1`, and block it by connecting. The database
             // stays closed until the privileges of `PUBLIC` are revoked.
@@ -60,7 +61,8 @@ impl Site<'_> {
     /// Creates the role unless it exists, marks it, and gives the administrator its privileges, in
     /// one transaction.
     pub(super) async fn mark_role(&self) -> Result<(), Failure> {
-        let (name, role) = (identifier(&self.name), self.survey.role.as_ref());
+        let name = identifier(&self.name);
+        let role = self.survey.role.as_ref();
         let comment = with_mark(role.map_or("", |role| &role.comment), &self.name, None);
         let statements = [
             role.is_none().then(|| format!("CREATE ROLE {name}")),
@@ -77,7 +79,8 @@ impl Site<'_> {
     /// the operator.
     async fn admit_role(&self) -> Result<(), Failure> {
         let password = self.postgres.secrets.get_or_create(&self.secret_name()).await?;
-        let (name, verifier) = (identifier(&self.name), literal(&scram_verifier(&password)?));
+        let name = identifier(&self.name);
+        let verifier = literal(&scram_verifier(&password)?);
         let mut statement = format!("ALTER ROLE {name} LOGIN PASSWORD {verifier}");
         if self.survey.role.as_ref().is_some_and(|role| role.has_expired) {
             statement.push_str(" VALID UNTIL 'infinity'");
@@ -91,7 +94,8 @@ impl Site<'_> {
     /// Gives the role the database, and what `holders` own in it. Before a role can be dropped, its
     /// tables are given to another, so owning the database would not let the application read them.
     pub(super) async fn take_over(&self, owner: &Role, holders: &[&str]) -> Result<(), Failure> {
-        let (server, name) = (&self.postgres.server, identifier(&self.name));
+        let server = &self.postgres.server;
+        let name = identifier(&self.name);
         let open = format!(
             "REVOKE ALL ON DATABASE {name} FROM PUBLIC;
              GRANT ALL ON DATABASE {name} TO {name};

@@ -91,7 +91,8 @@ impl<'p> Site<'p> {
     /// Checks that the administrator can change the role and the database.
     pub(super) fn check_rights(&self) -> Result<(), Failure> {
         let Survey { administrator, role, .. } = &self.survey;
-        let (user, name) = (identifier(&administrator.name), &self.name);
+        let user = identifier(&administrator.name);
+        let name = &self.name;
         let missing = if !administrator.creates_roles {
             format!("may not create roles; run `ALTER ROLE {user} CREATEROLE`")
         } else if !administrator.inherits {
@@ -110,7 +111,8 @@ impl<'p> Site<'p> {
         } else if let Some(owner) =
             self.other_owner().filter(|owner| !owner.is_inherited && !owner.is_manageable)
         {
-            let (owner, command) = (identifier(&owner.name), self.adopt_command());
+            let owner = identifier(&owner.name);
+            let command = self.adopt_command();
             format!(
                 "cannot act for {owner}, who owns the database {name}; with the URL of a \
                  superuser, run {command}"
@@ -148,7 +150,8 @@ impl<'p> Site<'p> {
     }
 
     pub(super) fn adopt_command(&self) -> String {
-        let (application, id) = (self.target.application(), shell_word(self.target.id()));
+        let application = self.target.application();
+        let id = shell_word(self.target.id());
         let environment = shell_word(self.target.environment().unwrap_or_default());
         format!(
             "`counterpart-provisioner adopt --application={application} \

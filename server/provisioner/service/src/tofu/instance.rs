@@ -67,7 +67,8 @@ impl Instances {
         let is_registered = exists(&instance.entry).await?;
         instance.state = State::read(&instance.workspace())?;
         if is_registered && instance.state.is_none() {
-            let (folder, entry) = (instance.folder.display(), instance.entry.display());
+            let folder = instance.folder.display();
+            let entry = instance.entry.display();
             return Err(Failure::new(format!(
                 "its OpenTofu state is missing; restore `{folder}`, or delete `{entry}` to give \
                  up what it has created"

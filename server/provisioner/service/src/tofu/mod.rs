@@ -182,7 +182,8 @@ impl Module {
     /// Locks the resource until the workspace is dropped, and reports the progress of OpenTofu.
     async fn open(&self, instance: &Instance, target: &Target) -> Result<Workspace, Failure> {
         let mut workspace = self.tofu.open(&self.declaration.folder, &instance.workspace()).await?;
-        let (mut events, target) = (workspace.events(), target.clone());
+        let mut events = workspace.events();
+        let target = target.clone();
         tokio::spawn(async move {
             while let Some(event) = events.recv().await {
                 if let Event::Started { address, action } = event {
@@ -216,7 +217,8 @@ impl Module {
         outputs: Outputs,
         record: &mut Record,
     ) -> Result<Map<String, Value>, Failure> {
-        let (mut published, mut stored) = (Map::new(), BTreeSet::new());
+        let mut published = Map::new();
+        let mut stored = BTreeSet::new();
         for (name, output) in outputs {
             if !output.sensitive {
                 published.insert(name, output.value);

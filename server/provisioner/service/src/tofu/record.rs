@@ -47,7 +47,8 @@ impl Record {
 
     /// The file is renamed at the end, so that a crash cannot leave half of it.
     pub(super) async fn write(&self, instance: &Instance) -> Result<(), Failure> {
-        let (path, bytes) = (instance.folder.join(FILE), serde_json::to_vec(self)?);
+        let path = instance.folder.join(FILE);
+        let bytes = serde_json::to_vec(self)?;
         let partial = path.with_extension("partial");
         let written: io::Result<()> = async {
             let mut file = fs::File::create(&partial).await?;

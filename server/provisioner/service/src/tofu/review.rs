@@ -32,7 +32,8 @@ impl<'p> Review<'p> {
             return Planned::new("needs no change of its resources", Effect::KeepsData);
         }
         let verb = if self.is_creation { "will be created" } else { "will change" };
-        let (summary, made_anew) = (self.plan.summary(), self.made_anew());
+        let summary = self.plan.summary();
+        let made_anew = self.made_anew();
         let (warning, effect) = if !self.plan.losses().is_empty() {
             (
                 format!("the data of {} is deleted; ", self.plan.losses().join(", ")),
@@ -71,7 +72,8 @@ impl<'p> Review<'p> {
 /// Why the resources differ from the module, given a plan with the variables of the last apply.
 pub(super) fn damage(plan: &Plan) -> Vec<String> {
     let describe = |change: &Change| {
-        let (address, attributes) = (&change.address, change.attributes.join(", "));
+        let address = &change.address;
+        let attributes = change.attributes.join(", ");
         let attributes =
             if attributes.is_empty() { attributes } else { format!(" ({attributes})") };
         match drift_of(plan, change).map(|drift| drift.action) {

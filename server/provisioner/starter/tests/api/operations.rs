@@ -66,7 +66,8 @@ async fn wait_for_b(client: &Client, accepted: &Value) {
 
 #[tokio::test]
 async fn slow_change_sets_become_operations() {
-    let (folder, memory) = (tempfile::tempdir().unwrap(), Memory::default());
+    let folder = tempfile::tempdir().unwrap();
+    let memory = Memory::default();
     let client = client(&memory, &folder.path().join("a.db"), 20).await;
     let set = change_set(&[quick("a"), slow("b"), change("c", json!({}))]);
     let accepted = apply(&client, &set).await;
@@ -104,7 +105,8 @@ async fn unknown_operations_are_not_found() {
 #[test]
 fn operations_continue_after_a_restart() {
     let folder = tempfile::tempdir().unwrap();
-    let (memory, database) = (Memory::default(), folder.path().join("a.db"));
+    let memory = Memory::default();
+    let database = folder.path().join("a.db");
     let accepted = process(async {
         let client = client(&memory, &database, 0).await;
         let accepted = apply(&client, &change_set(&[quick("a"), slow("b"), quick("c")])).await;
@@ -131,7 +133,8 @@ fn operations_continue_after_a_restart() {
 #[test]
 fn operations_end_after_half_an_hour() {
     let folder = tempfile::tempdir().unwrap();
-    let (memory, database) = (Memory::default(), folder.path().join("a.db"));
+    let memory = Memory::default();
+    let database = folder.path().join("a.db");
     let accepted = process(async {
         apply(&client(&memory, &database, 0).await, &change_set(&[slow("a"), slow("b")])).await
     });

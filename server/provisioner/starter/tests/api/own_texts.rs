@@ -98,7 +98,8 @@ async fn plans_contain_the_texts_of_the_resource() {
 
 #[tokio::test]
 async fn inspections_report_damage() {
-    let (client, settings) = (client().await, || json!({ "size": 2 }));
+    let client = client().await;
+    let settings = || json!({ "size": 2 });
     assert_eq!(inspect(&client, "old", settings()).await["spec"], settings());
     let damaged = json!({ "size": 2, DAMAGE: "it is locked; it has no label" });
     assert_eq!(inspect(&client, "damaged", settings()).await["spec"], damaged);

@@ -362,8 +362,8 @@ fn unsupported(name: &str) -> AddressError {
 
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (user, database) =
-            (self.options().get_username(), self.options().get_database().unwrap_or_default());
+        let user = self.options().get_username();
+        let database = self.options().get_database().unwrap_or_default();
         write!(f, "postgres://{user}@{}/{database}", self.hosts.names())
     }
 }

@@ -54,7 +54,8 @@ impl Hosts {
 
     /// Connects to the first suitable host. The timeout applies to each.
     pub(super) async fn connect(&self, timeout: Duration) -> Result<PgConnection, sqlx::Error> {
-        let (first, count) = (self.current.load(Ordering::Relaxed), self.all.len());
+        let first = self.current.load(Ordering::Relaxed);
+        let count = self.all.len();
         let mut reasons = Vec::new();
         for index in (first..count).chain(0..first) {
             let host = &self.all[index];
@@ -95,7 +96,8 @@ impl Target {
         }
         let rows = sqlx::raw_sql(STATE).fetch_all(&mut connection).await?;
         let state = rows.first().ok_or(sqlx::Error::RowNotFound)?;
-        let (is_standby, is_read_only): (bool, bool) = (state.try_get(0)?, state.try_get(1)?);
+        let is_standby: bool = state.try_get(0)?;
+        let is_read_only: bool = state.try_get(1)?;
         let objection = match self {
             Self::ReadWrite | Self::Primary if is_standby => "it is a hot standby",
             Self::ReadWrite if is_read_only => "it is read-only",

@@ -107,7 +107,8 @@ impl<'m> Schema<'m> {
         error: &sqlx::Error,
         connection: &mut PgConnection,
     ) -> String {
-        let (name, reason) = (self.name, explain(error));
+        let name = self.name;
+        let reason = explain(error);
         let code = error.as_database_error().and_then(sqlx::error::DatabaseError::code);
         if !self.is_for_team || code.as_deref() != Some(INSUFFICIENT_PRIVILEGE) {
             return reason;

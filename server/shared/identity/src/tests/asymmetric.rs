@@ -48,7 +48,9 @@ fn with_p256(pair: &EcdsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
 
 #[test]
 fn the_kid_selects_the_key_and_the_key_its_algorithm() {
-    let (rsa, p256, foreign) = (rsa(), p256(), p256());
+    let rsa = rsa();
+    let foreign = p256();
+    let p256 = p256();
     let verifier = open(&json!({"keys": [rsa_jwk(&rsa), p256_jwk(&p256)], "more": 1})).unwrap();
     let verify = |token: &str| verifier.verify(token, now()).map(|caller| caller.to_string());
     assert_eq!(
@@ -158,11 +160,13 @@ fn a_key_without_alg_verifies_each_algorithm_of_its_type() {
     use ring::signature::{
         ECDSA_P384_SHA384_FIXED_SIGNING as P384, Ed25519KeyPair, RSA_PSS_SHA256,
     };
-    let (random, rsa) = (SystemRandom::new(), rsa());
+    let random = SystemRandom::new();
+    let rsa = rsa();
     let p384 = EcdsaKeyPair::generate_pkcs8(&P384, &random).unwrap();
     let p384 = EcdsaKeyPair::from_pkcs8(&P384, p384.as_ref(), &random).unwrap();
     let ed25519 = Ed25519KeyPair::from_seed_unchecked(&[7; 32]).unwrap();
-    let (point, mut any_rsa) = (p384.public_key().as_ref(), rsa_jwk(&rsa));
+    let point = p384.public_key().as_ref();
+    let mut any_rsa = rsa_jwk(&rsa);
     any_rsa.as_object_mut().unwrap().remove("alg");
     let verifier = open(&json!({"keys": [
         any_rsa,

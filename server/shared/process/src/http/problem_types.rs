@@ -46,7 +46,8 @@ impl ProblemTypeBase {
         // The body is already in memory, so this neither waits nor fails.
         let json = to_bytes(body, usize::MAX).await.unwrap_or_default();
         // Quotes within strings are escaped, so text from the caller cannot match.
-        let (old, new) = (format!(r#""type":"{PLACEHOLDER}"#), format!(r#""type":"{}"#, self.0));
+        let old = format!(r#""type":"{PLACEHOLDER}"#);
+        let new = format!(r#""type":"{}"#, self.0);
         parts.headers.remove(CONTENT_LENGTH);
         Response::from_parts(parts, String::from_utf8_lossy(&json).replacen(&old, &new, 1).into())
     }

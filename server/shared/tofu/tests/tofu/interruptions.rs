@@ -49,7 +49,8 @@ fn assert_recorded(workspace: &Workspace) {
 async fn a_cancelled_apply_records_its_resources() {
     let Some(fixture) = Fixture::new(MODULE) else { return };
     let mut workspace = fixture.open().await;
-    let (canceller, script) = (workspace.canceller(), endless(fixture.scratch.path()));
+    let canceller = workspace.canceller();
+    let script = endless(fixture.scratch.path());
     let (result, ()) = tokio::join!(apply(&mut workspace, &script), async {
         started(&fixture).await;
         canceller.cancel();

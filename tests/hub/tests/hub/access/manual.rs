@@ -34,7 +34,8 @@ printf '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredentia
 #[tokio::test(flavor = "multi_thread")]
 async fn the_page_leads_from_the_issuer_to_kubectl() {
     let Some(kubectl) = component("COUNTERPART_KUBECTL") else { return };
-    let (identity, issuer) = (Identity::generate(), Issuer::start().await);
+    let identity = Identity::generate();
+    let issuer = Issuer::start().await;
     let issuer_url = tls::put_in_front(&issuer.url, &identity).await;
     issuer.state().public_url = Some(issuer_url.clone());
     let mut shell = Shell { folder: tempfile::tempdir().unwrap(), kubectl, variables: Vec::new() };
@@ -184,7 +185,8 @@ impl ControlPlane {
                 Plane::start(counterpart_plane::Settings::default()).await.unwrap(),
             ));
         };
-        let (kcp, flags) = (kcp.display(), flags.join("' '"));
+        let kcp = kcp.display();
+        let flags = flags.join("' '");
         let script = format!(
             "#!/bin/sh\n[ \"$1\" = start ] && set -- \"$@\" '{flags}'\nexec '{kcp}' \"$@\"\n"
         );
@@ -233,7 +235,8 @@ impl Shell {
     }
 
     async fn try_run(&self, script: &str) -> Option<String> {
-        let (folder, programs) = (self.folder.path(), self.kubectl.parent().unwrap());
+        let folder = self.folder.path();
+        let programs = self.kubectl.parent().unwrap();
         let mut command = Command::new("sh");
         command.args(["-ec", script]).current_dir(folder).env_clear().envs(self.variables.clone());
         command.env("PATH", format!("{}:{}:/usr/bin:/bin", folder.display(), programs.display()));

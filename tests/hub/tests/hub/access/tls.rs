@@ -16,8 +16,8 @@ pub(super) async fn put_in_front(url: &str, identity: &Identity) -> String {
     let tls = tls.with_single_cert(vec![identity.certificate.der().clone()], key.into()).unwrap();
     let acceptor = TlsAcceptor::from(Arc::new(tls));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let (own, server) =
-        (listener.local_addr().unwrap(), url.strip_prefix("http://").unwrap().to_owned());
+    let own = listener.local_addr().unwrap();
+    let server = url.strip_prefix("http://").unwrap().to_owned();
     tokio::spawn(async move {
         while let Ok((client, _)) = listener.accept().await {
             tokio::spawn(pass_on(acceptor.clone(), client, server.clone()));
@@ -27,7 +27,7 @@ pub(super) async fn put_in_front(url: &str, identity: &Identity) -> String {
 }
 
 async fn pass_on(acceptor: TlsAcceptor, client: TcpStream, server: String) -> std::io::Result<()> {
-    let (mut client, mut server) =
-        (acceptor.accept(client).await?, TcpStream::connect(server).await?);
+    let mut client = acceptor.accept(client).await?;
+    let mut server = TcpStream::connect(server).await?;
     tokio::io::copy_bidirectional(&mut client, &mut server).await.map(drop)
 }

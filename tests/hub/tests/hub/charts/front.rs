@@ -55,7 +55,8 @@ impl Front {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = listener.local_addr().unwrap().port();
 
-        let (issuer, random) = (format!("https://127.0.0.1:{port}"), SystemRandom::new());
+        let issuer = format!("https://127.0.0.1:{port}");
+        let random = SystemRandom::new();
         let key = EcdsaKeyPair::generate_pkcs8(&ES256, &random).unwrap();
         let key = EcdsaKeyPair::from_pkcs8(&ES256, key.as_ref(), &random).unwrap();
         let (x, y) = key.public_key().as_ref()[1..].split_at(32);
@@ -114,8 +115,10 @@ impl ApiServer {
         };
         self.verbs.lock().unwrap().insert(verb.clone());
         let release = self.release.lock().unwrap();
-        let (role, binding) = (release.find("Role").unwrap(), release.find("RoleBinding").unwrap());
-        let (permission, subject) = (&role["rules"][0], &binding["subjects"][0]);
+        let role = release.find("Role").unwrap();
+        let binding = release.find("RoleBinding").unwrap();
+        let permission = &role["rules"][0];
+        let subject = &binding["subjects"][0];
         let token = format!("Bearer {}/{}", text(&subject["namespace"]), text(&subject["name"]));
         request.headers().get("authorization").is_some_and(|sent| *sent == token)
             && binding["roleRef"]["name"] == role["metadata"]["name"]

@@ -49,10 +49,12 @@ impl Node {
     /// Waits for the Secrets, runs the init containers, starts the container, and waits until its
     /// probes succeed.
     pub(crate) async fn start(&mut self, release: &Release, image: &Image) -> Pod {
-        let (spec, port) = (release.pod(), self.add_service(release));
+        let spec = release.pod();
+        let port = self.add_service(release);
         let folder = self.folder.path().join(port.to_string());
         std::fs::create_dir(&folder).unwrap();
-        let (url, log) = (format!("http://127.0.0.1:{port}"), folder.join("log"));
+        let url = format!("http://127.0.0.1:{port}");
+        let log = folder.join("log");
         let mut pod =
             Pod { url, release: release.clone(), root: PathBuf::new(), log, program: None };
         for container in items(&spec["initContainers"]).iter().chain(items(&spec["containers"])) {
@@ -82,14 +84,13 @@ impl Node {
 
     /// Returns the port that stands for the Service.
     fn add_service(&mut self, release: &Release) -> u16 {
-        let (service, template) = (
-            release.find("Service").unwrap(),
-            &release.find("Deployment").unwrap()["spec"]["template"],
-        );
+        let service = release.find("Service").unwrap();
+        let template = &release.find("Deployment").unwrap()["spec"]["template"];
         assert_eq!(service["spec"]["selector"], template["metadata"]["labels"]);
         let declared = &service["spec"]["ports"][0];
         assert_eq!(declared["targetPort"], release.pod()["containers"][0]["ports"][0]["name"]);
-        let (metadata, port) = (&service["metadata"], reserve_address().port());
+        let metadata = &service["metadata"];
+        let port = reserve_address().port();
         let mut hosts =
             File::options().append(true).open(self.folder.path().join("hosts")).unwrap();
         for domain in ["svc", "svc.cluster.local"] {
@@ -160,7 +161,8 @@ impl Node {
             write_all(&pod.root, text(&mount["mountPath"]), &self.files(pod, volume).await);
         }
         if spec["automountServiceAccountToken"] != false {
-            let (namespace, account) = (pod.namespace(), text(&spec["serviceAccountName"]));
+            let namespace = pod.namespace();
+            let account = text(&spec["serviceAccountName"]);
             let token = format!("{namespace}/{account}");
             let files =
                 [("token", &*token), ("namespace", namespace), ("ca.crt", &self.front.certificate)];

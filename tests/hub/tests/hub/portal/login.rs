@@ -73,10 +73,8 @@ async fn add_workspaces(world: &World) {
     }
     world.add_tenant(("acme", "vault"), "grace").await;
     for provider in ["infrastructure", "postgres", "monitoring"] {
-        let (path, body) = (
-            format!("{provider}/enable"),
-            json!({ "acceptedClaims": [{ "resource": "configmaps" }] }),
-        );
+        let path = format!("{provider}/enable");
+        let body = json!({ "acceptedClaims": [{ "resource": "configmaps" }] });
         let is_enabled =
             async || world.tenant("grace", SHOP, &path, Some(body.clone())).await.status == 200;
         eventually("the provider is enabled", is_enabled).await;

@@ -38,7 +38,8 @@ struct TlsListener(TcpListener, Arc<Mutex<Demands>>);
 
 impl Demands {
     fn new(server: &Identity, clients: &Identity, token: &'static str) -> Self {
-        let (provider, mut roots) = (Arc::new(default_provider()), RootCertStore::empty());
+        let provider = Arc::new(default_provider());
+        let mut roots = RootCertStore::empty();
         roots.add(clients.authority.der().clone()).unwrap();
         let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone())
             .build()
@@ -57,8 +58,8 @@ impl Demands {
 impl Server {
     async fn start(name: &'static str, demands: Demands) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let (url, demands) =
-            (format!("https://{}", listener.local_addr().unwrap()), Arc::new(Mutex::new(demands)));
+        let url = format!("https://{}", listener.local_addr().unwrap());
+        let demands = Arc::new(Mutex::new(demands));
         let expected = demands.clone();
         let router = Router::new().fallback(move |request: Request| {
             let authorization = format!("Bearer {}", expected.lock().unwrap().token);
@@ -147,13 +148,15 @@ async fn post(client: &kube::Client) -> Result<String, String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn replaced_files_take_effect_without_a_failed_request() {
-    let (first, second, folder) =
-        (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let first = Identity::generate();
+    let second = Identity::generate();
+    let folder = tempfile::tempdir().unwrap();
     let server = Server::start("kcp", Demands::new(&first, &first, "one")).await;
     let file = folder.path().join("data/kubeconfig");
     mount(folder.path(), &kubeconfig(&server.url, "one"), &first, &first);
     let plane = ControlPlane::open(&file).unwrap();
-    let (client, expected) = (plane.workspace("root"), Ok("kcp /clusters/root/x body".to_owned()));
+    let client = plane.workspace("root");
+    let expected = Ok("kcp /clusters/root/x body".to_owned());
     for (replaced, own, clients, token) in [
         ("nothing", &first, &first, "one"),
         ("token", &first, &first, "two"),
@@ -201,7 +204,8 @@ async fn replaced_files_take_effect_without_a_failed_request() {
 #[tokio::test(flavor = "multi_thread")]
 async fn errors_do_not_quote_the_kubeconfig() {
     let folder = tempfile::tempdir().unwrap();
-    let (identity, valid) = (Identity::generate(), kubeconfig("https://127.0.0.1", "hunter2"));
+    let identity = Identity::generate();
+    let valid = kubeconfig("https://127.0.0.1", "hunter2");
     for (text, fault) in [
         (valid.replace("hunter2,", "hunter2],"), "is not a kubeconfig; check line 4"),
         (
@@ -225,8 +229,9 @@ async fn errors_do_not_quote_the_kubeconfig() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless() {
-    let (own, foreign, folder) =
-        (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let own = Identity::generate();
+    let foreign = Identity::generate();
+    let folder = tempfile::tempdir().unwrap();
     let front = Server::start("front", Demands::new(&own, &own, "one")).await;
     let shard = Server::start("shard", Demands::new(&own, &own, "one")).await;
     let unverified = Server::start("unverified", Demands::new(&foreign, &own, "one")).await;
@@ -272,7 +277,8 @@ async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_only_endpoint_is_not_bypassed_if_there_are_other_shards() {
-    let (own, folder) = (Identity::generate(), tempfile::tempdir().unwrap());
+    let own = Identity::generate();
+    let folder = tempfile::tempdir().unwrap();
     let front = Server::start("sharded", Demands::new(&own, &own, "one")).await;
     let broken = Server::start("broken", Demands::new(&own, &own, "other")).await;
     mount(folder.path(), &kubeconfig(&front.url, "one"), &own, &own);

@@ -285,8 +285,8 @@ async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
 #[tokio::test(flavor = "multi_thread")]
 async fn binding_past_the_hub_needs_an_explicit_grant() {
     let world = World::start().await;
-    let (access, stranger) =
-        (world.provision("quickstart").await, world.provision("stranger").await);
+    let access = world.provision("quickstart").await;
+    let stranger = world.provision("stranger").await;
     let binding = json!({
         "apiVersion": "apis.kcp.io/v1alpha2",
         "kind": "APIBinding",

@@ -64,7 +64,8 @@ impl TlsHub {
                     let _ = sender.send("refused".to_owned());
                     continue;
                 };
-                let (mut stream, mut head) = (BufReader::new(stream), String::new());
+                let mut stream = BufReader::new(stream);
+                let mut head = String::new();
                 while stream.read_line(&mut head).await.is_ok_and(|length| length > 2) {}
                 let _ = stream.write_all(b"HTTP/1.1 503 Busy\r\ncontent-length: 0\r\n\r\n").await;
                 let _ = sender.send(head);

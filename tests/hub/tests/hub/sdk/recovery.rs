@@ -131,7 +131,8 @@ async fn a_provider_outlasts_an_expired_watch_a_restart_and_a_new_token() {
     .await;
     world.provider_relay().expire_watches();
     greet_again(&world, &cluster, "Barbara").await;
-    let (url, token) = (format!("{}/greetings", provider.url), signed(&renewed, &cluster));
+    let url = format!("{}/greetings", provider.url);
+    let token = signed(&renewed, &cluster);
     eventually("the backend works", async || get(&url, &token).await.1 == r#"["Hello, Barbara!"]"#)
         .await;
 }
@@ -142,8 +143,8 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
     let access = world.provision("quickstart").await;
     init(&access, quickstart::manifest()).await.unwrap();
     world.listed("quickstart").await;
-    let (shop, bank) =
-        (world.add_tenant(SHOP, "ada").await, world.add_tenant(("acme", "bank"), "ada").await);
+    let shop = world.add_tenant(SHOP, "ada").await;
+    let bank = world.add_tenant(("acme", "bank"), "ada").await;
     let text = std::fs::read_to_string(&access.kubeconfig).unwrap();
     let shards = Shards::start(&text).await;
     shards.place(&bank, 1);
@@ -153,7 +154,8 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
         Program::start(quickstart().env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig));
     let readiness = format!("{}/readyz", provider.url);
     let backend_lists = async |cluster: &str, recipient: &str| {
-        let (url, token) = (format!("{}/greetings", provider.url), signed(&access.token, cluster));
+        let url = format!("{}/greetings", provider.url);
+        let token = signed(&access.token, cluster);
         eventually(recipient, async || {
             get(&url, &token).await.1 == format!(r#"["Hello, {recipient}!"]"#)
         })

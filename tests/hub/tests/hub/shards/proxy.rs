@@ -177,7 +177,8 @@ async fn respond(State(server): State<Server>, request: Request) -> Response {
     if !is_edited {
         return response;
     }
-    let (status, mut content) = (response.status(), read_json(response).await);
+    let status = response.status();
+    let mut content = read_json(response).await;
     if let Some(items) = content.get_mut("items").and_then(Value::as_array_mut) {
         items.retain(|item| !is_virtual || server.shows(item));
         items.iter_mut().for_each(|item| server.name_shards(item));
@@ -221,7 +222,8 @@ impl Server {
     /// Replaces the endpoint of a slice.
     fn name_shards(&self, object: &mut Value) {
         let Some(url) = object["status"]["endpoints"][0]["url"].as_str() else { return };
-        let (url, layout) = (url.parse::<Uri>().unwrap(), self.layout.borrow());
+        let url = url.parse::<Uri>().unwrap();
+        let layout = self.layout.borrow();
         let endpoint =
             |shard: &usize| json!({ "url": format!("{}{}", layout.urls[*shard], url.path()) });
         object["status"]["endpoints"] = layout.announced.iter().map(endpoint).collect();
@@ -238,7 +240,8 @@ struct Watch {
 
 impl Watch {
     async fn run(self, events: Body) {
-        let (mut events, mut pending) = (events.into_data_stream(), Vec::new());
+        let mut events = events.into_data_stream();
+        let mut pending = Vec::new();
         let mut changes = self.server.layout.clone();
         // The layout may have changed since the client read its list.
         changes.mark_changed();

@@ -121,7 +121,8 @@ async fn faulty_token(State(state): State<Shared>, headers: HeaderMap, body: Str
 }
 
 async fn token(State(state): State<Shared>, headers: HeaderMap, body: String) -> Response {
-    let (state, form) = (state.lock().unwrap(), parse_query(&body));
+    let state = state.lock().unwrap();
+    let form = parse_query(&body);
     let field = |name: &str| form.get(name).map(String::as_str);
     let basic = format!("Basic {}", BASE64_STANDARD.encode(state.client));
     if field("client_id") != Some(state.client)
@@ -164,7 +165,8 @@ fn new_key() -> EcdsaKeyPair {
 
 fn key_set(key: &EcdsaKeyPair) -> String {
     let (x, y) = key.public_key().as_ref()[1..].split_at(32);
-    let (x, y) = (BASE64_URL.encode(x), BASE64_URL.encode(y));
+    let x = BASE64_URL.encode(x);
+    let y = BASE64_URL.encode(y);
     json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": key_id(key), "x": x, "y": y }] })
         .to_string()
 }

@@ -45,7 +45,8 @@ async fn any_replica_serves_any_step() {
     let setup = Setup::new().await;
     let mut options = Options::default();
     options.public_url = Some("https://hub.example.com".to_owned());
-    let (first, second) = (setup.hub(&options).await, setup.hub(&options).await);
+    let first = setup.hub(&options).await;
+    let second = setup.hub(&options).await;
     let attempt = Attempt::begin(&setup, &first).await;
     assert_eq!(attempt.order["redirect"], "https://hub.example.com/");
     assert_eq!(attempt.scope, "openid email", "only scopes that the issuer lists");
@@ -325,7 +326,8 @@ impl Attempt {
         assert_eq!(attempt["state"], query["state"]);
         let mut id = setup.claims(&query["client_id"]);
         (id["nonce"], id["azp"]) = (json!(query["nonce"]), json!(query["client_id"]));
-        let (challenge, redirect) = (&query["code_challenge"], &query["redirect_uri"]);
+        let challenge = &query["code_challenge"];
+        let redirect = &query["redirect_uri"];
         Self {
             order: json!({ "challenge": challenge, "redirect": redirect, "id": id, "access": null, "refresh": null }),
             body: json!({ "verifier": attempt["verifier"], "nonce": attempt["nonce"] }),

@@ -293,8 +293,8 @@ impl Provider for Cloud {
         begin(if request.dry_run { "check" } else { "teardown" })?;
         sign_in(VALIDATED_TOKEN.get().map_or("", String::as_str))?;
         let folder = folder(&request.region, &request.marker);
-        let (mut deleted, mut left) =
-            (files(&folder.join("volumes")), files(&folder.join("backups")));
+        let mut deleted = files(&folder.join("volumes"));
+        let mut left = files(&folder.join("backups"));
         if request.delete_backups {
             deleted.append(&mut left);
         }

@@ -32,7 +32,8 @@ fn run(checkout: &Checkout, cosign: &Path, script: &str) {
 
 /// A project whose lock file has a new key and a tiny executable, which is in the file `example`.
 fn locked_with_key(cosign: &Path) -> Checkout {
-    let (checkout, program) = (Checkout::new(), for_linux("cannot run"));
+    let checkout = Checkout::new();
+    let program = for_linux("cannot run");
     run(&checkout, cosign, r#""$COSIGN" generate-key-pair"#);
     checkout.write("example", &program);
     lock_key(&checkout, "cosign.pub");
@@ -123,7 +124,9 @@ fn a_bundle_of_cosign_3_needs_the_locked_key() {
 #[test]
 fn a_signed_checksum_file_of_goreleaser_is_installed_and_reproduced() {
     let Some(cosign) = component("COUNTERPART_COSIGN_2") else { return };
-    let (checkout, server, program) = (Checkout::new(), Server::start(), build(""));
+    let checkout = Checkout::new();
+    let server = Server::start();
+    let program = build("");
     let name = format!("example_1.2.3_{}", PLATFORM.replace('/', "_"));
     checkout.write(
         "example_1.2.3_checksums.txt",
@@ -156,7 +159,9 @@ fn step(name: &str) -> String {
 #[test]
 fn the_release_workflow_of_the_template_makes_what_install_accepts() {
     let Some(cosign) = component("COUNTERPART_COSIGN") else { return };
-    let (checkout, server, foreign) = (Checkout::new(), Server::start(), for_darwin("cannot run"));
+    let checkout = Checkout::new();
+    let server = Server::start();
+    let foreign = for_darwin("cannot run");
     fs::create_dir_all(checkout.path("target/release")).unwrap();
     for (platform, program) in [(PLATFORM, build("")), ("darwin/arm64", foreign.clone())] {
         checkout.write("target/release/my-project", program);

@@ -11,7 +11,9 @@ use super::{Checkout, NAMED_SIGNER, SIGNER, build, entry_for};
 
 #[test]
 fn a_fresh_clone_downloads_what_the_lock_file_names() {
-    let (authority, server, program) = (Authority::new(), Server::start(), build(""));
+    let authority = Authority::new();
+    let server = Server::start();
+    let program = build("");
     let url = server.publish("v1/example", &program);
     server.publish("v1/example.sigstore.json", authority.sign(&program, SIGNER));
     let checkout = Checkout::trusting(&authority);
@@ -59,7 +61,8 @@ fn a_fresh_clone_downloads_what_the_lock_file_names() {
 
 #[test]
 fn the_locked_bytes_need_no_question_and_change_nothing() {
-    let (authority, program) = (Authority::new(), for_linux("cannot run"));
+    let authority = Authority::new();
+    let program = for_linux("cannot run");
     let checkout = Checkout::trusting(&authority);
     checkout.lock(&entry_for(&program));
     let before = fs::read(checkout.path("providers.lock.json")).unwrap();
@@ -77,8 +80,11 @@ fn the_locked_bytes_need_no_question_and_change_nothing() {
 
 #[test]
 fn another_build_of_the_same_version_needs_an_update() {
-    let (authority, first, second) = (Authority::new(), for_linux("first"), build("second"));
-    let (old, new) = (digest(&first), digest(&second));
+    let authority = Authority::new();
+    let first = for_linux("first");
+    let second = build("second");
+    let old = digest(&first);
+    let new = digest(&second);
     let checkout = Checkout::trusting(&authority);
     checkout.lock(&entry_for(&first));
     checkout.write_signed("example", &second, &authority, SIGNER);
@@ -98,7 +104,8 @@ fn another_build_of_the_same_version_needs_an_update() {
 
 #[test]
 fn a_downgrade_another_signer_and_a_lost_platform_are_shown() {
-    let (authority, lost) = (Authority::new(), "d".repeat(64));
+    let authority = Authority::new();
+    let lost = "d".repeat(64);
     let checkout = Checkout::trusting(&authority);
     let mut entry = entry_for(b"newer");
     entry["version"] = json!("2.0.0");
@@ -132,7 +139,8 @@ fn a_downgrade_another_signer_and_a_lost_platform_are_shown() {
 
 #[test]
 fn a_file_for_another_platform_is_locked_without_running() {
-    let (authority, foreign) = (Authority::new(), for_darwin("cannot run"));
+    let authority = Authority::new();
+    let foreign = for_darwin("cannot run");
     let checkout = Checkout::trusting(&authority);
     checkout.lock(&entry_for(b"own"));
     checkout.write_signed("mac", &foreign, &authority, SIGNER);
@@ -157,10 +165,12 @@ fn a_file_for_another_platform_is_locked_without_running() {
 
 #[test]
 fn an_update_from_a_checksum_file_keeps_the_locked_platforms() {
-    let (authority, server) = (Authority::new(), Server::start());
-    let (own, foreign) = (build(""), for_darwin("cannot run"));
-    let (own_name, archive) =
-        (format!("example_{}", PLATFORM.replace('/', "_")), zip(&[("example", &foreign)]));
+    let authority = Authority::new();
+    let server = Server::start();
+    let own = build("");
+    let foreign = for_darwin("cannot run");
+    let own_name = format!("example_{}", PLATFORM.replace('/', "_"));
+    let archive = zip(&[("example", &foreign)]);
     let files = [(&*own_name, &own[..]), ("example_Darwin_arm64.zip", &archive)];
     let list =
         checksums(&[&files[..], &[("example_windows_amd64.zip", b"not published")]].concat());
@@ -193,7 +203,8 @@ fn an_update_from_a_checksum_file_keeps_the_locked_platforms() {
 
 #[test]
 fn old_copies_and_providers_are_removed() {
-    let (authority, [old, new]) = (Authority::new(), ["old", "new"].map(for_linux));
+    let authority = Authority::new();
+    let [old, new] = ["old", "new"].map(for_linux);
     let checkout = Checkout::trusting(&authority);
     for program in [&old, &new] {
         checkout.lock(&entry_for(program));

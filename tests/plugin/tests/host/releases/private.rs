@@ -10,7 +10,9 @@ use super::{Checkout, NAMED_SIGNER, SIGNER, build};
 
 #[test]
 fn the_lock_file_omits_credentials_and_a_clone_uses_a_token() {
-    let (authority, server, program) = (Authority::new(), Server::start(), build(""));
+    let authority = Authority::new();
+    let server = Server::start();
+    let program = build("");
     let checkout = Checkout::trusting(&authority);
     for query in ["?ref=main&private_token=hunter2", "?ref=main"] {
         server.publish(&format!("example{query}"), &program);

@@ -21,7 +21,8 @@ pub(super) struct Checkout {
 
 impl Checkout {
     pub(super) fn new(program: &[u8]) -> Self {
-        let (folder, server) = (Folder::new(), Server::start());
+        let folder = Folder::new();
+        let server = Server::start();
         let file = server.publish("provider", program);
         let signature = server.publish("bundle", AUTHORITY.sign(program, SIGNER));
         let mut entry = entry(&sha256(program));
@@ -54,7 +55,8 @@ impl Checkout {
 async fn the_locked_release_is_downloaded_once_and_not_started() {
     let evidence = tempfile::tempdir().unwrap();
     let program = witness(evidence.path());
-    let (mut checkout, reports) = (Checkout::new(&program), Arc::new(Mutex::new(Vec::new())));
+    let mut checkout = Checkout::new(&program);
+    let reports = Arc::new(Mutex::new(Vec::new()));
     let seen = Arc::clone(&reports);
     checkout.folder.launcher = checkout.folder.launcher.with_download_progress(move |progress| {
         seen.lock().unwrap().push((
@@ -68,15 +70,18 @@ async fn the_locked_release_is_downloaded_once_and_not_started() {
     assert_eq!(checkout.install().await, Ok(Reproduction::AlreadyInstalled));
     assert_eq!(checkout.server.requests(), ["/provider", "/bundle"]);
     assert!(!evidence.path().join("it-ran").exists());
-    let (reports, size) = (reports.lock().unwrap(), program.len() as u64);
+    let reports = reports.lock().unwrap();
+    let size = program.len() as u64;
     assert_eq!(reports.first(), Some(&("provider".to_owned(), 0, Some(size), false)));
     assert_eq!(reports.last(), Some(&("provider".to_owned(), size, Some(size), true)));
 }
 
 #[tokio::test]
 async fn another_digest_or_signer_is_refused_and_not_started() {
-    let (evidence, locked) = (tempfile::tempdir().unwrap(), for_linux("locked"));
-    let (checkout, other) = (Checkout::new(&locked), witness(evidence.path()));
+    let evidence = tempfile::tempdir().unwrap();
+    let locked = for_linux("locked");
+    let checkout = Checkout::new(&locked);
+    let other = witness(evidence.path());
     checkout.server.publish("provider", &other);
     checkout.is_refused("artifact does not match").await;
     checkout.server.publish("bundle", AUTHORITY.sign(&other, SIGNER));

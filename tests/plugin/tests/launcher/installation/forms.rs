@@ -136,7 +136,8 @@ async fn old_bundles_of_cosign_2_are_verified() {
 
 #[tokio::test]
 async fn the_checksum_file_next_to_an_archive_is_found() {
-    let (folder, archive) = (locked(), tar_gz(&[("faulty", &program())]));
+    let folder = locked();
+    let archive = tar_gz(&[("faulty", &program())]);
     let request = InstallRequest::new(folder.write("faulty_1.0.0_Linux_x86_64.tar.gz", &archive));
     folder.refuses(request.clone(), "it has no signature of Cosign next to it").await;
     folder.signed(

@@ -23,7 +23,8 @@ async fn a_lock_file_cannot_send_a_token_to_another_server() {
 
 #[tokio::test]
 async fn a_token_follows_redirects_until_they_leave_its_origin() {
-    let (checkout, storage) = (Checkout::new(&for_linux("")), Server::start());
+    let checkout = Checkout::new(&for_linux(""));
+    let storage = Server::start();
     let server = checkout.server.clone();
     let redirect = |from: &Server, path: &str, to: &str| {
         from.script(path, &format!("302 Found\r\nlocation: {to}"), b"")
@@ -50,8 +51,8 @@ async fn assets_on_github_are_fetched_through_its_api() {
     server.publish(&format!("{API}/tags/aws/v1"), listing.to_string());
     server.publish(&format!("{API}/assets/7"), AUTHORITY.sign(&program, SIGNER));
     server.publish(&format!("{API}/assets/8"), &program);
-    let (mut locked, file) =
-        (entry(&sha256(&program)), server.url("team/aws/releases/download/aws/v1/aws"));
+    let mut locked = entry(&sha256(&program));
+    let file = server.url("team/aws/releases/download/aws/v1/aws");
     locked["sources"] = json!({ platform(): { "file": file, "signature": format!("{file}.sig") } });
     checkout.folder.lock(&locked);
 
@@ -69,7 +70,8 @@ async fn assets_on_github_are_fetched_through_its_api() {
 #[tokio::test]
 async fn credentials_that_an_earlier_host_has_locked_are_used_but_not_shown() {
     let program = for_linux("");
-    let (checkout, mut locked) = (Checkout::new(&program), entry(&sha256(&program)));
+    let checkout = Checkout::new(&program);
+    let mut locked = entry(&sha256(&program));
     let file = checkout.server.url("private?private_token=hunter2");
     locked["sources"] =
         json!({ platform(): { "file": file, "signature": checkout.server.url("bundle") } });

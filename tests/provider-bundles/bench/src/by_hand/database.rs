@@ -145,11 +145,9 @@ pub(super) async fn insert(
     user: &str,
     new: NewBundle,
 ) -> Result<Row, Fault> {
-    let (id, now, packages) = (
-        Uuid::now_v7(),
-        Utc::now().timestamp_micros(),
-        serde_json::to_string(&new.provider_packages)?,
-    );
+    let id = Uuid::now_v7();
+    let now = Utc::now().timestamp_micros();
+    let packages = serde_json::to_string(&new.provider_packages)?;
     let sql = format!(
         "INSERT INTO bundles ({COLUMNS}) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $7, 1) RETURNING \
          {COLUMNS}"

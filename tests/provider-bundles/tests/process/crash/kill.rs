@@ -76,7 +76,9 @@ fn each_deed_is_written_down_once(entries: &[Entry], rows: &[Value]) {
     for row in rows.iter().filter(|row| is_deed(row)) {
         by_request.entry(row["request_id"].as_str().unwrap()).or_default().push(row);
     }
-    let (acknowledged, mut unknown, mut done) = (acknowledged(entries), 0, 0);
+    let acknowledged = acknowledged(entries);
+    let mut unknown = 0;
+    let mut done = 0;
     for entry in entries {
         let written = by_request.remove(&*entry.request).unwrap_or_default();
         match entry.fate {
@@ -184,7 +186,8 @@ fn what_is_there_is_what_happened(bundles: &[Value], clouds: &[Value], model: &M
 
 /// All rows of a listing.
 async fn listed(caller: &Caller, path: &str) -> Vec<Value> {
-    let (mut all, mut cursor) = (Vec::new(), String::new());
+    let mut all = Vec::new();
+    let mut cursor = String::new();
     loop {
         let page = caller.get(&format!("{path}?limit=200{cursor}")).await.json();
         all.extend(page["items"].as_array().unwrap().iter().cloned());

@@ -13,7 +13,8 @@ async fn references_of_clouds_are_never_broken() {
     let world = World::new();
     let server = world.serve();
     let ada = world.caller(&server, "ada");
-    let (mut deleted, mut refused) = (0, 0);
+    let mut deleted = 0;
+    let mut refused = 0;
     for round in 0..ROUNDS {
         let id = ada.create("/v1/provider-bundles", bundle(&format!("raced-{round}"), 0)).await;
         let (gone, attached) = race(&ada, round, &id).await;
@@ -41,14 +42,17 @@ async fn race(ada: &Caller, round: usize, id: &str) -> (bool, usize) {
     let mut attaching = JoinSet::new();
     let target = format!("/v1/provider-bundles/{id}");
     for number in 0..CLOUDS {
-        let (caller, body) = (ada.clone(), attached(&format!("racer-{round}-{number}"), id));
+        let caller = ada.clone();
+        let body = attached(&format!("racer-{round}-{number}"), id);
         attaching.spawn(async move { caller.ask("POST", "/v1/clouds", body).await });
         if number == round % CLOUDS {
-            let (caller, target) = (ada.clone(), target.clone());
+            let caller = ada.clone();
+            let target = target.clone();
             attaching.spawn(async move { caller.ask("DELETE", &target, Value::Null).await });
         }
     }
-    let (mut gone, mut attached) = (false, 0);
+    let mut gone = false;
+    let mut attached = 0;
     while let Some(answer) = attaching.join_next().await {
         let answer = answer.unwrap();
         match (answer.status, &*answer.code()) {

@@ -84,7 +84,8 @@ impl Worker {
                 }
                 Err(_) => Fate::Unknown,
             };
-            let (subject, object) = (self.subject, object.to_owned());
+            let subject = self.subject;
+            let object = object.to_owned();
             self.entries.push(Entry {
                 request,
                 subject,

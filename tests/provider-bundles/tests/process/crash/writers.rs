@@ -21,7 +21,8 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
     for number in 0..count {
         writers.spawn(write(ada.clone(), format!("/v1/provider-bundles/{id}"), number));
     }
-    let (mut accepted, mut stale) = (BTreeMap::from([(1, content(0))]), 0);
+    let mut accepted = BTreeMap::from([(1, content(0))]);
+    let mut stale = 0;
     while let Some(written) = writers.join_next().await {
         let (own, lost) = written.unwrap();
         for (version, content) in own {
@@ -44,7 +45,8 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
 /// Patches until enough requests have succeeded. Returns their content by version, and the number
 /// of conflicts.
 async fn write(caller: Caller, target: String, writer: usize) -> (Vec<(u64, Value)>, usize) {
-    let (mut accepted, mut stale) = (Vec::new(), 0);
+    let mut accepted = Vec::new();
+    let mut stale = 0;
     while accepted.len() < ACCEPTED {
         let content = content(1 + writer * ACCEPTED + accepted.len());
         let answer = caller.ask("PATCH", &target, content.clone()).await;
@@ -62,7 +64,8 @@ async fn write(caller: Caller, target: String, writer: usize) -> (Vec<(u64, Valu
 
 /// All versions of a bundle.
 pub(super) async fn versions(caller: &Caller, id: &str) -> BTreeMap<u64, Value> {
-    let (mut all, mut cursor) = (BTreeMap::new(), String::new());
+    let mut all = BTreeMap::new();
+    let mut cursor = String::new();
     loop {
         let page = caller
             .get(&format!("/v1/provider-bundles/{id}/versions?limit=200{cursor}"))

@@ -32,8 +32,8 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         let read = |name: &str| fs::read_to_string(sample.join(name)).unwrap();
         fs::copy(sample.join("bundles.db"), world.file(&format!("{release}.db"))).unwrap();
         world.write(&format!("{release}.db.cursor-keys"), read("bundles.db.cursor-keys"));
-        let (from, to) =
-            (format!("sqlite://{release}.db"), world.create_database(&format!("of_{release}")));
+        let from = format!("sqlite://{release}.db");
+        let to = world.create_database(&format!("of_{release}"));
 
         let output = world.done(&["migrate-data", "--from", &from, "--to", &to]);
         assert!(

@@ -88,7 +88,8 @@ async fn without_postgres_requests_fail_until_it_returns() {
 
 /// Runs a command of `relationships` with the settings of the server, on this database.
 fn relationships(world: &World, database: &str, arguments: &[&str]) -> (Option<i32>, String) {
-    let (serving, mut command) = (world.serving(), world.bare(&["relationships"]));
+    let serving = world.serving();
+    let mut command = world.bare(&["relationships"]);
     command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?))));
     run(command.env("COUNTERPART_DATABASE_URL", database).args(arguments).stdin(Stdio::null()))
 }
@@ -180,10 +181,8 @@ async fn wrong_credentials_stop_the_start_and_are_not_printed() {
 async fn the_embedded_checker_follows_a_standby_that_has_other_relationships() {
     let Some(world) = World::on(Engines::POSTGRES) else { return };
     let server = world.serve();
-    let (id, zoe) = (
-        world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await,
-        world.caller(&server, "zoe"),
-    );
+    let id = world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await;
+    let zoe = world.caller(&server, "zoe");
     assert_eq!(read_status(&zoe, &id).await, 200);
 
     // The number of the last change stays the same.

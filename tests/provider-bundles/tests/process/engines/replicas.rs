@@ -75,7 +75,8 @@ async fn behind_a_pooler_a_successor_waits_for_the_lease_of_a_killed_server() {
     set_lease("1 hour");
     first.kill();
     let successor = std::thread::scope(|scope| {
-        let (starting, log) = (scope.spawn(|| world.serve()), world.logs().join("1.json"));
+        let starting = scope.spawn(|| world.serve());
+        let log = world.logs().join("1.json");
         let is_waiting = || {
             std::fs::read_to_string(&log).is_ok_and(|log| log.contains("waiting until the lock"))
         };

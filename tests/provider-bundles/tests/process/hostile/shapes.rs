@@ -38,8 +38,8 @@ async fn heads_and_targets_are_limited() {
 async fn request_smuggling_is_rejected() {
     let world = World::new();
     let server = world.serve();
-    let (body, smuggled) =
-        (bundle("framed", 0).to_string(), "GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n");
+    let body = bundle("framed", 0).to_string();
+    let smuggled = "GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n";
     let chunked = format!("{:x}\r\n{body}\r\n0\r\n\r\n{smuggled}", body.len());
     let json = "Content-Type: application/json\r\n";
     for framing in [

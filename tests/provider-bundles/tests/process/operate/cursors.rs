@@ -17,7 +17,9 @@ fn serve(world: &World, keys: &[String]) -> Server {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cursor_keys_can_be_rotated() {
-    let (world, first, second) = (World::new(), key("one", 0x5a), key("two", 0xa5));
+    let world = World::new();
+    let first = key("one", 0x5a);
+    let second = key("two", 0xa5);
     let server = serve(&world, std::slice::from_ref(&first));
     let ada = world.caller(&server, "ada");
     for slug in ["first", "second"] {

@@ -25,10 +25,11 @@ async fn token(issuer: &Issuer, audience: &str) -> String {
 #[tokio::test]
 async fn the_url_of_an_issuer_suffices_and_its_new_key_works_at_once() {
     let Some(modules) = component("COUNTERPART_OIDC_PROVIDER") else { return };
-    let (world, address) = (World::new(), reserve_address());
+    let world = World::new();
+    let address = reserve_address();
     let issuer = Issuer::start(&modules, address, "PS256");
-    let (first, foreign) =
-        (token(&issuer, "provider-bundles").await, token(&issuer, "another-api").await);
+    let first = token(&issuer, "provider-bundles").await;
+    let foreign = token(&issuer, "another-api").await;
     let id = world.done(&["subject", CLIENT]);
     world.write(
         "relationships.yaml",

@@ -73,7 +73,8 @@ async fn status(server: &Server, token: &str) -> u16 {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_key_set_is_used_within_seconds() {
     let world = World::new();
-    let (first, second) = (Pair::new("first"), Pair::new("second"));
+    let first = Pair::new("first");
+    let second = Pair::new("second");
     publish(&world, &[&first]);
     let mut command = world.serving();
     command.env_remove("COUNTERPART_JWT_SECRET_FILE").env("COUNTERPART_JWKS_FILE", "jwks.json");
@@ -81,7 +82,8 @@ async fn a_new_key_set_is_used_within_seconds() {
         .env("COUNTERPART_JWT_ISSUER", "https://id.example.org")
         .env("COUNTERPART_JWT_AUDIENCE", "bundles");
     let server = world.start(command);
-    let (old, new) = (first.token("ada"), second.token("ada"));
+    let old = first.token("ada");
+    let new = second.token("ada");
     assert_eq!((status(&server, &old).await, status(&server, &new).await), (200, 401));
     assert_eq!(status(&server, &world.token("ada")).await, 401, "a secret is no key of a set");
     publish(&world, &[&first, &second]);

@@ -8,7 +8,8 @@ use serde_json::Value;
 async fn health_metrics_and_documents_are_correct() {
     let world = World::new();
     let server = world.serve();
-    let (ada, nobody) = (world.caller(&server, "ada"), server.caller());
+    let ada = world.caller(&server, "ada");
+    let nobody = server.caller();
     for (path, text) in [("/healthz", "alive\n"), ("/readyz", "ready\n")] {
         let answer = nobody.get(path).await;
         assert_eq!((answer.status, &*answer.text), (200, text));
@@ -75,7 +76,8 @@ async fn the_service_publishes_the_contract() {
 async fn responses_and_audit_entries_have_the_request_id() {
     let world = World::new();
     let server = world.serve();
-    let (ada, eve) = (world.caller(&server, "ada"), world.caller(&server, "eve"));
+    let ada = world.caller(&server, "ada");
+    let eve = world.caller(&server, "eve");
     let created =
         ada.send("POST", "/v1/provider-bundles", "own-id:1", &bundle("named", 0)).await.unwrap();
     assert_eq!((created.status, created.header("x-request-id")), (201, Some("own-id:1")));
@@ -115,7 +117,8 @@ async fn disabled_operations_have_a_documented_problem_and_keep_their_data() {
     server.stop().await;
 
     let server = world.serve_with(&[("PROVIDER_BUNDLES", "off")]);
-    let (ada, nobody) = (world.caller(&server, "ada"), server.caller());
+    let ada = world.caller(&server, "ada");
+    let nobody = server.caller();
     let dark = ada.get(&format!("/v1/provider-bundles/{id}")).await;
     dark.check(501, "provider_bundles_not_provisioned");
     assert!(dark.text.contains("GetProviderBundle"), "{}", dark.text);

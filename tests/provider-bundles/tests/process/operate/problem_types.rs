@@ -13,7 +13,8 @@ const BASE: &str = "https://docs.example.org/bundles/problems#";
 async fn problems_and_documents_have_the_base_of_the_operator() {
     let world = World::new();
     let server = world.serve_with(&[("PROBLEM_TYPE_BASE", BASE)]);
-    let (anonymous, eve) = (server.caller(), world.caller(&server, "eve"));
+    let anonymous = server.caller();
+    let eve = world.caller(&server, "eve");
     let documents =
         [anonymous.get("/openapi.json").await.text, anonymous.get("/openapi.yaml").await.text];
     assert!(documents.iter().all(|document| !document.contains("errors.example.com")));

@@ -26,7 +26,8 @@ impl<'a> Rules<'a> {
         periods: &'a [Period],
         first_bundle: &'a str,
     ) -> Self {
-        let (mut in_force, mut deleted) = (BTreeMap::new(), BTreeMap::new());
+        let mut in_force = BTreeMap::new();
+        let mut deleted = BTreeMap::new();
         for exchange in exchanges {
             let Some(target) = exchange.request.target.as_deref() else { continue };
             if exchange.succeeded() {

@@ -32,8 +32,9 @@ impl Campaign {
     pub(super) async fn start(cluster: &Arc<Cluster>, random: &mut Random) -> Self {
         operator::create_group(&cluster.world);
         let first_bundle = create_bundle(cluster, "first").await;
-        let (load, periods, mut tasks) =
-            (Arc::<Load>::default(), Arc::<Mutex<Vec<Period>>>::default(), JoinSet::new());
+        let load = Arc::<Load>::default();
+        let periods = Arc::<Mutex<Vec<Period>>>::default();
+        let mut tasks = JoinSet::new();
         for replica in
             cluster.replicas().cycle().take(CLIENTS_PER_REPLICA * cluster.replicas().len())
         {
@@ -44,7 +45,9 @@ impl Campaign {
             ));
         }
         for grant in operator::GRANTS {
-            let (cluster, load, periods) = (cluster.clone(), load.clone(), periods.clone());
+            let cluster = cluster.clone();
+            let load = load.clone();
+            let periods = periods.clone();
             tasks.spawn_blocking(move || operator::alternate(&cluster, &load, grant, &periods));
         }
         Self { cluster: cluster.clone(), load, tasks, periods, first_bundle }
@@ -75,7 +78,8 @@ impl Campaign {
         porcupine: &Porcupine,
         may_be_lost: impl Fn(&Exchange) -> bool,
     ) -> AuditLog {
-        let (cluster, world) = (&*self.cluster, &self.cluster.world);
+        let cluster = &*self.cluster;
+        let world = &self.cluster.world;
         eventually("the outbox drains", async || world.done(&["outbox", "list"]).is_empty()).await;
         let audit = AuditLog::read(world);
         audit.assert_complete(&cluster.exchanges());
@@ -83,7 +87,8 @@ impl Campaign {
         survivors.assert_stored(cluster).await;
         survivors.read_all(cluster).await;
 
-        let (exchanges, periods) = (cluster.exchanges(), self.periods.lock().unwrap().clone());
+        let exchanges = cluster.exchanges();
+        let periods = self.periods.lock().unwrap().clone();
         coverage::print_counts(&exchanges, &audit, &periods);
         let rules = Rules::new(&exchanges, &audit, &periods, &self.first_bundle);
         for exchange in &exchanges {

@@ -92,7 +92,8 @@ impl Cluster {
 
     pub(super) async fn send(&self, replica: usize, request: Request) -> Exchange {
         let id = format!("request-{}", self.requests.fetch_add(1, Ordering::Relaxed));
-        let (caller, start) = (&self.callers[replica][request.subject], Instant::now());
+        let caller = &self.callers[replica][request.subject];
+        let start = Instant::now();
         let response = caller
             .send(request.method(), &request.path(), &id, &request.body)
             .await

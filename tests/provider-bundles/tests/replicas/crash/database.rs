@@ -126,7 +126,8 @@ async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
         let Some(mut world) = World::on(engines) else { return };
         let mut standby = world.add_standby();
         let cluster = Cluster::new(world, replicas);
-        let (world, servers) = (&cluster.world, Injector::start(&cluster));
+        let world = &cluster.world;
+        let servers = Injector::start(&cluster);
         cluster.insist(0, creation_by("eve", "before"), Outcome::Denied).await;
 
         standby.crash();
@@ -258,8 +259,8 @@ fn restore(world: &World) {
 
 /// Runs the command with the settings of the servers, and returns its output.
 fn take_over(world: &World) -> String {
-    let (serving, mut command) =
-        (world.serving(), world.bare(&["relationships", "take-over", "--yes"]));
+    let serving = world.serving();
+    let mut command = world.bare(&["relationships", "take-over", "--yes"]);
     let (code, text) =
         run(command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?)))));
     assert_eq!(code, Some(0), "{text}");

@@ -23,7 +23,8 @@ impl Histories {
         let micros = |moment: Instant| u64::try_from((moment - origin).as_micros()).unwrap();
         let mut histories: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for exchange in exchanges {
-            let (request, changed) = (&exchange.request, audit.changed_object(exchange));
+            let request = &exchange.request;
+            let changed = audit.changed_object(exchange);
             let is_missing = exchange.status() == Some(404);
             let Some(id) = changed.or(request.target.as_deref()) else { continue };
             // Without a clear response, the commit may have come after the client gave up.

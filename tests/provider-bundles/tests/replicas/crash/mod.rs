@@ -42,7 +42,8 @@ async fn faults_lose_nothing_and_grant_nothing() {
     let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
     let cluster = Arc::new(Cluster::new(world, REPLICAS));
     let world = &cluster.world;
-    let (mut injector, mut random) = (Injector::start(&cluster), Random::new(seed()));
+    let mut injector = Injector::start(&cluster);
+    let mut random = Random::new(seed());
     let mut campaign = Campaign::start(&cluster, &mut random).await;
     injector.await_changes(None);
     for faults in faults::plan(&mut random) {

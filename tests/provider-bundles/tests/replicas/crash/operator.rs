@@ -69,7 +69,8 @@ pub(super) fn alternate(
     while !load.has_ended() {
         for (command, access) in [("delete", Access::Revoked), ("touch", Access::Granted)] {
             set(&cluster.world, grant, command);
-            let (subject, start) = (grant.subject, Instant::now());
+            let subject = grant.subject;
+            let start = Instant::now();
             let is_later =
                 |exchange: &Exchange| exchange.request.subject == subject && exchange.start > start;
             eventually_blocking("requests end", || {

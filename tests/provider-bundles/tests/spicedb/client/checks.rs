@@ -119,7 +119,8 @@ async fn connections_that_spicedb_retires_fail_no_call() {
 #[tokio::test]
 async fn another_replica_sees_each_change_at_once() {
     let Some(world) = World::start().await else { return };
-    let (first, second) = (world.replica().await, world.replica().await);
+    let first = world.replica().await;
+    let second = world.replica().await;
     for id in 0..10 {
         assert!(!observes(&second, id).await);
         first.touch(parsed([viewer(id)])).await.unwrap();

@@ -80,7 +80,8 @@ async fn an_interrupted_move_continues_without_what_was_revoked() {
 async fn a_late_write_does_not_undo_a_revocation() {
     let Some(mut world) = World::start().await else { return };
     let log = SlowLog::new(&world.store);
-    let (slow, other) = (world.connect(log.clone()).await.unwrap(), world.replica().await);
+    let slow = world.connect(log.clone()).await.unwrap();
+    let other = world.replica().await;
     // The second write comes after one that was refused.
     for id in 0..2 {
         log.control.stall.store(true, Ordering::SeqCst);
@@ -117,7 +118,8 @@ async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
         }
         log.control.resume.notify_one();
     };
-    let (subject, object) = (ada(), cloud("kept"));
+    let subject = ada();
+    let object = cloud("kept");
     let (decision, ()) = tokio::join!(replica.check(&subject, &object, "observe"), lose_data);
     // A failure would be right too.
     assert_ne!(decision, Ok(Decision::NotHeld));
@@ -144,7 +146,8 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
 
     let mut replicas = JoinSet::new();
     for first in [0, 10, 20, 30] {
-        let (options, store) = (world.options(), world.store.clone());
+        let options = world.options();
+        let store = world.store.clone();
         replicas.spawn(async move {
             let replica = SpiceDb::connect(&options, store.clone(), schema()).await.unwrap();
             for id in first..first + 10 {

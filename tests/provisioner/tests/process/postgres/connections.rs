@@ -42,7 +42,8 @@ fn tls_is_used_and_verified_as_the_url_says() {
     scene.world.write("other.pem", &Identity::generate().authority.pem());
     scene.serve(&format!("{url}?sslmode=require&sslrootcert=other.pem"), &[]);
     assert_eq!(readiness(&scene), 503);
-    let (state, log) = (scene.inspect("shop-db"), scene.world.read("serve.log"));
+    let state = scene.inspect("shop-db");
+    let log = scene.world.read("serve.log");
     assert!(
         state.starts_with("unknown: ")
             && state.contains("certificate")
@@ -56,8 +57,9 @@ fn tls_is_used_and_verified_as_the_url_says() {
 fn everything_works_through_a_pooler_of_transactions() {
     let Some(program) = component("COUNTERPART_PGBOUNCER") else { return };
     let Some(mut scene) = Scene::start() else { return };
-    let (server, address, finder) =
-        (scene.postgres.address(), reserve_address(), scene.role("finder"));
+    let server = scene.postgres.address();
+    let address = reserve_address();
+    let finder = scene.role("finder");
     scene.sql(&format!("ALTER ROLE {finder} SUPERUSER"));
     let folder = tempfile::tempdir().unwrap();
     std::fs::set_permissions(&folder, PermissionsExt::from_mode(0o755)).unwrap();

@@ -13,7 +13,8 @@ use super::scene::{PASSWORD, Scene, assert_contains, password_file};
 #[test]
 fn each_lock_out_is_reported_and_repaired() {
     let Some(scene) = Scene::start() else { return };
-    let (name, other) = (scene.create("shop-db"), scene.role("other"));
+    let name = scene.create("shop-db");
+    let other = scene.role("other");
     for (sql, expected) in [
         ("ALTER ROLE NAME NOLOGIN", "the role may not log in"),
         ("ALTER ROLE NAME PASSWORD 'another'", "cannot log in with the password"),
@@ -154,7 +155,8 @@ fn a_superuser_and_a_frozen_database_are_reported_and_stay() {
 #[test]
 fn tables_that_the_role_may_not_use_are_reported_and_only_adopted_on_request() {
     let Some(scene) = Scene::start() else { return };
-    let (name, auditor) = (scene.apply("shop-db").unwrap(), scene.role("auditor"));
+    let name = scene.apply("shop-db").unwrap();
+    let auditor = scene.role("auditor");
     let as_administrator = scene.postgres.tls_url_for(&scene.administrator, PASSWORD, &name);
     scene
         .psql(&as_administrator, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)")

@@ -28,7 +28,8 @@ impl Cutter {
         let allowed = cutter.allowed.clone();
         thread::spawn(move || {
             for client in listener.incoming().flatten() {
-                let (server, allowed) = (TcpStream::connect(server).unwrap(), allowed.clone());
+                let server = TcpStream::connect(server).unwrap();
+                let allowed = allowed.clone();
                 thread::spawn(move || pass_connection(&client, &server, &allowed));
             }
         });
@@ -134,7 +135,8 @@ fn an_interrupted_removal_is_completed() {
 #[test]
 fn an_interrupted_repair_is_completed() {
     let Some((scene, cutter)) = start() else { return };
-    let (name, other) = (scene.create("shop-db"), scene.role("other"));
+    let name = scene.create("shop-db");
+    let other = scene.role("other");
     let sql =
         format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}");
     cutter.cut_everywhere(

@@ -47,7 +47,8 @@ fn ids_that_begin_like_the_roles_of_the_system_work() {
 #[test]
 fn a_database_or_role_of_somebody_else_is_never_changed() {
     let Some(scene) = Scene::start() else { return };
-    let (name, other) = (derived_name(&scene, "shop-db"), scene.role("other"));
+    let name = derived_name(&scene, "shop-db");
+    let other = scene.role("other");
     scene.sql(&format!("CREATE DATABASE {name} TEMPLATE template0 OWNER {}", scene.administrator));
     assert_foreign(&scene, "shop-db", &name, "database");
 
@@ -108,8 +109,10 @@ fn databases_of_earlier_versions_are_ours_and_get_a_mark() {
 #[test]
 fn a_restored_database_is_adopted_with_its_objects() {
     let Some(scene) = Scene::start() else { return };
-    let (restorer, neighbour) = (scene.role("restorer"), scene.apply("neighbour").unwrap());
-    let (copy, kept) = (format!("{restorer} \"copy'"), format!("{restorer}_kept"));
+    let restorer = scene.role("restorer");
+    let neighbour = scene.apply("neighbour").unwrap();
+    let copy = format!("{restorer} \"copy'");
+    let kept = format!("{restorer}_kept");
     scene.sql(&format!(
         "CREATE DATABASE \"{restorer} \"\"copy'\" OWNER {restorer} TEMPLATE template0"
     ));
@@ -162,7 +165,8 @@ fn a_restored_database_is_adopted_with_its_objects() {
 #[test]
 fn a_second_administrator_is_told_which_right_it_lacks() {
     let Some(mut scene) = Scene::start() else { return };
-    let (name, second) = (scene.create("shop-db"), scene.role("second"));
+    let name = scene.create("shop-db");
+    let second = scene.role("second");
     scene.sql(&format!("ALTER ROLE {second} CREATEDB CREATEROLE"));
     scene.serve(&scene.postgres.tls_url_for(&second, PASSWORD, "postgres"), &[]);
     assert_eq!(scene.inspect("shop-db"), "present");
@@ -181,7 +185,8 @@ fn a_second_administrator_is_told_which_right_it_lacks() {
 #[test]
 fn an_administrator_without_enough_rights_leaves_nothing_behind() {
     let Some(scene) = Scene::start() else { return };
-    let (name, administrator) = (derived_name(&scene, "shop-db"), &scene.administrator);
+    let name = derived_name(&scene, "shop-db");
+    let administrator = &scene.administrator;
     for right in ["CREATEDB", "CREATEROLE", "INHERIT"] {
         scene.sql(&format!("ALTER ROLE {administrator} NO{right}"));
         if right == "INHERIT" && scene.has_version(16) {
@@ -201,7 +206,8 @@ fn an_administrator_without_enough_rights_leaves_nothing_behind() {
 #[test]
 fn mistakes_in_a_restore_get_advice_that_works() {
     let Some(scene) = Scene::start() else { return };
-    let (name, boss) = (scene.create("shop-db"), scene.role("boss"));
+    let name = scene.create("shop-db");
+    let boss = scene.role("boss");
     let adopt = |flags: &[&str]| scene.adopt(&scene.url(), "shop-db", flags);
     scene.sql(&format!("ALTER DATABASE {name} RENAME TO {boss}; ALTER ROLE {boss} SUPERUSER"));
     assert_contains(&scene.plan("shop-db").unwrap(), "dropped or renamed");

@@ -31,7 +31,8 @@ fn assert_refused(scene: &Scene, name: &str, obstacle: &str) {
 #[test]
 fn obstacles_are_named_before_any_data_is_deleted() {
     let Some(scene) = Scene::start() else { return };
-    let (name, other) = (scene.create("shop-db"), scene.create("other"));
+    let name = scene.create("shop-db");
+    let other = scene.create("other");
     scene.sql(&format!("GRANT CONNECT ON DATABASE {other} TO {name}"));
     assert_refused(&scene, &name, &format!("privileges for database {other}"));
     scene.sql_in(
@@ -64,7 +65,8 @@ fn obstacles_are_named_before_any_data_is_deleted() {
 #[test]
 fn sessions_are_ended_or_named() {
     let Some(scene) = Scene::start() else { return };
-    let (name, monitor) = (scene.create("shop-db"), scene.role("monitor"));
+    let name = scene.create("shop-db");
+    let monitor = scene.role("monitor");
     scene.sql(&format!("GRANT CONNECT ON DATABASE {name} TO {monitor}"));
     with_session(&scene, &scene.postgres.url_for("admin", "", &name), || {
         assert_refused(&scene, &name, "the superuser admin is connected");
@@ -112,7 +114,8 @@ fn the_password_of_a_database_that_may_be_on_another_server_is_kept() {
 #[test]
 fn errors_of_the_server_appear_once_and_with_their_detail() {
     let Some(scene) = Scene::start() else { return };
-    let (name, holder) = (scene.create("shop-db"), scene.role("holder"));
+    let name = scene.create("shop-db");
+    let holder = scene.role("holder");
     scene.sql(&format!(
         "COMMENT ON DATABASE {name} IS NULL; ALTER DATABASE {name} RENAME TO {holder}"
     ));

@@ -74,7 +74,8 @@ fn a_database_is_created_updated_protected_repaired_and_destroyed() {
     let protected = |settings: Value| with_protection(shop(&settings), &json!(true));
     scene.declare(&[protected(json!({ "name": "shop" }))]);
     expect(&scene, &["apply"], 0, "create postgresql_database.this");
-    let (oid, status) = (column(&postgres, "oid"), scene.world.json(&["status"]));
+    let oid = column(&postgres, "oid");
+    let status = scene.world.json(&["status"]);
     let file = status[0]["outputs"]["password"]
         .as_str()
         .unwrap()

@@ -59,7 +59,8 @@ impl Scene {
     pub(super) fn configure(&mut self, folder: &Path, lines: &str, fixed: &Map<String, Value>) {
         let fixed: Vec<String> =
             fixed.iter().map(|(name, value)| format!("{name} = {value}")).collect();
-        let (folder, fixed) = (folder.display(), fixed.join(", "));
+        let folder = folder.display();
+        let fixed = fixed.join(", ");
         let module = format!(
             "[[module]]\ntype = 'module'\nfolder = '{folder}'\n{lines}\nvariables = {{ {fixed} }}"
         );

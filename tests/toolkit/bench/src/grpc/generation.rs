@@ -22,7 +22,8 @@ pub(super) fn case() -> Option<Case> {
     let measure = move |budget: Budget| {
         let output = Path::new(env!("OUT_DIR")).join("temporal");
         let side = |generate: fn(&Path, &Path) -> Fallible| {
-            let (protos, output) = (&protos, &output);
+            let protos = &protos;
+            let output = &output;
             move |_| in_empty_folder(output, || generate(protos, output))
         };
         compare_rounds(budget.rounds, 1, &mut side(with_counterpart), &mut side(with_tonic))

@@ -61,7 +61,8 @@ impl plain_server::Plain for Echo {
 
     /// A task and a channel, as in tonic's tutorial. The channel is as large as ours.
     async fn down(&self, request: Request<Order>) -> Result<Response<Self::DownStream>, Status> {
-        let (order, (responses, stream)) = (request.into_inner(), mpsc::channel(16));
+        let order = request.into_inner();
+        let (responses, stream) = mpsc::channel(16);
         tokio::spawn(async move {
             for _ in 0..order.count {
                 if responses.send(Ok(order.clone())).await.is_err() {
@@ -73,7 +74,8 @@ impl plain_server::Plain for Echo {
     }
 
     async fn up(&self, request: Request<Streaming<Order>>) -> Result<Response<Order>, Status> {
-        let (mut requests, mut count) = (request.into_inner(), 0);
+        let mut requests = request.into_inner();
+        let mut count = 0;
         while requests.message().await?.is_some() {
             count += 1;
         }

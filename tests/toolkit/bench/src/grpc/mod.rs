@@ -65,7 +65,8 @@ fn measure(kind: Kind, budget: Budget) -> Fallible<Comparison> {
     let ours = runtime
         .block_on(serve(Routes::new(plain::service(Echo)).add_service(checked::service(Echo))))?;
     let theirs = runtime.block_on(serve(Routes::new(PlainServer::new(Echo))))?;
-    let (plain, checked) = (plain::Client::new(ours.clone()), checked::Client::new(ours));
+    let plain = plain::Client::new(ours.clone());
+    let checked = checked::Client::new(ours);
     let mut tonic = PlainClient::new(theirs);
     Ok(compare(
         budget,
@@ -105,7 +106,8 @@ async fn call_ours(kind: Kind, plain: &plain::Client, checked: &checked::Client)
         Kind::Unary => plain.one(order()).await?.into_inner().count,
         Kind::RequestStream => plain.up(orders()).await?.into_inner().count,
         Kind::ResponseStream => {
-            let (mut responses, mut count) = (plain.down(order()).await?.into_inner(), 0);
+            let mut responses = plain.down(order()).await?.into_inner();
+            let mut count = 0;
             while responses.message().await?.is_some() {
                 count += 1;
             }
@@ -123,7 +125,8 @@ async fn call_tonic(kind: Kind, client: &mut PlainClient<Channel>) -> Fallible<i
         Kind::Unary | Kind::Validated => client.one(order()).await?.into_inner().count,
         Kind::RequestStream => client.up(orders()).await?.into_inner().count,
         Kind::ResponseStream => {
-            let (mut responses, mut count) = (client.down(order()).await?.into_inner(), 0);
+            let mut responses = client.down(order()).await?.into_inner();
+            let mut count = 0;
             while responses.message().await?.is_some() {
                 count += 1;
             }

@@ -96,7 +96,8 @@ fn added(case: &mut Case<'_, '_>) -> Option<String> {
 
 fn exchanged(case: &mut Case<'_, '_>) -> Option<String> {
     let members = case.value.as_object()?;
-    let (left, right) = (name(case)?, name(case)?);
+    let left = name(case)?;
+    let right = name(case)?;
     let with = |name: &String| {
         let other = if *name == left { &right } else { &left };
         if *name == left || *name == right { members.get(other) } else { members.get(name) }

@@ -46,7 +46,8 @@ fn of_length(
     keyword: &str,
     length: fn(usize) -> Option<usize>,
 ) -> Option<String> {
-    let (text, limit) = (case.value.as_str()?, case.held.length(keyword)?);
+    let text = case.value.as_str()?;
+    let limit = case.held.length(keyword)?;
     let length = length(limit)?;
     let matching = case.bodies.text_of_length(case.held, length);
     let text = matching.or_else(|| stretched(text, length, &mut case.bodies.random))?;
@@ -132,9 +133,10 @@ fn with_raw(case: &mut Case<'_, '_>, raw: &[&str]) -> Option<String> {
     let text = case.value.as_str()?;
     let characters = text.chars().count();
     let at = case.bodies.random.below(characters + 1);
-    let (ahead, behind): (String, String) =
-        (text.chars().take(at).collect(), text.chars().skip(at).collect());
-    let (ahead, behind) = (json(ahead), json(behind));
+    let ahead: String = text.chars().take(at).collect();
+    let behind: String = text.chars().skip(at).collect();
+    let ahead = json(ahead);
+    let behind = json(behind);
     let raw = case.bodies.random.word(raw);
     Some(format!("{}{raw}{}", ahead.get(..ahead.len() - 1)?, behind.get(1..)?))
 }

@@ -168,7 +168,8 @@ fn accepted_defaults(format: &str) -> Vec<bool> {
     });
     let files =
         BTreeMap::from([(PathBuf::from("formats.json"), document.to_string().into_bytes())]);
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace =
         Workspace::load(Path::new("formats.json"), &files, &mut sources, &mut diagnostics);
     let workspace = workspace.expect("the document is JSON");

@@ -84,8 +84,9 @@ fn every_fault_is_made() {
 
 #[test]
 fn planted_differences_are_found() {
-    let (slug, changes, cloud) =
-        ("/components/schemas/Slug", "/components/schemas/Changes", "/components/schemas/Cloud");
+    let slug = "/components/schemas/Slug";
+    let changes = "/components/schemas/Changes";
+    let cloud = "/components/schemas/Cloud";
     for (pointer, value, kind) in [
         (format!("{slug}/maxLength"), json!(11), Kind::FalseAccept),
         (format!("{slug}/maxLength"), json!(13), Kind::FalseReject),

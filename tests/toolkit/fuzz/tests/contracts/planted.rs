@@ -54,7 +54,8 @@ fn wrong_limits_are_found() {
         assert!(plants.len() > 30, "{plants:?}");
         let mut silent: Vec<&str> =
             SILENT.iter().copied().filter(|place| exists(&document, place)).collect();
-        let (mut random, share) = (Random::new(1), sample_or_all(15, 100));
+        let mut random = Random::new(1);
+        let share = sample_or_all(15, 100);
         for (pointer, wrong) in plants.extract_if(.., |_| !random.percent(share)) {
             silent.retain(|place| *place != format!("{pointer} {wrong}"));
         }

@@ -101,7 +101,8 @@ fn load(
 ) -> Result<Contract, Vec<(String, usize)>> {
     let roots: Vec<String> = files.iter().map(|(name, _)| name.clone()).collect();
     let documents = Documents::texts(files.iter().chain(options).cloned());
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let request = Request { name: "cases", version: "1.0.0", roots: &roots, documents };
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     loaded.map(|loaded| loaded.contract).ok_or_else(|| {

@@ -101,8 +101,9 @@ fn main() -> ExitCode {
 
 /// Returns the failures that are not due to CEL or editions.
 fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
-    let (mut total, mut formats, mut kinds) =
-        (Score::default(), Score::default(), BTreeMap::<Kind, Score>::new());
+    let mut total = Score::default();
+    let mut formats = Score::default();
+    let mut kinds = BTreeMap::<Kind, Score>::new();
     let mut failures = Vec::new();
     for (suite, case) in
         results.suites.iter().flat_map(|suite| suite.cases.iter().map(move |case| (suite, case)))

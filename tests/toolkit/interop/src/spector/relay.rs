@@ -66,8 +66,10 @@ impl crate::server::{rust} for Relay {{
 
 fn method(operation: &Operation) -> String {
     let names = &operation.names;
-    let (method, request, response, error) =
-        (&names.method, &names.request, &names.response, &names.error);
+    let method = &names.method;
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
     format!(
         "    async fn {method}(
         &self,

@@ -55,8 +55,8 @@ impl Spector {
     /// If a program cannot be started.
     #[must_use]
     pub fn knock(&self, relay: &Path, set: &str) -> Run {
-        let (address, mock) =
-            (SocketAddr::from((RELAY, self.port)), format!("http://127.0.0.1:{}", self.port));
+        let address = SocketAddr::from((RELAY, self.port));
+        let mock = format!("http://127.0.0.1:{}", self.port);
         let mut command = Command::new(relay);
         command.args([set, &address.to_string(), &mock]);
         let log = self.folder.join(format!("relay-{set}.log"));

@@ -36,7 +36,9 @@ pub fn build(folder: &Path, program: &str, documents: &[Document]) -> PathBuf {
 
 fn files(program: &str, documents: &[Document]) -> Vec<File> {
     let mut texts: BTreeMap<String, &Document> = BTreeMap::new();
-    let (mut files, mut crates, mut mounted) = (Vec::new(), Vec::new(), String::new());
+    let mut files = Vec::new();
+    let mut crates = Vec::new();
+    let mut mounted = String::new();
     // If all operations of a document were skipped, there is neither a server nor a client.
     for document in documents.iter().filter(|document| !document.contract.operations.is_empty()) {
         // Crates that are equal for both OpenAPI versions are compiled once.

@@ -46,9 +46,10 @@ struct Front(Channel);
 
 impl shop::PartialHandlers for Front {
     async fn get(&self, _: Call, request: Item) -> Result<Item, Failure<GetError>> {
-        let (ours, mut plain) =
-            (shop::Client::new(self.0.clone()), tonic::client::Grpc::new(self.0.clone()));
-        let (path, codec) = (PathAndQuery::from_static, ProstCodec::<Item, Item>::default());
+        let ours = shop::Client::new(self.0.clone());
+        let mut plain = tonic::client::Grpc::new(self.0.clone());
+        let path = PathAndQuery::from_static;
+        let codec = ProstCodec::<Item, Item>::default();
         match request.count {
             TONIC => {
                 plain.ready().await?;

@@ -61,8 +61,8 @@ async fn details_that_resemble_a_standard_status_are_kept_too() {
     // A message with the number 7 in its first field also decodes as a `google.rpc.Status`.
     let own: &[u8] = &[8, 7];
     let mut plain = tonic::client::Grpc::new(desk::service(Desk));
-    let (path, codec) =
-        ("/desk.v1.Desk/Ask".parse().unwrap(), tonic_prost::ProstCodec::<Note, Note>::default());
+    let path = "/desk.v1.Desk/Ask".parse().unwrap();
+    let codec = tonic_prost::ProstCodec::<Note, Note>::default();
     let status =
         plain.unary(tonic::Request::new(note("gone", own)), path, codec).await.unwrap_err();
     assert_eq!(status.details(), own);

@@ -13,7 +13,8 @@ use crate::projects::folder;
 
 #[test]
 fn the_code_of_the_page_works() {
-    let (project, codegen) = (folder("guide"), root().join("codegen"));
+    let project = folder("guide");
+    let codegen = root().join("codegen");
     let page = std::fs::read_to_string(root().join("docs/guide/grpc.md")).unwrap();
     for block in blocks(&page) {
         match block.head.split_once(' ') {

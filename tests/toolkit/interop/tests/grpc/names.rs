@@ -61,8 +61,8 @@ impl Package<'_> {
     fn types(&mut self, other: &str) -> (String, String) {
         let [enumeration, first, second, alias, message, nested, oneof] =
             [(); 7].map(|()| self.fresh_name());
-        let (own, kind) =
-            (format!(".{}.{message}", self.name), format!(".{}.{enumeration}", self.name));
+        let own = format!(".{}.{message}", self.name);
+        let kind = format!(".{}.{enumeration}", self.name);
         let single = if self.is_proto2 { "optional " } else { "" };
         let secret = if self.random.percent(50) { " [debug_redact = true]" } else { "" };
         let mut field = |kind: String, number: u32, options: &str| {
@@ -177,7 +177,8 @@ fn contract(random: &mut Random) -> Vec<(String, String)> {
 
 #[test]
 fn valid_protos_compile_whatever_their_names_are() {
-    let (workspace, rounds) = (folder("names"), sample_or_all(20, 200));
+    let workspace = folder("names");
+    let rounds = sample_or_all(20, 200);
     let mut random = Random::new(seed());
     let mut modules = Vec::new();
     for round in 0..rounds {
@@ -239,7 +240,8 @@ fn names_that_prost_cannot_generate_are_reported() {
         ("enum Inner { X = 0; } message M { Inner kind = 1; }", "rename `a.Inner`"),
     ];
     for (types, expected) in cases {
-        let (protos, text) = (folder("clashes"), format!("syntax = 'proto3'; package a; {types}"));
+        let protos = folder("clashes");
+        let text = format!("syntax = 'proto3'; package a; {types}");
         write_files(
             &protos,
             [

@@ -73,7 +73,8 @@ fn run(command: &mut Command) -> String {
 /// JSON.
 fn converted(line: &str, types: &DescriptorPool) -> String {
     let theirs: Value = serde_json::from_str(line).unwrap();
-    let (name, encoded) = (&theirs["type"], &theirs["encoded"]);
+    let name = &theirs["type"];
+    let encoded = &theirs["encoded"];
     let descriptor = types.get_message_by_name(name.as_str().unwrap()).unwrap();
     let read = read_message(&descriptor, &theirs["json"], Unknown::Reject);
     let read = read.unwrap_or_else(|error| panic!("{error} in {line}")).encode_to_vec();
@@ -94,8 +95,9 @@ fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
     };
     let folder = folder("protojson");
     std::fs::create_dir_all(&folder).unwrap();
-    let (program, set, lines) =
-        (folder.join("protojson"), folder.join("set.binpb"), folder.join("lines.json"));
+    let program = folder.join("protojson");
+    let set = folder.join("set.binpb");
+    let lines = folder.join("lines.json");
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/protojson");
     run(Command::new(go)
         .current_dir(source)
@@ -105,7 +107,8 @@ fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
     for api in apis(&protos).iter().filter(|api| api.name != "editions-tour") {
         let descriptors = api.descriptors();
         std::fs::write(&set, &descriptors).unwrap();
-        let (seed, rounds) = ((seed() % 1_000_000).to_string(), sample_or_all("1", "100"));
+        let seed = (seed() % 1_000_000).to_string();
+        let rounds = sample_or_all("1", "100");
         let theirs =
             run(Command::new(&program).arg("write").arg(&set).args([seed.as_str(), rounds]));
         let types = pool(&descriptors).unwrap();

@@ -24,7 +24,8 @@ pub(crate) struct Api {
 impl Api {
     /// The encoded `FileDescriptorSet`.
     pub(crate) fn descriptors(&self) -> Vec<u8> {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let mut sources = Sources::default();
+        let mut diagnostics = Diagnostics::default();
         let input = self.search.run(&mut sources, &mut diagnostics);
         let request = Request {
             name: &self.name,

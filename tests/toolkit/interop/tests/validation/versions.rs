@@ -71,9 +71,7 @@ fn each_kind_of_rule_is_compared() {
 
 #[test]
 fn examples_and_the_order_of_values_are_no_change() {
-    let (old, new) = (
-        "int32 a = 1 [$.int32 = { in: [1, 2] }];",
-        "int32 a = 1 [$.int32 = { in: [2, 1], example: 1 }];",
-    );
+    let old = "int32 a = 1 [$.int32 = { in: [1, 2] }];";
+    let new = "int32 a = 1 [$.int32 = { in: [2, 1], example: 1 }];";
     assert_eq!(changes(old, new), "");
 }

@@ -20,7 +20,8 @@ pub(crate) async fn laid_out(response: Response<Body>) -> Response<Body> {
 /// One element on each line, and double quotes in the XML declaration.
 fn lines(text: &str) -> String {
     let mut out = String::from("<?xml version='1.0' encoding='UTF-8'?>");
-    let (mut depth, mut opened) = (0_usize, false);
+    let mut depth = 0_usize;
+    let mut opened = false;
     for (tag, text) in text.split('<').filter_map(|piece| piece.split_once('>')).skip(1) {
         let closes = tag.starts_with('/');
         depth -= usize::from(closes && depth > 0);

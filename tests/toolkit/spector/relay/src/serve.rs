@@ -39,7 +39,9 @@ pub fn run(all: &'static [Mounted]) -> io::Result<()> {
             .next()
             .ok_or_else(|| io::Error::other("the arguments are: set, address, mock server"))
     };
-    let (set, address, mock) = (next()?, next()?, next()?);
+    let set = next()?;
+    let address = next()?;
+    let mock = next()?;
     let own = all.iter().filter(|mounted| mounted.set == set);
     let running = own.map(|mounted| Running {
         mounted: *mounted,

@@ -35,7 +35,8 @@ fn types(row: &Row, folder: &Path) -> String {
 }
 
 fn write_program(rows: &[Row], folder: &Path) {
-    let (mut modules, mut calls) = (String::new(), String::new());
+    let mut modules = String::new();
+    let mut calls = String::new();
     for (index, row) in rows.iter().enumerate() {
         put(&folder.join(format!("src/row{index}.rs")), &types(row, folder));
         let bodies: Vec<String> = row.cases.iter().map(|case| case.body().to_string()).collect();
@@ -57,8 +58,8 @@ fn write_program(rows: &[Row], folder: &Path) {
 
 #[test]
 fn generated_code_agrees_with_conform() {
-    let (rows, folder) =
-        (supported_rows(), Path::new(env!("CARGO_TARGET_TMPDIR")).join("agreement"));
+    let rows = supported_rows();
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("agreement");
     write_program(&rows, &folder);
     let output = nested_cargo(&folder).args(["run", "--quiet", "--offline"]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -115,7 +115,8 @@ fn by_conform(row: &Row) -> Vec<bool> {
 }
 
 async fn by_mock(row: &Row) -> Vec<bool> {
-    let (mock, mut verdicts) = (Mock::parse(&row.with_value()).unwrap(), Vec::new());
+    let mock = Mock::parse(&row.with_value()).unwrap();
+    let mut verdicts = Vec::new();
     for case in &row.cases {
         let request = Request::post("/").header("content-type", "application/json");
         let status =

@@ -82,7 +82,8 @@ fn describe_object(ty: &str) -> Description {
         Description { schema: json!({ "type": "object", "required": [] }), sample: json!({}) };
     for word in words.split(' ') {
         let (marked, ty) = word.split_once(':').unwrap_or((word, "String"));
-        let (name, inner) = (marked.trim_end_matches('!'), describe(ty));
+        let name = marked.trim_end_matches('!');
+        let inner = describe(ty);
         object.schema["required"]
             .as_array_mut()
             .unwrap()

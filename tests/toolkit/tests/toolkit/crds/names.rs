@@ -21,7 +21,8 @@ const WORDS: &str = "type|self|Self|crate|super|_||1|2fa|-1|a-b|a_b|aB|AB|a.b|$r
 pub(super) fn definitions(random: &mut Random) -> Value {
     let mut items = BTreeMap::new();
     for _ in 0..24 {
-        let (group, kind) = (word(random, GROUPS, ' '), word(random, KINDS, ' '));
+        let group = word(random, GROUPS, ' ');
+        let kind = word(random, KINDS, ' ');
         let names: BTreeSet<&str> =
             (0..=random.below(2)).map(|_| word(random, VERSIONS, ' ')).collect();
         let versions: Vec<(&str, Value)> =

@@ -42,7 +42,8 @@ fn summary<B>(response: &Response<B>) -> String {
 
 #[tokio::test]
 async fn the_rest_of_the_path_arrives_as_it_was_sent_unless_another_operation_takes_it() {
-    let (service, router) = (service(), axum::Router::from(service()));
+    let router = axum::Router::from(service());
+    let service = service();
     for (line, expected) in [
         ("GET /backends/q", "200 Proxy <>"),
         ("GET /backends/q/", "200 Proxy <>"),

@@ -31,7 +31,8 @@ pub(crate) struct Seeded {
 
 impl Seeded {
     pub(crate) fn new() -> Self {
-        let (mut seeded, mut random) = (Self::default(), Random::new(seed()));
+        let mut seeded = Self::default();
+        let mut random = Random::new(seed());
         for number in 0..sample_or_all(16, 200) {
             unions::add(&mut seeded, number, &mut random);
             statuses::add(&mut seeded, number, &mut random);

@@ -61,7 +61,8 @@ fn discriminated(
     let mut samples = Vec::new();
     for (at, child) in children.iter().enumerate() {
         let tag = tags.get(at).cloned().unwrap_or_else(|| json!(child));
-        let (mut value, mut properties) = (json!({ "op": tag, "note": "a" }), Map::new());
+        let mut value = json!({ "op": tag, "note": "a" });
+        let mut properties = Map::new();
         if has_constants {
             properties.insert("op".to_owned(), json!({ "const": tag }));
         }

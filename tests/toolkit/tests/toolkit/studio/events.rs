@@ -92,8 +92,8 @@ async fn a_server_sends_the_name_of_the_variant() {
 
 #[tokio::test]
 async fn only_a_complete_stream_ends_with_done() {
-    let (complete, cut_off) =
-        ("data: {\"number\":1}\n\ndata: [DONE]\n\n", "data: {\"number\":1}\n\n");
+    let complete = "data: {\"number\":1}\n\ndata: [DONE]\n\n";
+    let cut_off = "data: {\"number\":1}\n\n";
     assert_eq!(sent("/chat", Some(chat(complete).await)).await, complete);
     assert_eq!(sent("/chat", Some(chat(cut_off).await)).await, cut_off);
     assert_eq!(sent("/chat", Some(chat(cut_off).await.with_done())).await, complete);

@@ -59,7 +59,8 @@ async fn a_client_of_the_main_server_uses_the_servers_of_operations() {
 
 #[tokio::test]
 async fn other_clients_stay_on_their_host() {
-    let (log, sandbox) = (Log::default(), "https://sandbox.studio.example/v1");
+    let log = Log::default();
+    let sandbox = "https://sandbox.studio.example/v1";
     assert_eq!(
         log.destinations(log.client(sandbox)).await,
         [sandbox, sandbox, "https://sandbox.studio.example/v2"]

@@ -16,7 +16,8 @@ use crate::diff::folder_with;
 
 #[test]
 fn most_narrowing_edits_of_public_documents_get_an_example() {
-    let (folder, mut random) = (folder_with(&[]), Random::new(seed()));
+    let folder = folder_with(&[]);
+    let mut random = Random::new(seed());
     let size = |path: &std::path::PathBuf| path.metadata().unwrap().len();
     // Found and all, by rule.
     let mut counts: BTreeMap<&str, [usize; 2]> = BTreeMap::new();
@@ -78,7 +79,8 @@ fn to_value(node: Node<'_>) -> Value {
 
 /// The places of all schemas that parameters and request bodies use.
 fn request_places(document: &Value) -> Vec<String> {
-    let (mut places, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    let mut places = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     let mut open = vec!["/paths".to_owned()];
     while let Some(at) = open.pop() {
         let Some(value) = document.pointer(&at).filter(|_| seen.insert(at.clone())) else {

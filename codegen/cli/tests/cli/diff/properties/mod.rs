@@ -78,7 +78,8 @@ fn lost_values(diff: &Diff, old: &Value, random: &mut Random) -> Option<(usize, 
     let [before, after] =
         contracts(diff).map(|contract| Validator::new(&contract.types, Side::Request));
     let [old_types, new_types] = contracts(diff).map(request_types);
-    let (mut valid, mut lost) = (0, Vec::new());
+    let mut valid = 0;
+    let mut lost = Vec::new();
     for ((place, old_type), new_type) in
         [BODY, PARAMETER].into_iter().zip(old_types?).zip(new_types?)
     {
@@ -109,8 +110,10 @@ struct Tally {
 
 #[test]
 fn old_requests_stay_valid_if_callers_are_safe() {
-    let (folder, rounds) = (folder_with(&[]), sample_or_all(700, 8_000));
-    let (mut tally, mut wrong) = (Tally::default(), Vec::new());
+    let folder = folder_with(&[]);
+    let rounds = sample_or_all(700, 8_000);
+    let mut tally = Tally::default();
+    let mut wrong = Vec::new();
     for round in 0..rounds {
         let mut random = Random::new(seed() << 32 | round as u64);
         let [old, new] = random_pair(&mut random);
@@ -163,8 +166,10 @@ fn as_response(document: &Value) -> Value {
 
 #[test]
 fn new_responses_were_valid_if_callers_are_safe() {
-    let (folder, rounds) = (folder_with(&[]), sample_or_all(400, 8_000));
-    let (mut safe, mut wrong) = (0, Vec::new());
+    let folder = folder_with(&[]);
+    let rounds = sample_or_all(400, 8_000);
+    let mut safe = 0;
+    let mut wrong = Vec::new();
     for round in 0..rounds {
         let mut random = Random::new(seed() << 32 | round as u64);
         // Most edits narrow a schema or add to it, so both directions are needed for variety.

@@ -30,7 +30,8 @@ fn each_disagreement_with_buf_is_explained() {
         return;
     }
     let Some(buf) = component("COUNTERPART_BUF") else { return };
-    let (data, folder) = (download().join(PAIRS), folder_with(&[]));
+    let data = download().join(PAIRS);
+    let folder = folder_with(&[]);
     let mut names: Vec<String> =
         entries(&data.join("current")).iter().map(|path| file_name(path)).collect();
     names.sort();
@@ -85,7 +86,9 @@ impl Finding {
     /// names decide there.
     fn concerns(&self, change: &Value) -> bool {
         let text = |key: &str| change[key].as_str().unwrap();
-        let (position, rule, message) = (&change["position"], text("rule"), text("message"));
+        let position = &change["position"];
+        let rule = text("rule");
+        let message = text("message");
         if rule == "definitions-moved" {
             let file = self.file.trim_start_matches("new/");
             return CATEGORIES[self.category].0 == "FILE"
@@ -199,7 +202,8 @@ fn changes(pair: &Path) -> Vec<Value> {
 }
 
 fn findings_of_buf(buf: &Path, pair: &Path) -> Vec<Finding> {
-    let (mut findings, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut findings = Vec::new();
+    let mut seen = BTreeSet::new();
     for (category, (name, _)) in CATEGORIES.iter().enumerate() {
         let config =
             json!({ "version": "v2", "modules": [{ "path": "." }], "breaking": { "use": [name] } })
@@ -222,8 +226,8 @@ fn findings_of_buf(buf: &Path, pair: &Path) -> Vec<Finding> {
             let found: Value = serde_json::from_str(line).unwrap();
             let text = |key: &str| found[key].as_str().unwrap_or_default().to_owned();
             assert_ne!(text("type"), "COMPILE", "{}: {line}", pair.display());
-            let (file, line) =
-                (format!("new/{}", text("path")), found["start_line"].as_u64().unwrap_or_default());
+            let file = format!("new/{}", text("path"));
+            let line = found["start_line"].as_u64().unwrap_or_default();
             findings.push(Finding {
                 category,
                 rule: text("type"),
@@ -272,7 +276,8 @@ fn copy_without_editions(data: &Path, name: &str, to: &Path) -> bool {
 
 /// The texts of the protos below a folder, by their relative paths.
 fn protos(folder: &Path) -> BTreeMap<PathBuf, String> {
-    let (mut found, mut waiting) = (BTreeMap::new(), entries(folder));
+    let mut found = BTreeMap::new();
+    let mut waiting = entries(folder);
     while let Some(path) = waiting.pop() {
         if path.is_dir() {
             waiting.extend(entries(&path));

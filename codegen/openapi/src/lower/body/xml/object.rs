@@ -42,7 +42,8 @@ impl<'a> Walk<'_, 'a> {
     }
 
     fn member(&mut self, property: &Property<'a>, ty: &Type) -> Result<XmlMember, Why> {
-        let (wire, schema) = (property.name.to_owned(), property.schema);
+        let wire = property.name.to_owned();
+        let schema = property.schema;
         let xml = self.xml(schema);
         let says =
             |flag: &str| xml.and_then(|xml| xml.get(flag)).and_then(Node::as_bool) == Some(true);

@@ -76,7 +76,8 @@ fn keep<'n>(entries: Vec<Entry<'n>>, earlier: impl IntoIterator<Item = &'n str>)
 
 fn services(services: &mut [Service], earlier: &[Service]) {
     let before = |wire: &str| earlier.iter().find(|service| service.wire == wire);
-    let (mut traits, mut modules) = (Vec::new(), Vec::new());
+    let mut traits = Vec::new();
+    let mut modules = Vec::new();
     for service in services {
         let before = before(&service.wire);
         traits.push(Entry {
@@ -97,7 +98,8 @@ fn services(services: &mut [Service], earlier: &[Service]) {
 fn operations(operations: &mut [Operation], earlier: &[Operation]) {
     let before =
         |wire: &str| earlier.iter().map(|before| &before.names).find(|names| names.wire == wire);
-    let (mut stems, mut methods) = (Vec::new(), Vec::new());
+    let mut stems = Vec::new();
+    let mut methods = Vec::new();
     for OperationNames { wire, stem, method, .. } in
         operations.iter_mut().map(|found| &mut found.names)
     {

@@ -63,7 +63,8 @@ struct Walk<'c> {
 impl Walk<'_> {
     /// Pairs components with the same name.
     fn components(&mut self) {
-        let (contract, earlier) = (self.contract, self.earlier);
+        let contract = self.contract;
+        let earlier = self.earlier;
         let named = earlier.types.iter().filter(|(_, definition)| is_named(definition));
         let named: BTreeMap<&str, TypeId> =
             named.map(|(id, definition)| (definition.origin.pointer.as_str(), id)).collect();
@@ -129,7 +130,8 @@ impl Walk<'_> {
     }
 
     fn policy(&mut self, operation: &Operation, before: &Operation) {
-        let (policy, before) = (&operation.policy, &before.policy);
+        let policy = &operation.policy;
+        let before = &before.policy;
         if let (Some(event), Some(before)) = (&policy.event, &before.event) {
             self.ty(&event.ty, &before.ty);
         }
@@ -223,7 +225,8 @@ impl Walk<'_> {
         if !self.pairs.names.insert((id, before)) {
             return;
         }
-        let (id, before) = (self.contract.types.original(id), self.earlier.types.original(before));
+        let id = self.contract.types.original(id);
+        let before = self.earlier.types.original(before);
         if self.paired.insert(id) {
             self.pairs.shapes.push((id, before));
         }

@@ -70,7 +70,8 @@ fn displace<'n>(
     let kept: BTreeSet<&str> = settled.values().copied().chain(others).collect();
     let mut scope = Scope::new();
     kept.iter().for_each(|name| scope.take(*name));
-    let (mut displaced, mut claims) = (Vec::new(), Vec::new());
+    let mut displaced = Vec::new();
+    let mut claims = Vec::new();
     for (id, definition) in contract.types.iter().filter(|(id, _)| !settled.contains_key(id)) {
         let name = &definition.name.rust;
         if kept.contains(name.as_str()) {

@@ -18,7 +18,8 @@ fn every_document_of_a_folder_lowers() {
 }
 
 fn lower(file: &Path) {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let files = counterpart_document::load::Disk;
     let Some(workspace) = Workspace::load(file, &files, &mut sources, &mut diagnostics) else {
         return;

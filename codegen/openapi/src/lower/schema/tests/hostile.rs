@@ -20,7 +20,8 @@ fn chain(count: usize, schema: impl Fn(usize, &str) -> String) -> String {
 #[test]
 fn depth() {
     let deep = |count: usize| {
-        let (open, close) = ("{ type: array, items: ".repeat(count), " }".repeat(count));
+        let open = "{ type: array, items: ".repeat(count);
+        let close = " }".repeat(count);
         lower(&format!("Deep: {open}{{ type: string }}{close}"))
     };
     assert!(!deep(40).contains("CP1152"));

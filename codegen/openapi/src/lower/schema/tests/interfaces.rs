@@ -20,7 +20,8 @@ fn v3(schemas: &str) -> String {
 #[test]
 fn null_passes_a_union_that_only_restricts_strings() {
     let schemas = "A: { properties: { b: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] } } }";
-    let (released, v3) = (released(schemas), v3(schemas));
+    let released = released(schemas);
+    let v3 = v3(schemas);
     assert!(
         released.contains("  b?: AB\n")
             && released.contains("warning CP1165 line 1: `null` is valid"),
@@ -53,7 +54,8 @@ fn limits_next_to_a_union_of_numbers_apply() {
 #[test]
 fn released_enums_keep_their_variants() {
     let schemas = "A: { oneOf: [{ enum: [a, bb, cc], maxLength: 1 }, { enum: [cc, d] }] }";
-    let (released, v3) = (released(schemas), v3(schemas));
+    let released = released(schemas);
+    let v3 = v3(schemas);
     assert!(
         released
             .starts_with("A: enum\n  A = \"a\"\n  Bb = \"bb\"\n  D = \"d\"\n  ! not (in \"bb\")\n"),
@@ -78,7 +80,8 @@ fn an_enum_that_repeats_the_values_of_its_reference_is_that_type() {
             fewer: { enum: [idle], allOf: [{ $ref: '#/components/schemas/State' }] }
             sure: { enum: [idle], $ref: '#/components/schemas/Maybe' }
     ";
-    let (released, v3) = (released(schemas), v3(schemas));
+    let released = released(schemas);
+    let v3 = v3(schemas);
     assert!(released.contains("  same?: TaskSame\n"), "{released}");
     assert!(
         v3.contains(
@@ -95,7 +98,8 @@ fn the_values_of_items_next_to_an_array_are_ignored() {
         Reasons: { type: array, enum: [size, codec], items: { $ref: '#/components/schemas/Why' } }
         Pairs: { type: array, enum: [[1, 2]] }
     ";
-    let (released, v3) = (released(schemas), v3(schemas));
+    let released = released(schemas);
+    let v3 = v3(schemas);
     assert!(released.contains("Reasons: newtype json\n"), "{released}");
     assert!(v3.contains("Reasons: alias [Why]\nPairs: newtype json\n  ! in [1,2]\n"), "{v3}");
     assert_eq!(v3.matches("CP1132").count(), 1, "{v3}");
@@ -104,7 +108,8 @@ fn the_values_of_items_next_to_an_array_are_ignored() {
 #[test]
 fn only_v3_enforces_many_repetitions_of_a_unicode_class() {
     let schemas = r"A: { type: string, pattern: '^[\p{L}\p{N} _.-]{1,255}$' }";
-    let (earlier, v3) = (released(schemas), v3(schemas));
+    let earlier = released(schemas);
+    let v3 = v3(schemas);
     let diagnostic =
         earlier.strip_prefix(&released("A: { type: string }")).expect("the type has no pattern");
     assert!(

@@ -58,7 +58,8 @@ fn indent(line: &str) -> usize {
 }
 
 fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>, options: &Options) -> String {
-    let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+    let mut sources = Sources::default();
+    let mut diagnostics = Diagnostics::default();
     let workspace =
         Workspace::load(Path::new("openapi.yaml"), files, &mut sources, &mut diagnostics);
     let mut out = String::new();

@@ -127,7 +127,8 @@ impl<'a> SchemaReader<'a> {
         if self.member_facts(facts, name).is_some() {
             return self.own_tag_values(facts, name);
         }
-        let (mut all, mut seen) = (Vec::new(), HashSet::new());
+        let mut all = Vec::new();
+        let mut seen = HashSet::new();
         let mut waiting: Vec<Node<'a>> = facts.unions.first()?.variants.items().collect();
         waiting.reverse();
         while let Some(variant) = waiting.pop() {

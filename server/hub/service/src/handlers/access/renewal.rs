@@ -37,10 +37,12 @@ impl OpenRequest {
 
 impl Handlers {
     pub(in crate::handlers) fn permit(&self, request: OpenRequest) -> Permit {
-        let (handlers, request) = (self.clone(), Arc::new(request));
+        let handlers = self.clone();
+        let request = Arc::new(request);
         let logged = request.clone();
         let check = move || {
-            let (handlers, request) = (handlers.clone(), request.clone());
+            let handlers = handlers.clone();
+            let request = request.clone();
             async move {
                 match Box::pin(handlers.confirm(&request)).await {
                     Ok(()) => Access::Confirmed,

@@ -169,7 +169,8 @@ impl Enabling<'_> {
         binding: &Binding,
         claims: Vec<BindingClaim>,
     ) -> Result<Option<Binding>, EnableFailure> {
-        let (name, is_unchanged) = (binding.name_any(), binding.spec.permission_claims == claims);
+        let name = binding.name_any();
+        let is_unchanged = binding.spec.permission_claims == claims;
         // Whoever may create the binding has to be able to repeat the request, in order to wait.
         let may_repeat = is_unchanged
             && self

@@ -128,8 +128,9 @@ impl PassThrough {
         let mut permit = if is_resumable { self.watch_permit.clone() } else { Permit::UNLIMITED };
         // `is_watch` does not know every spelling, such as `/watch/` in the path.
         if request.method() == Method::GET {
-            let (transport, target, authorization) =
-                (transport.clone(), target.clone(), authorization.clone());
+            let transport = transport.clone();
+            let target = target.clone();
+            let authorization = authorization.clone();
             let check = move || {
                 Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()))
             };

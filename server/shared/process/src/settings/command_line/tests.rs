@@ -127,8 +127,8 @@ fn errors_show_only_values_of_the_command_line() {
 #[test]
 fn a_relative_path_is_also_looked_up_next_to_the_file() {
     let neighbour = tempfile::NamedTempFile::new().unwrap();
-    let (name, path) =
-        (neighbour.path().file_name().unwrap().display(), neighbour.path().display());
+    let name = neighbour.path().file_name().unwrap().display();
+    let path = neighbour.path().display();
     let read = |text: String| run("serve --config FILE", &text).unwrap();
 
     let flags = read(format!("upstream = 'sqlite://{name}'\nkeys = '{name}'\nheader = ['{name}']"));

@@ -103,8 +103,8 @@ fn probes(side: Side) -> Outcome<Vec<Probe>> {
             whole.clone().map_or_else(|| (*pair, pair.service()), |whole| (tables::ALL, whole));
         for route in pair.routes {
             // Each parameter gets its name as the value.
-            let (method, uri) =
-                (route.method.parse()?, route.path.replace(['{', '}'], "").parse()?);
+            let method = route.method.parse()?;
+            let uri = route.path.replace(['{', '}'], "").parse()?;
             if service.operation_for(&method, &uri).map(|operation| operation.id) != Some(route.id)
             {
                 return Err(format!("{method} {uri} does not reach {}", route.id).into());

@@ -75,7 +75,8 @@ pub(crate) fn check_agreement(call: Call) -> Outcome {
             return Err(format!("the client `{}` decodes {decoded}", argument(&side)).into());
         }
     }
-    let (ours, theirs) = (requests.try_recv()?, requests.try_recv()?);
+    let ours = requests.try_recv()?;
+    let theirs = requests.try_recv()?;
     if ours != theirs {
         return Err(format!("the clients send {ours:?} and {theirs:?}").into());
     }
@@ -97,8 +98,8 @@ fn start_server(call: Call, log: Option<mpsc::Sender<Received>>) -> Outcome<Serv
     let response = Bytes::from(call.response());
     let handler = move |method: Method, target: Uri, mut headers: HeaderMap, body: Bytes| async move {
         if let Some(log) = log {
-            let (request_id, content_type) =
-                (headers.remove("x-request-id"), headers.remove(CONTENT_TYPE));
+            let request_id = headers.remove("x-request-id");
+            let content_type = headers.remove(CONTENT_TYPE);
             let body = serde_json::from_slice(&body).ok();
             let _ = log.send(Received { method, target, request_id, content_type, body });
         }
@@ -181,7 +182,8 @@ async fn by_hand(
 ) -> Outcome<Vec<u8>> {
     let json = match call {
         Call::Small => {
-            let (tenant, order): (Uuid, OrderPut) = (TENANT.parse()?, serde_json::from_str(ORDER)?);
+            let tenant: Uuid = TENANT.parse()?;
+            let order: OrderPut = serde_json::from_str(ORDER)?;
             let put = async || -> Outcome<Order<String>> {
                 let (number, dry_run, limit, state) = black_box((7, true, 5, State::Open));
                 let state = state.as_str();

@@ -36,7 +36,8 @@ impl Connection {
 
     fn read(&mut self) -> Outcome<Response> {
         let status = self.line()?.split(' ').nth(1).ok_or("the response has no status")?.parse()?;
-        let (mut response, mut length) = (Response { status, ..Response::default() }, None);
+        let mut response = Response { status, ..Response::default() };
+        let mut length = None;
         while let Some((name, value)) = self.line()?.split_once(':') {
             if name.eq_ignore_ascii_case("content-length") {
                 length = Some(value.trim().parse()?);

@@ -154,13 +154,15 @@ impl Remote {
 /// Fails unless both servers give equal responses to the valid requests, and reject all invalid
 /// ones.
 pub(crate) fn check_agreement() -> Outcome {
-    let (ours, theirs) = (Stack::Ours.start()?, Stack::Baseline.start()?);
+    let ours = Stack::Ours.start()?;
+    let theirs = Stack::Baseline.start()?;
     // A server may close the connection after it rejects a request.
     let send = |server: &Server, request: &Request| {
         Connection::open(server.address)?.send(&request.to_bytes())
     };
     for request in [Request::small(), Request::large()] {
-        let (ours, theirs) = (send(&ours, &request)?, send(&theirs, &request)?);
+        let ours = send(&ours, &request)?;
+        let theirs = send(&theirs, &request)?;
         if ours.status != 200 || ours != theirs {
             return Err(format!(
                 "{}: the servers respond with {ours:?} and {theirs:?}",

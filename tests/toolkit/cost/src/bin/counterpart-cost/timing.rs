@@ -110,7 +110,8 @@ impl Timed {
     }
 
     fn round(&mut self, load: Load, samples: &mut Samples) -> Outcome {
-        let (request, times) = (load.request(), load.repetitions());
+        let request = load.request();
+        let times = load.repetitions();
         let before = self.remote.checkpoint()?;
         self.send(&request, times, &mut samples.latencies)?;
         let after = self.remote.checkpoint()?;
@@ -144,7 +145,8 @@ impl Timed {
 impl Samples {
     fn print(&self, case: &str, name: &str, ours: &Self) {
         let cpu_time = percentile(&self.cpu_times, 50);
-        let (median, slow) = (percentile(&self.latencies, 50), percentile(&self.latencies, 99));
+        let median = percentile(&self.latencies, 50);
+        let slow = percentile(&self.latencies, 99);
         let allocations =
             self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
         // Each round is compared with ours of the same turn, when the machine had nearly the same

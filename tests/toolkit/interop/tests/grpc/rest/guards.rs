@@ -243,7 +243,8 @@ async fn a_download_that_fails_is_cut_off() {
 
 /// The second value can be upgraded for as long as the server keeps the call.
 fn watched(path: &str) -> (Request<Body>, Weak<()>) {
-    let (mut request, marker) = (request("GET", path, Body::empty()), Arc::new(()));
+    let mut request = request("GET", path, Body::empty());
+    let marker = Arc::new(());
     let watcher = Arc::downgrade(&marker);
     request.extensions_mut().insert(marker);
     (request, watcher)

@@ -30,7 +30,8 @@ async fn main() {
 
 #[test]
 fn the_code_of_the_page_works() {
-    let (project, codegen) = (folder("rest-guide"), root().join("codegen"));
+    let project = folder("rest-guide");
+    let codegen = root().join("codegen");
     let page = std::fs::read_to_string(root().join("docs/guide/rest.md")).unwrap();
     let mut expected = None;
     for block in blocks(&page) {

@@ -34,7 +34,8 @@ fn rows() -> impl Iterator<Item = Row> {
 
 async fn send(client: &reqwest::Client, address: &str, row: &Row) -> Response {
     let mut words = row.request.split(' ');
-    let (method, path) = (words.next().unwrap().parse().unwrap(), words.next().unwrap());
+    let method = words.next().unwrap().parse().unwrap();
+    let path = words.next().unwrap();
     let mut request = client.request(method, format!("http://{address}{path}"));
     if let Some((name, value)) = words.next().and_then(|header| header.split_once(':')) {
         request = request.header(name, value);
@@ -43,8 +44,8 @@ async fn send(client: &reqwest::Client, address: &str, row: &Row) -> Response {
         request = request.body(row.body);
     }
     let response = request.send().await.unwrap();
-    let (status, media_type) =
-        (response.status().as_u16(), response.headers().get("content-type").cloned());
+    let status = response.status().as_u16();
+    let media_type = response.headers().get("content-type").cloned();
     Response { status, media_type, body: response.text().await.unwrap() }
 }
 
@@ -62,7 +63,8 @@ fn comparable(response: &Response, row: &Row) -> (u16, Vec<Value>) {
 
 #[tokio::test]
 async fn each_request_has_its_response() {
-    let (client, address) = (http_client(), serve().to_string());
+    let client = http_client();
+    let address = serve().to_string();
     for row in rows() {
         let Response { status, body, .. } = send(&client, &address, &row).await;
         assert!(
@@ -77,12 +79,13 @@ async fn each_request_has_its_response() {
 #[tokio::test]
 async fn grpc_gateway_differs_only_where_the_table_gives_a_reason() {
     let Some(program) = component("COUNTERPART_GRPC_GATEWAY") else { return };
-    let (client, address) = (http_client(), serve().to_string());
+    let client = http_client();
+    let address = serve().to_string();
     let mut gateway = Program::start(Command::new(program).arg(&address).stdout(Stdio::piped()));
     let gateway_address = gateway.read_address().unwrap();
     for row in rows() {
-        let (ours, theirs) =
-            (send(&client, &address, &row).await, send(&client, &gateway_address, &row).await);
+        let ours = send(&client, &address, &row).await;
+        let theirs = send(&client, &gateway_address, &row).await;
         let request = format!("{} {}", row.request, row.body);
         if matches!(row.verdict, "same" | "wording") {
             assert_eq!(comparable(&ours, &row), comparable(&theirs, &row), "{request}");

@@ -34,6 +34,7 @@ impl<T, C: fmt::Display, G: fmt::Display> fmt::Display for CreateError<T, C, G> 
         }
     }
 }
+
 impl<T: fmt::Debug, C: fmt::Debug + fmt::Display, G: fmt::Debug + fmt::Display> std::error::Error
     for CreateError<T, C, G>
 {

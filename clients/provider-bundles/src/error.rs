@@ -44,6 +44,7 @@ impl fmt::Display for PortalError {
         }
     }
 }
+
 impl std::error::Error for PortalError {}
 
 /// Lets `?` convert the errors of the generated client.

@@ -53,22 +53,26 @@ impl Portal {
     pub fn connect(transport: impl Transport + 'static, token: impl Into<String>) -> Self {
         Self::with_client(Client::new(transport, version::V1_0_0).with_bearer(token))
     }
+
     /// Creates a portal with an existing client, for example one with other options.
     #[must_use]
     pub fn with_client(client: Client) -> Self {
         Self { client, retry: RetryPolicy::default(), concurrency: 4 }
     }
+
     /// Sets how long the portal waits for access to new records, and how often it repeats lost
     /// races.
     #[must_use]
     pub fn with_retry(self, retry: RetryPolicy) -> Self {
         Self { retry, ..self }
     }
+
     /// Sets how many Clouds are promoted at the same time. The minimum is 1.
     #[must_use]
     pub fn with_concurrency(self, concurrency: usize) -> Self {
         Self { concurrency: concurrency.max(1), ..self }
     }
+
     /// The generated client, for single operations.
     pub fn client(&self) -> &Client {
         &self.client

@@ -32,11 +32,13 @@ impl Portal {
         let request = ListProviderBundlesRequest { limit: Some(PAGE), cursor: None };
         gather!(self.client.list_provider_bundles_pages(request))
     }
+
     /// All Clouds that the caller may observe, by slug.
     pub async fn clouds(&self) -> Result<Vec<CloudResponse>, PortalError> {
         let request = ListCloudsRequest { limit: Some(PAGE), cursor: None };
         gather!(self.client.list_clouds_pages(request))
     }
+
     /// All versions of a bundle, newest first.
     pub async fn versions(
         &self,
@@ -45,6 +47,7 @@ impl Portal {
         let request = ListProviderBundleVersionsRequest { id, limit: Some(PAGE), cursor: None };
         gather!(self.client.list_provider_bundle_versions_pages(request))
     }
+
     /// All Clouds that use a bundle, by id.
     pub async fn bundle_clouds(
         &self,

@@ -48,6 +48,7 @@ impl Report {
             .filter(|result| matches!(result.outcome, Ok(Promotion::Moved { .. })))
             .count()
     }
+
     /// Number of Clouds that already used the version.
     pub fn unchanged(&self) -> usize {
         self.results
@@ -55,6 +56,7 @@ impl Report {
             .filter(|result| matches!(result.outcome, Ok(Promotion::Unchanged(_))))
             .count()
     }
+
     pub fn failed(&self) -> impl Iterator<Item = (&CloudResult, &PortalError)> {
         self.results.iter().filter_map(|result| Some((result, result.outcome.as_ref().err()?)))
     }

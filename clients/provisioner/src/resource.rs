@@ -60,6 +60,7 @@ impl Ord for Pair {
         (self.kind.as_str(), &self.resource_type).cmp(&(other.kind.as_str(), &other.resource_type))
     }
 }
+
 impl PartialOrd for Pair {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
@@ -71,6 +72,7 @@ impl fmt::Display for Pair {
         write!(f, "{}/{}", self.kind, self.resource_type)
     }
 }
+
 impl fmt::Display for ResourceKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.environment {

@@ -47,4 +47,5 @@ macro_rules! codes {
         pub const ALL: &[&$crate::Code] = &[$($name),*];
     };
 }
+
 pub(crate) use codes;

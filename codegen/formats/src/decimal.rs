@@ -180,6 +180,7 @@ impl PartialOrd for Decimal {
         Some(self.cmp(other))
     }
 }
+
 impl Ord for Decimal {
     #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
@@ -197,6 +198,7 @@ impl Ord for Decimal {
         })
     }
 }
+
 impl Hash for Decimal {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.negative.hash(state);

@@ -15,14 +15,19 @@ use crate::{Resource, Unrecognized, Violation, Violations};
 pub trait Kind: Part + Resource<DynamicType = ()> {
     /// The schema of its version.
     fn schema() -> &'static Schema;
+
     /// The CustomResourceDefinition, as YAML.
     fn definition() -> &'static str;
+
     /// The rules in CEL of its version.
     fn rules() -> &'static Rules;
+
     /// Its field `unrecognized`.
     fn rest(&self) -> &Unrecognized;
+
     /// Its field `unrecognized`.
     fn rest_mut(&mut self) -> &mut Unrecognized;
+
     /// Returns true if `spec` is optional and still has the placeholder from [`default_spec`].
     fn has_placeholder_spec(&self) -> bool {
         false

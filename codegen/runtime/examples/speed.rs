@@ -55,6 +55,7 @@ mod derived {
         Created,
         Removed,
     }
+
     #[derive(Serialize, Deserialize)]
     #[serde(rename_all = "camelCase", deny_unknown_fields)]
     pub(crate) struct Change {

@@ -37,10 +37,12 @@ impl<'t> Value<'t> {
     pub fn items<T: Decode>(self, min: usize, max: usize) -> Option<Vec<T>> {
         self.array(min, max, T::decode)
     }
+
     /// An array of a named type, with constraints.
     pub fn items_where<T: Decode>(self, items: &Items) -> Option<Vec<T>> {
         self.array_where(items, T::decode)
     }
+
     /// An array whose items `read` decodes, with limits for its length.
     #[inline]
     pub fn array<T>(self, min: usize, max: usize, read: fn(Self) -> Option<T>) -> Option<Vec<T>> {
@@ -59,6 +61,7 @@ impl<'t> Value<'t> {
         }
         Some(items)
     }
+
     /// An array whose items `read` decodes, with constraints.
     pub fn array_where<T>(self, items: &Items, read: fn(Self) -> Option<T>) -> Option<Vec<T>> {
         let read = self.array(items.min, items.max, read)?;
@@ -72,6 +75,7 @@ impl<'t> Value<'t> {
         };
         if unique { Some(read) } else { None }
     }
+
     /// The length of an array; `None` if the value is not an array or is too long.
     #[inline]
     fn counted(self, min: usize, max: usize) -> Option<usize> {
@@ -82,10 +86,12 @@ impl<'t> Value<'t> {
         ((min..=max).contains(&count) || self.reads_despite_length(count, min, max))
             .then_some(count)
     }
+
     #[cold]
     fn reads_despite_length(self, count: usize, min: usize, max: usize) -> bool {
         self.tolerates_or_notes(&error_text::items(min, max)) || count <= max
     }
+
     /// Starts decoding a tuple.
     pub fn tuple(self) -> Positions<'t> {
         let faults = self.tape.notes.faults();
@@ -117,6 +123,7 @@ impl<'t> Positions<'t> {
         (self.next, self.index) = (self.array.tape.after(self.next), self.index + 1);
         Some(found)
     }
+
     /// The next item. Records a violation if it is missing.
     pub fn required(&mut self) -> Option<Value<'t>> {
         let found = self.optional();
@@ -127,6 +134,7 @@ impl<'t> Positions<'t> {
         }
         found
     }
+
     /// All remaining items, decoded by `read`.
     pub fn rest_with<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Vec<T> {
         let mut rest = Vec::new();
@@ -135,14 +143,17 @@ impl<'t> Positions<'t> {
         }
         rest
     }
+
     /// All remaining items of a named type.
     pub fn rest<T: Decode>(&mut self) -> Vec<T> {
         self.rest_with(T::decode)
     }
+
     /// Ends a tuple that allows additional items.
     pub fn open(&self) -> bool {
         self.array.tape.notes.faults() == self.faults
     }
+
     /// Ends a tuple that allows no additional items.
     pub fn closed(&self) -> bool {
         if self.next < self.end {

@@ -57,24 +57,29 @@ impl<'t> Members<'t> {
     pub fn value<T: Decode>(&mut self, name: &'static str) -> Option<T> {
         T::decode(self.require(name)?)
     }
+
     /// A required, nullable property of a named type.
     pub fn value_or_null<T: Decode>(&mut self, name: &'static str) -> Option<T> {
         T::decode(self.require_unless_null(name)?)
     }
+
     /// An optional property of a named type.
     pub fn value_if<T: Decode>(&mut self, name: &'static str) -> Option<T> {
         let value = self.find(name)?;
         let _excuse = value.excuse_null();
         T::decode(value)
     }
+
     /// An optional, nullable property of a named type.
     pub fn value_if_or_null<T: Decode>(&mut self, name: &'static str) -> Option<Option<T>> {
         self.find(name).map(|value| if value.is_null() { None } else { T::decode(value) })
     }
+
     /// A required property, decoded by `read`.
     pub fn with<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
         read(self.require(name)?)
     }
+
     /// A required, nullable property, decoded by `read`.
     pub fn with_or_null<T>(
         &mut self,
@@ -83,6 +88,7 @@ impl<'t> Members<'t> {
     ) -> Option<T> {
         read(self.require_unless_null(name)?)
     }
+
     /// An optional property, decoded by `read`.
     pub fn with_if<T>(
         &mut self,
@@ -93,6 +99,7 @@ impl<'t> Members<'t> {
         let _excuse = value.excuse_null();
         read(value)
     }
+
     /// An optional, nullable property, decoded by `read`.
     pub fn with_if_or_null<T>(
         &mut self,
@@ -101,10 +108,12 @@ impl<'t> Members<'t> {
     ) -> Option<Option<T>> {
         self.find(name).map(|value| if value.is_null() { None } else { read(value) })
     }
+
     /// An optional property of a named type, for which `null` means the same as no value.
     pub fn value_unless_null<T: Decode>(&mut self, name: &'static str) -> Option<T> {
         self.with_unless_null(name, T::decode)
     }
+
     /// An optional property, decoded by `read`, for which `null` means the same as no value.
     pub fn with_unless_null<T>(
         &mut self,
@@ -113,6 +122,7 @@ impl<'t> Members<'t> {
     ) -> Option<T> {
         self.find(name).filter(|value| !value.is_null()).and_then(read)
     }
+
     /// All undeclared properties, with values of a named type.
     pub fn rest<T: Decode>(&mut self) -> BTreeMap<String, T> {
         self.rest_with(T::decode)

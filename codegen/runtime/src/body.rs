@@ -54,6 +54,7 @@ impl fmt::Display for BodyError {
         }
     }
 }
+
 impl Error for BodyError {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
@@ -100,19 +101,23 @@ impl Body {
     fn new(source: Source) -> Self {
         Self { source: Mutex::new(source), media_type: None, file_name: None, watch: None }
     }
+
     /// An empty body.
     pub fn empty() -> Self {
         Self::from(Bytes::new())
     }
+
     /// A body from a stream of bytes. It can only be sent once.
     pub fn from_stream<E: Into<Box<dyn Error + Send + Sync>> + 'static>(
         stream: impl Stream<Item = Result<Bytes, E>> + Send + 'static,
     ) -> Self {
         Self::of(Box::pin(Failing { stream }))
     }
+
     pub(crate) fn of(stream: ByteStream) -> Self {
         Self::new(Source::Stream(stream))
     }
+
     /// A body from another HTTP library.
     pub fn from_http<B>(body: B) -> Self
     where
@@ -121,24 +126,29 @@ impl Body {
     {
         Self::of(Box::pin(Frames { body }))
     }
+
     /// Sets the media type.
     #[must_use]
     pub fn with_media_type(self, media_type: impl Into<Box<str>>) -> Self {
         Self { media_type: Some(media_type.into()), ..self }
     }
+
     /// Sets the file name, for parts of a multipart body.
     #[must_use]
     pub fn with_file_name(self, file_name: impl Into<Box<str>>) -> Self {
         let file_name: Box<str> = file_name.into();
         self.with_file_names(Some(file_name.clone()), file_name)
     }
+
     pub(crate) fn with_file_names(self, checked: Option<Box<str>>, unchecked: Box<str>) -> Self {
         Self { file_name: Some(Box::new(FileName { checked, unchecked })), ..self }
     }
+
     /// The media type, if known.
     pub fn media_type(&self) -> Option<&str> {
         self.media_type.as_deref()
     }
+
     /// The file name, for parts of a multipart body.
     ///
     /// A received name has no folders, has `_` in place of control characters, and is never empty,
@@ -146,15 +156,18 @@ impl Body {
     pub fn file_name(&self) -> Option<&str> {
         self.file_name.as_ref()?.checked.as_deref()
     }
+
     /// The file name as it was sent, for example with the path of a file in an uploaded folder. It
     /// can contain `../` and line breaks.
     pub fn unchecked_file_name(&self) -> Option<&str> {
         self.file_name.as_ref().map(|name| &*name.unchecked)
     }
+
     /// Collects all bytes. Fails if there are more than `limit`.
     pub fn bytes(self, limit: u64) -> impl Future<Output = Result<Bytes, BodyError>> + Send {
         self.collect(limit)
     }
+
     /// Like [`bytes`](Self::bytes), with a named future type.
     pub(crate) fn collect(self, limit: u64) -> Collect {
         Collect { body: self, gathered: Gathered::up_to(limit) }
@@ -163,6 +176,7 @@ impl Body {
     fn source_mut(&mut self) -> &mut Source {
         self.source.get_mut().unwrap_or_else(PoisonError::into_inner)
     }
+
     /// Takes the body for sending. Bytes are shared; a stream is moved out.
     pub(crate) fn take(&self) -> Self {
         let mut source = self.source.lock().unwrap_or_else(PoisonError::into_inner);
@@ -177,9 +191,11 @@ impl Body {
             watch: None,
         }
     }
+
     pub(crate) fn watched(self, watch: Arc<Watch>) -> Self {
         Self { watch: Some(watch), ..self }
     }
+
     /// Records in the watch an error that a reader has found in the content.
     pub(crate) fn blame(&self, error: BodyError) -> BodyError {
         if let Some(watch) = &self.watch {
@@ -187,10 +203,12 @@ impl Body {
         }
         error
     }
+
     /// The body that remains after a stream was sent.
     pub(crate) fn sent() -> Self {
         Self::new(Source::Sent)
     }
+
     /// The bytes, if they are already complete.
     pub(crate) fn whole(&self) -> Option<Bytes> {
         let source = self.source.lock().unwrap_or_else(PoisonError::into_inner);
@@ -203,26 +221,31 @@ impl Default for Body {
         Self::empty()
     }
 }
+
 impl From<Bytes> for Body {
     fn from(bytes: Bytes) -> Self {
         Self::new(Source::Whole(bytes))
     }
 }
+
 impl From<Vec<u8>> for Body {
     fn from(bytes: Vec<u8>) -> Self {
         Self::from(Bytes::from(bytes))
     }
 }
+
 impl From<String> for Body {
     fn from(text: String) -> Self {
         Self::from(Bytes::from(text))
     }
 }
+
 impl From<&'static str> for Body {
     fn from(text: &'static str) -> Self {
         Self::from(Bytes::from_static(text.as_bytes()))
     }
 }
+
 /// Converting the body back returns the same one, with its length and its trailers.
 #[cfg(feature = "server")]
 impl From<axum::body::Body> for Body {
@@ -230,6 +253,7 @@ impl From<axum::body::Body> for Body {
         Self::new(Source::Axum(body))
     }
 }
+
 #[cfg(feature = "server")]
 impl From<Body> for axum::body::Body {
     fn from(mut body: Body) -> Self {
@@ -240,6 +264,7 @@ impl From<Body> for axum::body::Body {
         }
     }
 }
+
 impl fmt::Debug for Body {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.whole() {
@@ -251,6 +276,7 @@ impl fmt::Debug for Body {
 
 impl Stream for Body {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let is_watched = self.watch.is_some();
         let polled = match self.source_mut() {
@@ -273,18 +299,22 @@ impl Stream for Body {
         polled
     }
 }
+
 impl http_body::Body for Body {
     type Data = Bytes;
     type Error = BodyError;
+
     fn poll_frame(
         self: Pin<&mut Self>,
         context: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, BodyError>>> {
         self.poll_next(context).map(|item| item.map(|item| item.map(Frame::data)))
     }
+
     fn is_end_stream(&self) -> bool {
         self.whole().is_some_and(|bytes| bytes.is_empty())
     }
+
     fn size_hint(&self) -> SizeHint {
         self.whole()
             .map_or_else(SizeHint::default, |bytes| SizeHint::with_exact(bytes.len() as u64))
@@ -302,10 +332,12 @@ impl Gathered {
     pub(crate) fn up_to(limit: u64) -> Self {
         Self { limit, first: Bytes::new(), more: Vec::new() }
     }
+
     /// Adds a chunk. The error is the limit that it exceeds.
     pub(crate) fn add(&mut self, bytes: Bytes) -> Result<(), u64> {
         self.add_before(bytes, || 0)
     }
+
     /// Like [`add`](Self::add). `announced` returns the number of bytes that will follow the chunk.
     pub(crate) fn add_before(
         &mut self,
@@ -332,10 +364,12 @@ impl Gathered {
         self.more.extend_from_slice(&bytes);
         Ok(())
     }
+
     #[cfg(feature = "server")]
     pub(crate) fn memory(&self) -> usize {
         self.first.len() + self.more.capacity()
     }
+
     pub(crate) fn take(&mut self) -> Bytes {
         let first = std::mem::take(&mut self.first);
         let more = std::mem::take(&mut self.more);
@@ -351,6 +385,7 @@ pub(crate) struct Collect {
 
 impl Future for Collect {
     type Output = Result<Bytes, BodyError>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let this = &mut *self;
         loop {
@@ -379,6 +414,7 @@ where
     S: Stream<Item = Result<Bytes, E>>,
 {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let item = ready!(self.project().stream.poll_next(context));
         Poll::Ready(item.map(|item| item.map_err(failed)))
@@ -407,6 +443,7 @@ where
     B::Error: Into<Box<dyn Error + Send + Sync>>,
 {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             match ready!(self.as_mut().project().body.poll_frame(context)) {

@@ -21,10 +21,12 @@ impl Watch {
     pub(crate) fn note_chunk(&self) {
         *self.last_chunk.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
     }
+
     #[cfg(feature = "client")]
     pub(crate) fn last_chunk(&self) -> Option<Instant> {
         *self.last_chunk.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
     /// Records an error for which the sender of the body is responsible.
     pub(crate) fn note_error(&self, error: &BodyError) {
         self.first_error.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_with(|| {
@@ -38,6 +40,7 @@ impl Watch {
             }
         });
     }
+
     #[cfg(feature = "server")]
     pub(crate) fn take_error(&self) -> Option<BodyError> {
         self.first_error.lock().unwrap_or_else(PoisonError::into_inner).take()
@@ -55,6 +58,7 @@ impl Pause {
     pub(crate) fn new(longest: Duration) -> Self {
         Self { longest, timer: None }
     }
+
     /// Passes on what the stream has returned; `None` each time that it has been pending for too
     /// long.
     pub(crate) fn limit<T>(
@@ -92,6 +96,7 @@ impl Paced {
 
 impl Stream for Paced {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Some(stream) = &mut self.stream else { return Poll::Ready(None) };
         let polled = stream.as_mut().poll_next(context);

@@ -70,6 +70,7 @@ impl Text<'_> {
 
 impl<'de> DeserializeSeed<'de> for Text<'_> {
     type Value = ();
+
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         deserializer.deserialize_any(self)
     }
@@ -80,6 +81,7 @@ struct Item<'w>(Text<'w>);
 
 impl<'de> DeserializeSeed<'de> for Item<'_> {
     type Value = ();
+
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         self.0.w.next_item();
         deserializer.deserialize_any(self.0)
@@ -88,21 +90,26 @@ impl<'de> DeserializeSeed<'de> for Item<'_> {
 
 impl<'de> Visitor<'de> for Text<'_> {
     type Value = ();
+
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a JSON value")
     }
+
     fn visit_bool<E>(self, value: bool) -> Result<(), E> {
         value.encode(self.w);
         Ok(())
     }
+
     fn visit_i64<E>(self, value: i64) -> Result<(), E> {
         value.encode(self.w);
         Ok(())
     }
+
     fn visit_u64<E>(self, value: u64) -> Result<(), E> {
         value.encode(self.w);
         Ok(())
     }
+
     fn visit_f64<E: serde::de::Error>(self, value: f64) -> Result<(), E> {
         if !value.is_finite() {
             return Err(E::custom("a number is not finite"));
@@ -110,29 +117,36 @@ impl<'de> Visitor<'de> for Text<'_> {
         value.encode(self.w);
         Ok(())
     }
+
     fn visit_str<E>(self, value: &str) -> Result<(), E> {
         self.w.string(value);
         Ok(())
     }
+
     fn visit_unit<E>(self) -> Result<(), E> {
         self.w.raw("null");
         Ok(())
     }
+
     fn visit_none<E: serde::de::Error>(self) -> Result<(), E> {
         self.visit_unit()
     }
+
     fn visit_some<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         deserializer.deserialize_any(self)
     }
+
     fn visit_newtype_struct<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         deserializer.deserialize_any(self)
     }
+
     fn visit_seq<A: SeqAccess<'de>>(mut self, mut items: A) -> Result<(), A::Error> {
         self.w.begin_array();
         while items.next_element_seed(Item(self.within()?))?.is_some() {}
         self.w.end_array();
         Ok(())
     }
+
     fn visit_map<A: MapAccess<'de>>(mut self, mut members: A) -> Result<(), A::Error> {
         self.w.begin();
         while let Some(name) = members.next_key::<String>()? {

@@ -29,18 +29,22 @@ impl<P> Cursor<P> {
     pub fn at(position: P) -> Self {
         Self(State::At(position))
     }
+
     /// A cursor from text that a server sent earlier.
     pub fn from_text(text: impl Into<String>) -> Self {
         Self(State::Text(text.into()))
     }
+
     /// The position, in a handler.
     pub fn position(&self) -> Option<&P> {
         if let State::At(position) = &self.0 { Some(position) } else { None }
     }
+
     /// The position, in a handler.
     pub fn into_position(self) -> Option<P> {
         if let State::At(position) = self.0 { Some(position) } else { None }
     }
+
     /// The text, in a client.
     pub fn as_str(&self) -> Option<&str> {
         match &self.0 {
@@ -50,10 +54,12 @@ impl<P> Cursor<P> {
             State::At(_) => None,
         }
     }
+
     #[cfg(feature = "cursors")]
     pub(crate) fn sealed(text: String) -> Self {
         Self(State::Sealed(text))
     }
+
     /// Whether the cursor may be sent.
     fn is_sealed(&self) -> bool {
         match self.0 {
@@ -85,6 +91,7 @@ impl<P> Decode for Cursor<P> {
         value.string().map(Self::from_text)
     }
 }
+
 impl<P> Encode for Cursor<P> {
     /// Positions are never sent in plain text. An unsealed one is written as null, which the
     /// runtime then rejects.
@@ -93,6 +100,7 @@ impl<P> Encode for Cursor<P> {
         self.as_str().map(str::to_owned).encode(w);
     }
 }
+
 impl<P> fmt::Debug for Cursor<P> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.position().is_some() { "Cursor(position)" } else { "Cursor(text)" })

@@ -117,6 +117,7 @@ macro_rules! decode {
         }
     )* };
 }
+
 decode! {
     String, [], v => v.string();
     i32, [], v => v.i32(i32::MIN, i32::MAX);

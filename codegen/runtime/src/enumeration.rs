@@ -39,9 +39,11 @@ impl Value<'_> {
     pub fn string_enum<T: Copy>(self, names: &[&str], values: &[T]) -> Option<T> {
         values.get(self.index_among(names, values.len())?).copied()
     }
+
     fn index_among(self, names: &[&str], values: usize) -> Option<usize> {
         position(names, values, &self.str()?).or_else(|| self.unlisted(&[0], names))
     }
+
     /// A value of an enumeration of strings to which servers may add values.
     #[inline]
     pub fn open_string_enum<T: Clone>(
@@ -55,6 +57,7 @@ impl Value<'_> {
             Name::Other(text) => Some(other(text)),
         }
     }
+
     fn open_name(self, names: &[&str], values: usize) -> Option<Name> {
         let text = self.str()?;
         match position(names, values, &text) {
@@ -63,6 +66,7 @@ impl Value<'_> {
             None => self.constraint(&error_text::enumeration(names.iter().copied())),
         }
     }
+
     /// A listed string, or any other one.
     pub fn any_string<T: Clone>(
         self,
@@ -76,6 +80,7 @@ impl Value<'_> {
             None => Some(other(text.into())),
         }
     }
+
     /// A value of an enumeration of integers.
     pub fn integer_enum<T: Copy>(self, numbers: &[i64], values: &[T]) -> Option<T> {
         let number = self.i64(i64::MIN, i64::MAX)?;
@@ -87,6 +92,7 @@ impl Value<'_> {
         let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
         self.unlisted(values, &numbers.iter().map(String::as_str).collect::<Vec<_>>())
     }
+
     /// A value of an enumeration of integers to which servers may add values.
     pub fn open_integer_enum<T: Copy>(
         self,
@@ -102,6 +108,7 @@ impl Value<'_> {
             Some(other(number))
         }
     }
+
     /// A value of an enumeration of JSON values.
     pub fn literal_enum<T: Copy>(self, texts: &[&str], values: &[T]) -> Option<T> {
         let found =
@@ -111,6 +118,7 @@ impl Value<'_> {
         }
         self.constraint(&error_text::enumeration(texts.iter().copied()))
     }
+
     /// Evaluates the assertions of an enumeration, except in a response. Its type holds the
     /// excluded values, and programs rely on receiving them, as well as the unlisted values of an
     /// open enumeration.
@@ -127,6 +135,7 @@ impl Value<'_> {
         }
         self.constraint(&error_text::enumeration(names.iter().copied()))
     }
+
     /// Whether the value may be one that its enumeration or union does not list.
     pub(crate) fn accepts_unlisted(self) -> bool {
         let listing = &self.tape.listing;
@@ -135,6 +144,7 @@ impl Value<'_> {
         }
         self.tape.mode.get() != Mode::Strict && listing.get() == Listing::Optional
     }
+
     /// Selects the variant of a union by listed values, and by others only if there is no such
     /// variant. The values of enumerations often distinguish the variants.
     pub(crate) fn listed_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
@@ -212,6 +222,7 @@ mod tests {
             |value| State::decode(value).map(|state| format!("{state:?}")),
         ])
     }
+
     struct Name(String);
     impl Decode for Name {
         fn decode(value: Value<'_>) -> Option<Self> {

@@ -40,17 +40,21 @@ pub(crate) const DATE_TIME_RANGE: &str = "must be in the years 0 to 9999";
 pub(crate) fn types<'n>(names: impl ExactSizeIterator<Item = &'n str> + Clone) -> impl Display {
     from_fn(move |f| write!(f, "must be of type {}", list(names.clone())))
 }
+
 pub(crate) fn constant(value: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be {value}"))
 }
+
 pub(crate) fn enumeration<'n>(
     names: impl ExactSizeIterator<Item = &'n str> + Clone,
 ) -> impl Display {
     from_fn(move |f| write!(f, "must be one of {}", list(names.clone())))
 }
+
 pub(crate) fn excluded(value: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must not be {value}"))
 }
+
 pub(crate) fn pattern(pattern: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must match {pattern}"))
 }
@@ -58,18 +62,23 @@ pub(crate) fn pattern(pattern: impl Display) -> impl Display {
 pub(crate) fn integer_range(minimum: i128, maximum: i128) -> impl Display {
     from_fn(move |f| write!(f, "must be an integer from {minimum} to {maximum}"))
 }
+
 pub(crate) fn minimum(limit: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be at least {limit}"))
 }
+
 pub(crate) fn maximum(limit: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be at most {limit}"))
 }
+
 pub(crate) fn exclusive_minimum(limit: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be greater than {limit}"))
 }
+
 pub(crate) fn exclusive_maximum(limit: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be less than {limit}"))
 }
+
 pub(crate) fn multiple_of(factor: impl Display) -> impl Display {
     from_fn(move |f| write!(f, "must be a multiple of {factor}"))
 }
@@ -77,20 +86,25 @@ pub(crate) fn multiple_of(factor: impl Display) -> impl Display {
 pub(crate) fn characters(min: usize, max: usize) -> impl Display {
     from_fn(move |f| write!(f, "must hold {}", amount(min, max, ["character", "characters"])))
 }
+
 pub(crate) fn items(min: usize, max: usize) -> impl Display {
     from_fn(move |f| write!(f, "must hold {}", amount(min, max, ["item", "items"])))
 }
+
 /// `contains` with `minContains` and `maxContains`.
 pub(crate) fn matching_items(min: usize, max: usize) -> impl Display {
     let amount = amount(min, max, ["item", "items"]);
     from_fn(move |f| write!(f, "must hold {amount} that match the schema of `contains`"))
 }
+
 pub(crate) fn properties(min: usize, max: usize) -> impl Display {
     from_fn(move |f| write!(f, "must have {}", amount(min, max, ["property", "properties"])))
 }
+
 pub(crate) fn excluded_property(name: &str) -> impl Display {
     from_fn(move |f| write!(f, "must not have the property `{name}`"))
 }
+
 pub(crate) fn duplicate_values(names: &[&str]) -> impl Display {
     from_fn(move |f| write!(f, "must not repeat the {} of an earlier item", names.join(" and ")))
 }
@@ -104,6 +118,7 @@ pub(crate) fn several_alternatives(first: usize, second: usize) -> impl Display 
         )
     })
 }
+
 /// `oneOf` or `anyOf`, if no alternative matches.
 pub(crate) fn no_alternative(count: usize) -> impl Display {
     from_fn(move |f| write!(f, "matches none of {count} alternatives"))
@@ -176,6 +191,7 @@ pub(crate) mod parameter {
     pub(crate) fn too_many_parts(max: usize) -> String {
         format!("is not valid multipart: it has more than {max} parts")
     }
+
     /// A form that cannot be read because of one of its fields.
     pub(crate) fn form(field: &str, text: &str) -> String {
         let field =
@@ -202,12 +218,15 @@ pub(crate) mod xml {
     pub(crate) fn invalid(reason: &str, position: u64) -> String {
         format!("is not valid XML: {reason}, at byte {position}")
     }
+
     pub(crate) fn root(name: &str) -> String {
         format!("must have the root element `{name}`")
     }
+
     pub(crate) fn only_items(name: &str) -> String {
         format!("only elements `{name}` are allowed here")
     }
+
     pub(crate) fn repeated(name: &str) -> String {
         format!("`{name}` appears more than once")
     }

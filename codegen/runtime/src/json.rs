@@ -24,18 +24,22 @@ impl Json {
     pub fn null() -> Self {
         Self("null".into())
     }
+
     /// Encodes a value.
     pub fn of(value: &(impl Encode + ?Sized)) -> Self {
         Self(encode_to_string(value).as_str().into())
     }
+
     /// The JSON text.
     pub fn as_raw(&self) -> &str {
         self.0.as_str()
     }
+
     /// Decodes the value as a type.
     pub fn read<T: Decode>(&self) -> Result<T, DecodeError> {
         decode(self.as_raw().as_bytes())
     }
+
     /// The JSON type of the value.
     pub fn kind(&self) -> Kind {
         match self.as_raw().as_bytes().first() {
@@ -47,31 +51,38 @@ impl Json {
             Some(_) => Kind::Number,
         }
     }
+
     /// Whether the value is `null`.
     pub fn is_null(&self) -> bool {
         self.kind() == Kind::Null
     }
+
     /// The boolean, if the value is one.
     pub fn as_bool(&self) -> Option<bool> {
         (self.kind() == Kind::Boolean).then(|| self.as_raw().starts_with('t'))
     }
+
     /// The string, if the value is one.
     pub fn as_str(&self) -> Option<String> {
         self.look(String::decode)
     }
+
     /// The integer, if the value is one that fits.
     pub fn as_i64(&self) -> Option<i64> {
         self.look(|value| value.i64(i64::MIN, i64::MAX))
     }
+
     /// The number, if the value is one.
     pub fn as_f64(&self) -> Option<f64> {
         self.look(f64::decode)
     }
+
     /// A property, if the value is an object that has it.
     pub fn get(&self, member: &str) -> Option<Self> {
         let tape = Tape::new(self.as_raw().as_bytes()).ok()?;
         Value::root(&tape).get(member).map(Self::copy)
     }
+
     /// The properties in their order, if the value is an object.
     pub fn members(&self) -> Vec<(String, Self)> {
         let members = self.look(|value| {
@@ -83,6 +94,7 @@ impl Json {
         });
         members.unwrap_or_default()
     }
+
     /// The items, if the value is an array.
     pub fn items(&self) -> Vec<Self> {
         let items = self.look(|value| {
@@ -91,9 +103,11 @@ impl Json {
         });
         items.unwrap_or_default()
     }
+
     fn look<T>(&self, look: fn(Value<'_>) -> Option<T>) -> Option<T> {
         read(self.as_raw().as_bytes(), look).ok()
     }
+
     /// Copies the text of a validated value.
     fn copy(value: Value<'_>) -> Self {
         let raw = value.tape.raw(value.node);
@@ -196,28 +210,34 @@ impl Decode for Json {
         value.is_sound().then(|| Self::copy(value))
     }
 }
+
 impl FromStr for Json {
     type Err = DecodeError;
+
     fn from_str(text: &str) -> Result<Self, DecodeError> {
         decode(text.as_bytes())
     }
 }
+
 impl PartialEq for Json {
     fn eq(&self, other: &Self) -> bool {
         self.as_raw() == other.as_raw()
             || same_texts(self.as_raw().as_bytes(), other.as_raw().as_bytes())
     }
 }
+
 impl fmt::Debug for Json {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_raw())
     }
 }
+
 impl fmt::Display for Json {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_raw())
     }
 }
+
 impl Default for Json {
     fn default() -> Self {
         Self::null()
@@ -234,23 +254,28 @@ impl JsonObject {
         let members: std::collections::BTreeMap<String, Json> = members.into_iter().collect();
         Self(Json::of(&members))
     }
+
     /// A property.
     pub fn get(&self, member: &str) -> Option<Json> {
         self.0.get(member)
     }
+
     /// The properties in their order.
     pub fn members(&self) -> Vec<(String, Json)> {
         self.0.members()
     }
+
     /// The object as a [`Json`] value.
     pub fn as_json(&self) -> &Json {
         &self.0
     }
+
     /// The object as a [`Json`] value.
     pub fn into_json(self) -> Json {
         self.0
     }
 }
+
 impl Decode for JsonObject {
     fn decode(value: Value<'_>) -> Option<Self> {
         if value.kind() != Kind::Object {
@@ -268,6 +293,7 @@ impl Decode for JsonObject {
         }
     }
 }
+
 impl Encode for JsonObject {
     fn encode(&self, w: &mut Writer) {
         if !w.is_tagged() {
@@ -278,18 +304,22 @@ impl Encode for JsonObject {
         w.end();
     }
 }
+
 impl Default for JsonObject {
     fn default() -> Self {
         Self(Json("{}".into()))
     }
 }
+
 impl fmt::Debug for JsonObject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
 }
+
 impl FromStr for JsonObject {
     type Err = DecodeError;
+
     fn from_str(text: &str) -> Result<Self, DecodeError> {
         decode(text.as_bytes())
     }

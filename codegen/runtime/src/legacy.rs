@@ -199,6 +199,7 @@ pub(crate) mod server {
         /// Logs the cause. `?` converts the result into the operation's problem for internal
         /// errors.
         fn or_internal(self) -> Result<T, Internal>;
+
         /// Logs the cause, and ends the handler like a panic.
         fn or_abandon(self) -> T;
     }

@@ -49,10 +49,12 @@ impl Value<'_> {
     pub fn map<T: Decode>(self) -> Option<BTreeMap<String, T>> {
         self.map_where(&Names::ANY, T::decode)
     }
+
     /// A map whose values `read` decodes.
     pub fn map_with<T>(self, read: fn(Self) -> Option<T>) -> Option<BTreeMap<String, T>> {
         self.map_where(&Names::ANY, read)
     }
+
     /// A map whose values `read` decodes, with constraints for its names.
     pub fn map_where<T>(
         self,

@@ -26,8 +26,10 @@ pub trait NamedEvent: Sized + 'static {
 
     /// The name of this event.
     fn event_name(&self) -> &str;
+
     /// Returns true if the data of this event is text instead of JSON.
     fn has_text(&self) -> bool;
+
     /// Writes the data of this event. Text is written as a JSON string.
     fn write_data(&self, w: &mut Writer);
 }

@@ -32,10 +32,12 @@ impl List {
             ViolationKind::Constraint => &mut self.constraint,
         }
     }
+
     /// Whether the value itself has the wrong JSON type.
     pub(crate) fn has_shape_at(&self, node: u32) -> bool {
         self.notes.iter().any(|note| note.node == node && note.kind == ViolationKind::Shape)
     }
+
     pub(crate) fn push(&mut self, note: Note) {
         // Several schemas of a value can have the same keyword.
         if self.notes.contains(&note) {
@@ -77,13 +79,16 @@ impl Notes {
     pub(crate) fn faults(&self) -> u32 {
         self.faults.get()
     }
+
     pub(crate) fn is_quiet(&self) -> bool {
         self.quiet.get()
     }
+
     /// Whether decoding can stop, because an attempt has failed.
     pub(crate) fn has_failed(&self, faults: u32) -> bool {
         self.quiet.get() && self.faults.get() != faults
     }
+
     #[cold]
     #[inline(never)]
     pub(crate) fn note(
@@ -100,18 +105,22 @@ impl Notes {
             self.list.borrow_mut().push(Note { node, member, kind, message: message.to_string() });
         }
     }
+
     /// Counts a violation that needs no description.
     pub(crate) fn count_fault(&self) {
         self.faults.set(self.faults.get().wrapping_add(1));
     }
+
     /// Counts nodes in properties that the schema does not declare.
     pub(crate) fn count_undeclared(&self, nodes: u32) {
         self.undeclared.set(self.undeclared.get().saturating_add(nodes));
     }
+
     #[inline]
     pub(crate) fn replace_undeclared(&self, nodes: u32) -> u32 {
         self.undeclared.replace(nodes)
     }
+
     /// Evaluates something under a condition.
     pub(crate) fn conditionally<T>(&self, ask: impl FnOnce() -> T) -> T {
         let outer = self.conditional.replace(true);
@@ -119,6 +128,7 @@ impl Notes {
         self.conditional.set(outer);
         outcome
     }
+
     /// Runs an attempt and returns its result unless a violation occurred. Nothing is recorded.
     pub(crate) fn attempt<T>(&self, attempt: impl FnOnce() -> Option<T>) -> Option<T> {
         let begun = self.begin_attempt();
@@ -126,19 +136,23 @@ impl Notes {
         let clean = self.end_attempt(begun);
         outcome.filter(|_| clean)
     }
+
     #[inline]
     pub(crate) fn begin_attempt(&self) -> Attempt {
         Attempt { faults: self.faults.get(), quiet: self.quiet.replace(true) }
     }
+
     /// Returns whether the attempt had no violation.
     #[inline]
     pub(crate) fn end_attempt(&self, Attempt { faults, quiet }: Attempt) -> bool {
         self.quiet.set(quiet);
         self.faults.replace(faults) == faults
     }
+
     pub(crate) fn reasons_depth(&self) -> u32 {
         self.reasons.get()
     }
+
     /// Repeats an attempt and returns its violations.
     pub(crate) fn reasons(&self, attempt: impl FnOnce()) -> List {
         let depth = self.reasons.get();
@@ -150,6 +164,7 @@ impl Notes {
         self.faults.set(faults);
         self.list.replace(outer)
     }
+
     /// Records the violations of an attempt.
     pub(crate) fn adopt(&self, list: List) {
         self.count_fault();
@@ -168,6 +183,7 @@ impl Tape<'_> {
     pub(crate) fn is_clean(&self) -> bool {
         self.notes.faults() == 0 && self.budget.exceeded_at().is_none()
     }
+
     /// The pointer from a value to one inside it.
     pub(crate) fn pointer_within(&self, from: u32, to: u32, member: Option<&str>) -> String {
         let mut pointer = String::new();
@@ -185,6 +201,7 @@ impl Tape<'_> {
         }
         pointer + &member.map(step).unwrap_or_default()
     }
+
     /// If only constraints are violated, takes the violations and clears the record.
     #[cfg(any(feature = "client", feature = "server"))]
     pub(crate) fn set_constraints_aside(&self) -> Option<Invalid> {
@@ -198,6 +215,7 @@ impl Tape<'_> {
         self.notes.faults.set(0);
         Some(self.invalid())
     }
+
     /// All violations, in the order of the text.
     pub(crate) fn invalid(&self) -> Invalid {
         let mut list = self.notes.list.take();
@@ -270,4 +288,5 @@ trait LastBefore: Iterator<Item = u32> + Sized {
         self.enumerate().take_while(|(_, child)| *child <= node).last()
     }
 }
+
 impl<I: Iterator<Item = u32>> LastBefore for I {}

@@ -26,16 +26,19 @@ impl From<&'static str> for Pin {
         Self::Text(text)
     }
 }
+
 impl From<i64> for Pin {
     fn from(integer: i64) -> Self {
         Self::Integer(integer)
     }
 }
+
 impl From<bool> for Pin {
     fn from(boolean: bool) -> Self {
         Self::Boolean(boolean)
     }
 }
+
 impl From<()> for Pin {
     fn from((): ()) -> Self {
         Self::Null

@@ -60,11 +60,13 @@ pub trait OrDefault<'a, D> {
     /// The value, or the default.
     fn or_default(&'a self, default: fn() -> D) -> D;
 }
+
 impl<T: Clone> OrDefault<'_, T> for Option<T> {
     fn or_default(&self, default: fn() -> T) -> T {
         self.clone().unwrap_or_else(default)
     }
 }
+
 impl<'a> OrDefault<'a, &'a str> for Option<String> {
     fn or_default(&'a self, default: fn() -> &'a str) -> &'a str {
         self.as_deref().unwrap_or_else(default)
@@ -76,11 +78,13 @@ pub trait Explanation {
     /// Writes a colon and the text, if there is one.
     fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result;
 }
+
 impl Explanation for String {
     fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, ": {self}")
     }
 }
+
 impl<T: Explanation> Explanation for Option<T> {
     fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.as_ref().map_or(Ok(()), |text| text.append_to(f))

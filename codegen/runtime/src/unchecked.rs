@@ -26,10 +26,12 @@ impl ConstraintError {
     pub(crate) fn into_invalid(self) -> Invalid {
         self.0
     }
+
     /// A sentence for each violation, and the number of those that are not listed.
     pub fn sentences(&self) -> Vec<String> {
         self.0.sentences()
     }
+
     /// The violations, at most 100.
     pub fn objects(&self) -> &[Violation] {
         self.0.violations()
@@ -41,6 +43,7 @@ impl<T> From<T> for Unchecked<T> {
         Self(Ok(value))
     }
 }
+
 impl<T: Decode> Decode for Unchecked<T> {
     fn decode(value: Value<'_>) -> Option<Self> {
         let read = T::decode(value);
@@ -50,6 +53,7 @@ impl<T: Decode> Decode for Unchecked<T> {
         }
     }
 }
+
 impl<T: Encode> Encode for Unchecked<T> {
     fn encode(&self, w: &mut Writer) {
         match &self.0 {
@@ -58,6 +62,7 @@ impl<T: Encode> Encode for Unchecked<T> {
         }
     }
 }
+
 impl<T: fmt::Debug> fmt::Debug for Unchecked<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
@@ -66,6 +71,7 @@ impl<T: fmt::Debug> fmt::Debug for Unchecked<T> {
         }
     }
 }
+
 impl fmt::Display for ConstraintError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)

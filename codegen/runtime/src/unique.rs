@@ -14,15 +14,18 @@ impl Value<'_> {
     pub(crate) fn is_unique(self) -> bool {
         self.tape.has_distinct_strings(self.node) || self.has_distinct_items()
     }
+
     fn has_distinct_items(self) -> bool {
         self.repeats(&Parts { count: 1, part: |item, _| Some(item) }, &error_text::DUPLICATE_ITEM)
     }
+
     /// Whether no two items have equal values for all these properties. Items without any of them
     /// are not compared.
     pub(crate) fn is_unique_by(self, members: &[&str]) -> bool {
         let part = |item: Self, index: usize| members.get(index).and_then(|name| item.get(name));
         self.repeats(&Parts { count: members.len(), part }, &error_text::duplicate_values(members))
     }
+
     /// Records the items whose compared parts equal those of an earlier item.
     fn repeats(
         self,
@@ -56,6 +59,7 @@ impl Value<'_> {
         }
         self.tape.notes.faults() == faults
     }
+
     /// Whether the first part is different for all items, which is the usual case; `false` if that
     /// is uncertain.
     fn firsts_differ(
@@ -82,12 +86,14 @@ impl<'t, F: Fn(Value<'t>, usize) -> Option<Value<'t>>> Parts<F> {
     fn are_any(&self, item: Value<'t>) -> bool {
         (0..self.count).any(|index| (self.part)(item, index).is_some())
     }
+
     fn are_alike(&self, left: Value<'t>, right: Value<'t>) -> bool {
         (0..self.count).all(|index| match ((self.part)(left, index), (self.part)(right, index)) {
             (Some(left), Some(right)) => left.is_same(right),
             (left, right) => left.is_none() && right.is_none(),
         })
     }
+
     /// Hashes the first parts of an item; `None` if it has none of them.
     fn hash(&self, item: Value<'t>, count: usize, keys: &RandomState) -> Option<u64> {
         let mut hasher = keys.build_hasher();
@@ -116,6 +122,7 @@ impl Earlier {
     fn new(items: usize) -> Self {
         Self { places: vec![(0, 0); (2 * items).next_power_of_two()] }
     }
+
     /// Whether an equal item was added before. If not, the item is added.
     #[expect(
         clippy::cast_possible_truncation,

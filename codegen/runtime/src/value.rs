@@ -107,14 +107,17 @@ impl<'t> Value<'t> {
     pub fn root(tape: &'t Tape<'t>) -> Self {
         Self { tape, node: 0 }
     }
+
     #[inline]
     pub(crate) fn at(self, node: u32) -> Self {
         Self { tape: self.tape, node }
     }
+
     #[inline]
     pub(crate) fn byte(self) -> u8 {
         self.tape.byte(self.node)
     }
+
     /// The JSON type of the value.
     pub fn kind(self) -> Kind {
         match self.byte() {
@@ -126,6 +129,7 @@ impl<'t> Value<'t> {
             _ => Kind::Number,
         }
     }
+
     /// Whether the value is null.
     pub fn is_null(self) -> bool {
         self.byte() == b'n'
@@ -137,12 +141,14 @@ impl<'t> Value<'t> {
     pub fn note(self, kind: ViolationKind, member: Option<&str>, message: &dyn fmt::Display) {
         self.tape.notes.note(self.node, member, kind, message);
     }
+
     /// Records a violated constraint.
     #[cold]
     pub fn constraint<T>(self, message: &dyn fmt::Display) -> Option<T> {
         self.note(ViolationKind::Constraint, None, message);
         None
     }
+
     /// Records a wrong JSON type.
     #[cold]
     pub fn shape<T>(self, message: &dyn fmt::Display) -> Option<T> {
@@ -154,10 +160,12 @@ impl<'t> Value<'t> {
     pub fn value<T: Decode>(self) -> Option<T> {
         T::decode(self)
     }
+
     /// A value that `read` decodes.
     pub fn with<T>(self, read: fn(Self) -> Option<T>) -> Option<T> {
         read(self)
     }
+
     /// A number that `read` decodes, which may also be in a string.
     pub fn quoted<T>(self, read: fn(Self) -> Option<T>) -> Option<T> {
         let outer = self.tape.lax.replace(true);
@@ -165,15 +173,18 @@ impl<'t> Value<'t> {
         self.tape.lax.set(outer);
         number
     }
+
     /// Null, or a value that `read` decodes.
     pub fn nullable<T>(self, read: fn(Self) -> Option<T>) -> Option<Option<T>> {
         if self.is_null() { Some(None) } else { read(self).map(Some) }
     }
+
     /// A property, if the value is an object that has it.
     #[inline]
     pub(crate) fn get(self, name: &str) -> Option<Self> {
         self.tape.member(self.node, name).map(|node| self.at(node))
     }
+
     /// A string, borrowed if it contains no escapes.
     #[inline]
     pub fn str(self) -> Option<Cow<'t, str>> {
@@ -183,11 +194,13 @@ impl<'t> Value<'t> {
             self.unescaped().map(Cow::Owned)
         }
     }
+
     /// A string without escapes.
     #[inline]
     pub(crate) fn plain(self) -> Option<&'t str> {
         self.tape.as_plain_str(self.node)
     }
+
     #[inline(never)]
     fn unescaped(self) -> Option<String> {
         if self.byte() == b'"' {
@@ -196,15 +209,18 @@ impl<'t> Value<'t> {
             self.shape(&error_text::STRING)
         }
     }
+
     /// A string.
     pub fn string(self) -> Option<String> {
         if let Some(text) = self.plain() { Some(owned(text)) } else { self.unescaped() }
     }
+
     /// A string with a minimum and maximum number of characters.
     #[inline]
     pub fn text(self, min: usize, max: usize) -> Option<String> {
         self.boxed_text(min, max).map(str::into_string)
     }
+
     /// Like [`text`](Self::text), as a `Box<str>`. Its two words are returned in registers instead
     /// of through memory.
     #[doc(hidden)]
@@ -214,6 +230,7 @@ impl<'t> Value<'t> {
         }
         self.any_boxed_text(min, max)
     }
+
     #[inline(never)]
     fn any_boxed_text(self, min: usize, max: usize) -> Option<Box<str>> {
         let text = self.str()?;
@@ -221,10 +238,12 @@ impl<'t> Value<'t> {
             || self.tolerates_or_notes(&error_text::characters(min, max));
         fits.then(|| text.into())
     }
+
     /// A string with constraints.
     pub fn text_where(self, text: &Text) -> Option<String> {
         text.read(self)
     }
+
     /// A boolean.
     pub fn boolean(self) -> Option<bool> {
         match self.byte() {
@@ -239,6 +258,7 @@ impl<'t> Value<'t> {
             _ => self.shape(&error_text::BOOLEAN),
         }
     }
+
     /// The text of a number.
     pub(crate) fn digits(self) -> Option<&'t str> {
         match self.byte() {
@@ -256,17 +276,20 @@ impl<'t> Value<'t> {
         }
         self.shape(&error_text::NUMBER)
     }
+
     integers! {
         i32 any_i32 i32_multiple;
         i64 any_i64 i64_multiple;
         u32 any_u32 u32_multiple;
         u64 any_u64 u64_multiple;
     }
+
     /// Parses notations such as `1.0` and `1e2`, which are integers in JSON Schema.
     #[cold]
     fn written_otherwise(self) -> Option<i128> {
         Decimal::parse(self.digits()?).to_integer()
     }
+
     /// Returns true for an integer on whose side the only bound is that of 64 bits.
     #[cold]
     fn is_unbounded_integer(self, minimum: i128, maximum: i128) -> bool {
@@ -280,6 +303,7 @@ impl<'t> Value<'t> {
             maximum >= i128::from(i64::MAX)
         }
     }
+
     #[cold]
     fn refuse_integer<T>(self, minimum: i128, maximum: i128) -> Option<T> {
         if self.digits().is_some_and(|digits| Decimal::parse(digits).is_integer()) {
@@ -287,25 +311,30 @@ impl<'t> Value<'t> {
         }
         self.shape(&error_text::INTEGER)
     }
+
     /// A number that fits into an `f64`, with inclusive limits.
     pub fn f64(self, minimum: f64, maximum: f64) -> Option<f64> {
         self.f64_where(&Number { minimum, maximum, ..Number::ANY })
     }
+
     /// A number with constraints.
     pub fn f64_where(self, number: &Number) -> Option<f64> {
         let short = self.tape.scalar_bytes(self.node).and_then(short_float);
         short.filter(|value| number.is_plainly_met(*value)).or_else(|| self.any_f64(number))
     }
+
     #[inline(never)]
     fn any_f64(self, number: &Number) -> Option<f64> {
         let digits = self.digits()?;
         let value = digits.parse().unwrap_or(f64::INFINITY);
         if number.holds(self, digits, value) { Some(value) } else { None }
     }
+
     /// A number that fits into an `f32`, with inclusive limits.
     pub fn f32(self, minimum: f32, maximum: f32) -> Option<f32> {
         self.f32_where(&Number { minimum: minimum.into(), maximum: maximum.into(), ..Number::ANY })
     }
+
     /// A number that fits into an `f32`, with constraints.
     pub fn f32_where(self, number: &Number) -> Option<f32> {
         let value: f32 = self.digits()?.parse().unwrap_or(f32::INFINITY);

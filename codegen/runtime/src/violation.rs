@@ -54,10 +54,12 @@ impl Invalid {
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
+
     /// The number of violations that are not listed.
     pub fn more(&self) -> usize {
         self.more_shape + self.more_constraint
     }
+
     /// The violations of one kind; `None` if there are none.
     pub fn of(&self, kind: ViolationKind) -> Option<Self> {
         let violations: Vec<_> =
@@ -73,12 +75,14 @@ impl Invalid {
             ..*self
         })
     }
+
     /// A sentence for each violation, and the number of those that are not listed.
     pub fn sentences(&self) -> Vec<String> {
         let more = self.more();
         let others = (more > 0).then(|| error_text::more(more));
         self.violations.iter().map(ToString::to_string).chain(others).collect()
     }
+
     /// A list with a single violation.
     pub fn one(pointer: &str, kind: ViolationKind, message: &str) -> Self {
         let violation =
@@ -92,6 +96,7 @@ impl fmt::Display for Invalid {
         f.write_str(&self.sentences().join("; "))
     }
 }
+
 impl std::error::Error for Invalid {}
 
 /// The reason why bytes are not valid JSON.
@@ -108,6 +113,7 @@ impl fmt::Display for SyntaxError {
         write!(f, "is not valid JSON: {} at byte {}", self.message, self.at)
     }
 }
+
 impl std::error::Error for SyntaxError {}
 
 /// The reason why a body cannot be decoded.
@@ -127,6 +133,7 @@ impl fmt::Display for DecodeError {
         }
     }
 }
+
 impl std::error::Error for DecodeError {}
 
 /// The part of a received name that messages repeat: at most 64 characters, without control

@@ -27,6 +27,7 @@ impl fmt::Display for InvalidFiles {
         f.write_str(&self.0.join("\n"))
     }
 }
+
 impl std::error::Error for InvalidFiles {}
 
 pub(super) struct Document {

@@ -83,6 +83,7 @@ impl Write for Printed {
     fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
         self.0.lock().unwrap().write(bytes)
     }
+
     fn flush(&mut self) -> std::io::Result<()> {
         Ok(())
     }

@@ -19,6 +19,7 @@ impl Failure {
     pub fn work(message: impl Into<String>) -> Self {
         Self::Work(message.into())
     }
+
     pub fn usage(message: impl Into<String>) -> Self {
         Self::Usage(message.into())
     }
@@ -82,6 +83,7 @@ mod tests {
             f.write_str("the state cannot be read")
         }
     }
+
     impl Error for Wrapped {
         fn source(&self) -> Option<&(dyn Error + 'static)> {
             Some(&self.0)

@@ -38,9 +38,11 @@ impl Progress {
         let bars = MultiProgress::new();
         if bars.is_hidden() { Self::plain(std::io::stderr()) } else { Self(Target::Terminal(bars)) }
     }
+
     pub fn silent() -> Self {
         Self(Target::Silent)
     }
+
     /// Writes a line for each change of an item.
     pub fn plain(output: impl Write + Send + 'static) -> Self {
         Self(Target::Plain(Arc::new(Mutex::new(output))))
@@ -103,6 +105,7 @@ impl Line {
             None => self.progress.print(&format!("{}: {text}", self.name)),
         }
     }
+
     /// Shows the final text, which stays on the terminal.
     pub fn finish(&self, text: &str) {
         self.update(text);
@@ -128,6 +131,7 @@ mod tests {
         fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
             self.0.lock().unwrap().write(bytes)
         }
+
         fn flush(&mut self) -> std::io::Result<()> {
             Ok(())
         }

@@ -128,6 +128,7 @@ impl Change<'_> {
     ) -> Result<EntryId, JournalError> {
         entry::begin(Executor::Sqlite(&mut self.0), subject, action, detail).await
     }
+
     /// See [`Journal::finish`].
     pub async fn finish(
         &mut self,
@@ -137,10 +138,12 @@ impl Change<'_> {
     ) -> Result<(), JournalError> {
         entry::finish(Executor::Sqlite(&mut self.0), entry, outcome, detail).await
     }
+
     /// For statements on the program's own tables.
     pub fn connection(&mut self) -> &mut SqliteConnection {
         &mut self.0
     }
+
     /// Returns when everything is on disk.
     pub async fn commit(self) -> Result<(), JournalError> {
         Ok(self.0.commit().await?)

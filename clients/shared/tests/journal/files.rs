@@ -14,9 +14,11 @@ impl Folder {
     fn new() -> Self {
         Self(tempfile::tempdir().unwrap())
     }
+
     fn file(&self) -> PathBuf {
         self.0.path().join("new folder/state.db")
     }
+
     async fn open(&self) -> Journal {
         Journal::open(&self.file(), TABLES).await.unwrap()
     }

@@ -16,6 +16,7 @@ enum Becomes {
     /// It has no effect on requests and responses, such as documentation and examples.
     Aside,
 }
+
 use Becomes::{Aside, Modelled, Reported};
 
 /// A document with a mark in each object, where properties are inserted.

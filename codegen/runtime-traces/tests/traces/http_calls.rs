@@ -37,9 +37,11 @@ impl Provisioner for Handlers {
     async fn plan(&self, _: Call, _: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
         broken()
     }
+
     async fn apply(&self, _: Call, _: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
         broken()
     }
+
     async fn inspect(
         &self,
         _: Call,
@@ -47,6 +49,7 @@ impl Provisioner for Handlers {
     ) -> Result<InspectResponse, Failure<InspectError>> {
         broken()
     }
+
     async fn get_operation(
         &self,
         _: Call,

@@ -149,6 +149,7 @@ impl Seen {
             seen.0.insert(child.node);
         }
     }
+
     fn has(&self, child: Value<'_>) -> bool {
         self.0.contains(&child.node)
     }

@@ -88,6 +88,7 @@ impl JsonType {
             _ => false,
         }
     }
+
     fn name(self) -> &'static str {
         match self {
             Self::Null => "null",

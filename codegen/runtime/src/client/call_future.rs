@@ -217,6 +217,7 @@ impl fmt::Display for CallName {
 
 impl<R: Read, E: Read> Future for CallFuture<'_, R, E> {
     type Output = Result<R, CallError<E>>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let client = self.call.client;
         self.call.poll(context).map(|outcome| decode(outcome, client.mode()))

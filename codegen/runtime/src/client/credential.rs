@@ -54,6 +54,7 @@ impl Credential {
     pub fn bearer(token: impl Into<TokenSource>) -> Self {
         Self::http("Bearer", token)
     }
+
     /// Like [`bearer`](Self::bearer), with the defaults for tokens from an authorization server.
     #[doc(hidden)]
     pub fn oauth2(token: impl Into<TokenSource>, flows: OAuth2Flows) -> Self {
@@ -62,6 +63,7 @@ impl Credential {
             fixed => Self(fixed),
         }
     }
+
     /// `Authorization: Basic ...`
     pub fn basic(user: &str, password: &str) -> Self {
         Self::http(
@@ -69,10 +71,12 @@ impl Credential {
             base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}")),
         )
     }
+
     /// `Authorization` with another scheme.
     pub fn http(scheme: &str, value: impl Into<TokenSource>) -> Self {
         Self::in_header(AUTHORIZATION, format!("{scheme} "), value.into())
     }
+
     /// An API key in a header field.
     ///
     /// # Panics
@@ -82,10 +86,12 @@ impl Credential {
         let name = HeaderName::from_bytes(name.as_bytes()).expect("contracts name header fields");
         Self::in_header(name, String::new(), value.into())
     }
+
     /// An API key in the query.
     pub fn query(name: &str, value: impl Into<String>) -> Self {
         Self(Kind::Query(name.to_owned(), encoded(&value.into(), Keep::Unreserved)))
     }
+
     /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not
     /// allow, such as `;`. Then it is percent-encoded.
     pub fn cookie(name: &str, value: impl Into<String>) -> Self {
@@ -94,6 +100,7 @@ impl Credential {
             if value.bytes().all(is_cookie_octet) { value } else { encoded(&value, Keep::Cookie) };
         Self(Kind::Cookie(name.to_owned(), value))
     }
+
     /// A client certificate, which the transport presents.
     pub fn mutual_tls() -> Self {
         Self(Kind::Transport)
@@ -178,6 +185,7 @@ impl Inner {
         }
         self.credentials.insert(scheme, credential);
     }
+
     pub(super) fn set_options(&mut self, options: ClientOptions) {
         self.credentials.remove(WITHOUT_SCHEME);
         if let Some(credential) = &options.credential {
@@ -217,6 +225,7 @@ impl RenewableHeader {
     pub(super) fn discard(&self) {
         self.tokens.discard(&self.sent);
     }
+
     /// Sets the header field of a request.
     pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Failure> {
         self.sent = self.tokens.token().await.map_err(Failure::Transport)?;

@@ -97,6 +97,7 @@ impl RawResponse {
 
 impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
     type Output = Result<Reply<R>, DetailedError<E>>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let idempotence = self.idempotence;
         let call = &mut self.future.call;
@@ -150,18 +151,22 @@ impl<R> Reply<R> {
     pub fn status(&self) -> StatusCode {
         self.response.status
     }
+
     /// All header fields, also those that the contract does not document.
     pub fn headers(&self) -> &HeaderMap {
         &self.response.headers
     }
+
     /// The body as it arrived. It is empty if the value has the body as a stream.
     pub fn body(&self) -> &Bytes {
         &self.response.body
     }
+
     /// The decoded response.
     pub fn value(&self) -> &R {
         &self.value
     }
+
     /// Returns the decoded response, and drops the rest.
     pub fn into_value(self) -> R {
         self.value
@@ -173,26 +178,32 @@ impl<E> DetailedError<E> {
     pub fn error(&self) -> &CallError<E> {
         &self.0.error
     }
+
     /// Returns the [error](Self::error), and drops the rest.
     pub fn into_error(self) -> CallError<E> {
         self.0.error
     }
+
     /// The problem, if the response is one that the operation documents.
     pub fn problem(&self) -> Option<&E> {
         if let CallError::Problem(problem) = &self.0.error { Some(problem) } else { None }
     }
+
     /// The status code; `None` if the last attempt got no complete response.
     pub fn status(&self) -> Option<StatusCode> {
         self.0.response.as_ref().map(|response| response.status)
     }
+
     /// All header fields of the response, also those that the contract does not document.
     pub fn headers(&self) -> Option<&HeaderMap> {
         self.0.response.as_ref().map(|response| &response.headers)
     }
+
     /// The body of the response as it arrived. It is empty if the problem has the body as a stream.
     pub fn body(&self) -> Option<&Bytes> {
         self.0.response.as_ref().map(|response| &response.body)
     }
+
     /// The explanation in a response with a status of 400 or more, whether the contract documents
     /// it or not.
     ///
@@ -204,10 +215,12 @@ impl<E> DetailedError<E> {
             self.0.response.as_ref().filter(|response| response.status.as_u16() >= 400)?;
         server_message(&response.headers, &response.body, self.0.secret_properties)
     }
+
     /// The advice on what to do next.
     pub fn verdict(&self) -> Verdict {
         self.0.verdict
     }
+
     /// Returns true if it is certain that no attempt had an effect. Each was not sent, got a
     /// problem with `effect: none`, or was refused with a status of the class 4xx other than 408
     /// and 499, for which the contract states no effect.

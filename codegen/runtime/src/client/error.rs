@@ -88,10 +88,12 @@ impl TransportError {
     pub fn new(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Failed(error.into())
     }
+
     /// Wraps an error that occurred before any part of the request left this process.
     pub fn not_sent(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::new(NotSent(error.into()))
     }
+
     /// Returns true only if the request certainly did not reach the server, so that it is safe to
     /// send it again. Otherwise the outcome is unknown.
     pub fn is_not_sent(&self) -> bool {
@@ -101,6 +103,7 @@ impl TransportError {
             Self::TimedOut | Self::Body(_) => false,
         }
     }
+
     /// Explains a fault in the settings of the transport, which every further attempt would have
     /// too.
     pub(super) fn misconfiguration(&self) -> Option<&str> {
@@ -122,6 +125,7 @@ impl fmt::Display for NotSent {
         self.0.fmt(f)
     }
 }
+
 impl Error for NotSent {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         self.0.source()
@@ -133,6 +137,7 @@ impl Error for NotSent {
 fn is_connect(error: &(dyn Error + 'static)) -> bool {
     error.downcast_ref::<reqwest::Error>().is_some_and(super::reqwest::is_not_sent)
 }
+
 #[cfg(not(feature = "reqwest-no-tls"))]
 fn is_connect(_: &(dyn Error + 'static)) -> bool {
     false
@@ -154,6 +159,7 @@ impl<E> CallError<E> {
             Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) => false,
         }
     }
+
     /// Returns true unless this error proves that the server has not done what was requested.
     ///
     /// No response proves that: a problem can be the 504 of a gateway, or the 404 for a repeated
@@ -192,6 +198,7 @@ impl fmt::Display for TransportError {
         })
     }
 }
+
 impl Error for TransportError {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
@@ -211,6 +218,7 @@ impl fmt::Debug for UndocumentedResponse {
             .finish()
     }
 }
+
 impl fmt::Display for UndocumentedResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the contract does not document the response {}", self.status)?;
@@ -227,6 +235,7 @@ impl fmt::Display for UndocumentedResponse {
         }
     }
 }
+
 impl Error for UndocumentedResponse {}
 
 /// The code in a body, under one of the names that contracts give it.
@@ -256,6 +265,7 @@ impl fmt::Debug for DecodeFailure {
             .finish()
     }
 }
+
 impl fmt::Display for DecodeFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
@@ -266,6 +276,7 @@ impl fmt::Display for DecodeFailure {
         )
     }
 }
+
 impl Error for DecodeFailure {}
 
 impl<E: fmt::Display> fmt::Display for CallError<E> {
@@ -279,6 +290,7 @@ impl<E: fmt::Display> fmt::Display for CallError<E> {
         }
     }
 }
+
 impl<E: fmt::Display + fmt::Debug> Error for CallError<E> {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
@@ -312,6 +324,7 @@ impl<E: fmt::Display, P: fmt::Display> fmt::Display for WaitError<E, P> {
         }
     }
 }
+
 impl<E, P> Error for WaitError<E, P>
 where
     E: fmt::Display + fmt::Debug,

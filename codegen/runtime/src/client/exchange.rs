@@ -48,6 +48,7 @@ impl<'c> Exchange<'c> {
 
 impl Future for Exchange<'_> {
     type Output = Result<Incoming, Failure>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let this = &mut *self;
         loop {
@@ -113,6 +114,7 @@ impl<'c> Timed<'c> {
 
 impl Future for Timed<'_> {
     type Output = Result<Incoming, Failure>;
+
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let mut this = self.project();
         if this.over.is_none() {

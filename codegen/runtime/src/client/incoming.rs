@@ -52,6 +52,7 @@ impl Head {
         let is_json = headers.get(CONTENT_TYPE).is_some_and(|media_type| media_type == JSON);
         Self { status, headers, is_json }
     }
+
     pub(super) fn media_type(&self) -> Option<&str> {
         if self.is_json { Some(JSON) } else { field_text(self.headers.get(CONTENT_TYPE)?) }
     }
@@ -76,6 +77,7 @@ impl<E> From<Failure> for CallError<E> {
         }
     }
 }
+
 impl From<BodyError> for Failure {
     fn from(error: BodyError) -> Self {
         Self::Transport(TransportError::Body(error))
@@ -117,10 +119,12 @@ impl ExpectedResponses {
             tolerated: mode.is_tolerant().then_some(types),
         }
     }
+
     /// Whether any problem allows a retry.
     pub(super) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
     }
+
     /// The responses that cover a status, in the order of the contract.
     pub(super) fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
         let side = move |side, list: &'static [ResponseSpec]| {
@@ -216,6 +220,7 @@ impl Awaited {
             Err(sentence) => Err(undecoded(head, vec![format!("the body {sentence}")], None, body)),
         }
     }
+
     /// The first response with the code and the media type that were received.
     fn chosen(&self, body: &Bytes) -> Option<(Candidate, usize)> {
         let mut candidates: Vec<_> = self.expected.covering(self.head.status.as_u16()).collect();
@@ -301,6 +306,7 @@ impl Incoming {
             }
         }
     }
+
     /// Puts the status and the header fields back to the body.
     fn keep_whole(&mut self) {
         let mut response = http::Response::new(self.message.received.stream().unwrap_or_default());
@@ -308,6 +314,7 @@ impl Incoming {
         *response.headers_mut() = std::mem::take(&mut self.head.headers);
         self.message.received = Received::Passed(Mutex::new(Some(Box::new(response))));
     }
+
     fn failure(self, faults: Faults, advice: Option<&str>) -> Failure {
         let mut sentences = faults.sentences(self.spec.fields);
         if sentences.is_empty() {
@@ -316,6 +323,7 @@ impl Incoming {
         sentences.extend(advice.map(str::to_owned));
         undecoded(self.head, sentences, faults.content, self.body)
     }
+
     /// The retry policy, if the response is a problem with one.
     pub(super) fn retry(&self) -> Option<Retry> {
         self.spec.retry.filter(|_| self.side == Side::Problem)

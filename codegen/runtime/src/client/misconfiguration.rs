@@ -14,6 +14,7 @@ impl fmt::Display for InvalidBase {
         f.write_str(&self.0)
     }
 }
+
 impl Error for InvalidBase {}
 
 pub(super) fn invalid_base(sentence: &str) -> TransportFuture<'static> {

@@ -116,38 +116,45 @@ impl Client {
             routes: Vec::new(),
         }))
     }
+
     /// Sets the name of the contract, for errors and spans.
     #[must_use]
     pub fn named(self, contract: &'static str) -> Self {
         self.change(|inner| inner.contract = Some(contract))
     }
+
     /// Declares operations [idempotent](CallFuture::idempotent), by the names of their request
     /// types.
     #[must_use]
     pub fn with_idempotent_requests(self, names: &'static [&'static str]) -> Self {
         self.change(|inner| inner.idempotent_requests = names)
     }
+
     /// Names the properties that the contract marks as secret. The
     /// [message](DetailedError::server_message) of an error is never taken from them.
     #[must_use]
     pub fn with_secret_properties(self, names: &'static [&'static str]) -> Self {
         self.change(|inner| inner.secret_properties = names)
     }
+
     /// Makes the client tolerant, unless its [options](ClientOptions::tolerance) state otherwise.
     #[must_use]
     pub fn tolerant(self) -> Self {
         self.change(|inner| inner.generated_mode = Mode::Tolerant)
     }
+
     /// Replaces all options, also those of an earlier call of this method.
     #[must_use]
     pub fn with_options(self, options: ClientOptions) -> Self {
         self.change(|inner| inner.set_options(options))
     }
+
     /// Sets the credential for a security scheme.
     #[must_use]
     pub fn with_credential(self, scheme: &'static str, credential: Credential) -> Self {
         self.change(|inner| inner.set_credential(scheme, credential))
     }
+
     fn mode(&self) -> Mode {
         match self.0.options.tolerance {
             Tolerance::AsGenerated => self.0.generated_mode,
@@ -155,6 +162,7 @@ impl Client {
             Tolerance::Tolerant => Mode::Tolerant,
         }
     }
+
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
         let mut inner = Arc::unwrap_or_clone(self.0);
         change(&mut inner);

@@ -83,6 +83,7 @@ impl Outgoing {
         *request.headers_mut() = self.headers;
         request
     }
+
     /// A copy of the request, for retries.
     pub(super) fn request(&self) -> http::Request<Body> {
         let payload = match &self.payload {
@@ -95,6 +96,7 @@ impl Outgoing {
         let headers = self.headers.clone();
         Self { method, uri, headers, payload, tokens: Vec::new() }.into_request()
     }
+
     pub(super) fn set_header(&mut self, name: HeaderName, value: HeaderValue) {
         // a credential that is set for one call replaces that of the client
         self.tokens.retain(|token| token.name != name);
@@ -107,9 +109,11 @@ impl Outgoing {
             self.headers.extend(fields);
         }
     }
+
     pub(super) fn has_renewable_tokens(&self) -> bool {
         !self.tokens.is_empty()
     }
+
     /// Sets the header fields with renewable tokens.
     pub(super) async fn set_tokens(&mut self) -> Result<(), Failure> {
         for token in &mut self.tokens {
@@ -117,17 +121,21 @@ impl Outgoing {
         }
         Ok(())
     }
+
     /// Discards the renewable tokens of the previous attempt, for all calls that share them.
     pub(super) fn discard_tokens(&self) {
         self.tokens.iter().for_each(RenewableHeader::discard);
     }
+
     /// Whether the request can be sent again, which streams cannot.
     pub(super) fn is_repeatable(&self) -> bool {
         !matches!(self.payload, Payload::Stream(_))
     }
+
     pub(super) fn method(&self) -> &Method {
         &self.method
     }
+
     pub(super) fn has_idempotency_key(&self) -> bool {
         self.headers.get(super::idempotency_key::NAME).is_some_and(|key| !key.is_empty())
     }

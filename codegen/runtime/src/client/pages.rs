@@ -109,6 +109,7 @@ where
     E: Response + Read,
 {
     type Item = Result<I, CallError<E>>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = &mut *self;
         loop {

@@ -20,6 +20,7 @@ pub(super) type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, BoxErr
 /// Requests new tokens.
 pub(super) trait Renew: Send + Sync {
     fn renew(&self) -> Renewal;
+
     /// Is called for each client that gets these tokens, with its transport and the flows in its
     /// document.
     fn attach(&self, _transport: &dyn Transport, _flows: OAuth2Flows) {}

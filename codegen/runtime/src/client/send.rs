@@ -210,9 +210,11 @@ impl Deadline {
     fn after(limit: Option<Duration>) -> Self {
         Self(limit.and_then(|limit| Instant::now().checked_add(limit)))
     }
+
     fn remaining(self) -> Option<Duration> {
         self.0.map(|end| end.saturating_duration_since(Instant::now()))
     }
+
     /// Shortens a timeout so that it ends at the deadline.
     fn cut(self, timeout: Option<Duration>) -> Option<Duration> {
         self.remaining().into_iter().chain(timeout).min()

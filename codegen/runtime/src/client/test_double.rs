@@ -62,6 +62,7 @@ impl TestDouble {
             crate::encode(body).into(),
         ));
     }
+
     /// Adds a value of the operation's response or error enum, with the status, header fields and
     /// body that a generated server would send. A streamed body can be sent only once.
     ///
@@ -84,14 +85,17 @@ impl TestDouble {
         };
         self.respond_with_http::<Q>(http_response(status, draft.take_headers(), body));
     }
+
     /// Adds any HTTP response, such as one with header fields that the contract does not document.
     pub fn respond_with_http<Q: Request>(&self, response: http::Response<impl Into<Body>>) {
         self.add::<Q>(Step::Response(Box::new(response.map(Into::into))));
     }
+
     /// Breaks the connection instead of sending a response.
     pub fn fail<Q: Request>(&self) {
         self.add::<Q>(Step::Failure);
     }
+
     /// The requests that an operation has received so far.
     pub fn requests<Q: Request>(&self) -> Vec<http::Request<Bytes>> {
         self.calls()
@@ -103,6 +107,7 @@ impl TestDouble {
     fn calls(&self) -> MutexGuard<'_, Vec<Calls>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
     fn add<Q: Request>(&self, step: Step) {
         let mut all = self.calls();
         match all.iter_mut().find(|calls| is_same(calls.spec, Q::SPEC)) {
@@ -112,6 +117,7 @@ impl TestDouble {
             }
         }
     }
+
     /// Keeps a request, and returns the next response of its operation.
     fn receive(
         &self,

@@ -25,6 +25,7 @@ impl AccessToken {
     pub fn new(token: impl Into<String>) -> Self {
         Self { text: token.into(), lifetime: None }
     }
+
     /// Sets the time from now after which the token is no longer valid. It is replaced shortly
     /// before.
     #[must_use]

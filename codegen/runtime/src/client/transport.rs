@@ -58,26 +58,33 @@ impl<T: Transport + ?Sized> Transport for Arc<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         (**self).send(request)
     }
+
     fn destination_of_url(&self, url: &str) -> Option<Destination> {
         (**self).destination_of_url(url)
     }
+
     fn base_url(&self) -> Option<http::Uri> {
         (**self).base_url()
     }
+
     fn may_send_again(&self) -> bool {
         (**self).may_send_again()
     }
 }
+
 impl<T: Transport + ?Sized> Transport for Box<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         (**self).send(request)
     }
+
     fn destination_of_url(&self, url: &str) -> Option<Destination> {
         (**self).destination_of_url(url)
     }
+
     fn base_url(&self) -> Option<http::Uri> {
         (**self).base_url()
     }
+
     fn may_send_again(&self) -> bool {
         (**self).may_send_again()
     }

@@ -134,6 +134,7 @@ where
     P: Response + Read,
 {
     type Output = Result<WaitOutcome<R, S>, WaitError<E, P>>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let this = &mut *self;
         loop {

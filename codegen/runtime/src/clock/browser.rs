@@ -44,6 +44,7 @@ impl Sleep {
     pub(crate) fn deadline(&self) -> Instant {
         self.deadline
     }
+
     pub(crate) fn reset(mut self: Pin<&mut Self>, deadline: Instant) {
         *self = Self { deadline, timer: None };
     }
@@ -51,6 +52,7 @@ impl Sleep {
 
 impl Future for Sleep {
     type Output = ();
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<()> {
         loop {
             let left = self.deadline.saturating_duration_since(Instant::now());

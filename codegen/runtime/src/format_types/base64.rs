@@ -15,16 +15,19 @@ impl Base64 {
         STANDARD.decode(text).ok().map(Self)
     }
 }
+
 impl From<Vec<u8>> for Base64 {
     fn from(bytes: Vec<u8>) -> Self {
         Self(bytes)
     }
 }
+
 impl AsRef<[u8]> for Base64 {
     fn as_ref(&self) -> &[u8] {
         &self.0
     }
 }
+
 impl Decode for Base64 {
     fn decode(value: Value<'_>) -> Option<Self> {
         if value.is_tolerant() && value.is_tolerated_null() {
@@ -36,11 +39,13 @@ impl Decode for Base64 {
         })
     }
 }
+
 impl Encode for Base64 {
     fn encode(&self, w: &mut Writer) {
         w.string(&STANDARD.encode(&self.0));
     }
 }
+
 impl std::fmt::Display for Base64 {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&STANDARD.encode(&self.0))

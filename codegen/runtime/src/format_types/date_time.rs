@@ -34,27 +34,33 @@ impl DateTime {
     fn parse(text: &str) -> Option<Self> {
         parse_date_time(text).map(|instant| Self { text: text.into(), instant })
     }
+
     fn parse_tolerantly(text: &str) -> Option<Self> {
         Timestamp::parse(text)
             .map(|timestamp| Self { text: text.into(), instant: timestamp.instant })
     }
+
     /// The current time of the system clock.
     pub fn now() -> Self {
         Self::try_from(crate::clock::system_time()).unwrap_or_else(|_| Self::of(0, 0))
     }
+
     /// The string as it was received or written.
     pub fn as_str(&self) -> &str {
         self.text.as_str()
     }
+
     /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without,
     /// which then counts as UTC in conversions and comparisons.
     pub fn has_offset(&self) -> bool {
         Timestamp::parse(self.as_str()).is_none_or(|timestamp| timestamp.has_offset)
     }
+
     /// Whole seconds since 1970-01-01T00:00:00Z.
     pub fn unix_seconds(&self) -> i64 {
         self.instant.0
     }
+
     fn of(seconds: i64, nanoseconds: u32) -> Self {
         let (year, month, day) = date_from_days(seconds.div_euclid(86400));
         let time = seconds.rem_euclid(86400);
@@ -93,6 +99,7 @@ fn digit(number: i64) -> char {
 
 impl TryFrom<SystemTime> for DateTime {
     type Error = Invalid;
+
     /// Fails outside of the years 0 to 9999, which RFC 3339 cannot represent.
     fn try_from(time: SystemTime) -> Result<Self, Invalid> {
         let range = -62_167_219_200..=253_402_300_799;
@@ -128,17 +135,20 @@ impl PartialEq for DateTime {
         self.instant == other.instant
     }
 }
+
 impl Eq for DateTime {}
 impl PartialOrd for DateTime {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
+
 impl Ord for DateTime {
     fn cmp(&self, other: &Self) -> Ordering {
         self.instant.cmp(&other.instant)
     }
 }
+
 impl Hash for DateTime {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.instant.hash(state);

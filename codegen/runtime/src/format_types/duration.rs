@@ -17,6 +17,7 @@ impl Duration {
     pub fn to_std(&self) -> Option<std::time::Duration> {
         super::spellings::duration(&self.0)
     }
+
     /// Creates a duration of whole seconds. The format has no fractions.
     pub fn from_secs(seconds: u64) -> Self {
         Self(format!("PT{seconds}S").into())

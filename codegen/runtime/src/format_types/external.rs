@@ -16,6 +16,7 @@ impl Decode for Uuid {
         parse_uuid(&text).or_else(|| value.respelled(Format::Uuid, || Uuid::try_parse(&text).ok()))
     }
 }
+
 impl Encode for Uuid {
     fn encode(&self, w: &mut Writer) {
         w.string(self.as_hyphenated().encode_lower(&mut Uuid::encode_buffer()));
@@ -37,5 +38,6 @@ macro_rules! address {
         }
     };
 }
+
 address!(Ipv4Addr, Format::Ipv4, super::spellings::ipv4);
 address!(Ipv6Addr, Format::Ipv6, super::spellings::ipv6);

@@ -95,4 +95,5 @@ macro_rules! string_traits {
         }
     };
 }
+
 use {string_traits, validated_string};

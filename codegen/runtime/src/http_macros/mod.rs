@@ -21,6 +21,7 @@ mod responses;
 macro_rules! __on_server {
     ($($item:tt)*) => { $($item)* };
 }
+
 #[cfg(not(feature = "server"))]
 #[doc(hidden)]
 #[macro_export]
@@ -39,6 +40,7 @@ macro_rules! __on_server {
 macro_rules! __inline_without_server {
     ($($function:tt)*) => { #[inline] $($function)* };
 }
+
 #[cfg(feature = "server")]
 #[doc(hidden)]
 #[macro_export]
@@ -64,6 +66,7 @@ macro_rules! problem_bodies {
 macro_rules! __on_client {
     ($($item:tt)*) => { $($item)* };
 }
+
 #[cfg(not(feature = "client"))]
 #[doc(hidden)]
 #[macro_export]
@@ -78,6 +81,7 @@ macro_rules! __on_client {
 macro_rules! __with_serde {
     ($($item:tt)*) => { $($item)* };
 }
+
 #[cfg(not(feature = "serde"))]
 #[doc(hidden)]
 #[macro_export]

@@ -13,6 +13,7 @@ impl KeySet {
     fn bits(positions: Range<u32>) -> u64 {
         1_u64.unbounded_shl(positions.end).wrapping_sub(1_u64.unbounded_shl(positions.start))
     }
+
     #[inline]
     pub(super) fn insert(&mut self, positions: Range<u32>) {
         self.first |= Self::bits(positions.clone());
@@ -20,6 +21,7 @@ impl KeySet {
             self.insert_further(positions.start.max(64)..positions.end);
         }
     }
+
     #[cold]
     fn insert_further(&mut self, positions: Range<u32>) {
         self.further.resize(self.further.len().max(positions.end as usize / 64), 0);
@@ -29,6 +31,7 @@ impl KeySet {
             }
         }
     }
+
     pub(super) fn contains(&self, position: u32) -> bool {
         let word = if position < 64 {
             Some(&self.first)
@@ -37,6 +40,7 @@ impl KeySet {
         };
         word.is_some_and(|word| word >> (position % 64) & 1 == 1)
     }
+
     /// Whether the set and `others` together have all positions below `count`.
     pub(super) fn is_complete_with(&self, others: Range<u32>, count: u32) -> bool {
         self.first | Self::bits(others.clone()) == Self::bits(0..count)

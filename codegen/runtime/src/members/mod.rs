@@ -231,10 +231,12 @@ impl<'t> Members<'t> {
     pub fn open(&self) -> bool {
         self.ends(true)
     }
+
     /// Ends an object that allows no undeclared properties.
     pub fn closed(&self) -> bool {
         self.ends(false)
     }
+
     fn ends(&self, open: bool) -> bool {
         if !self.is_all_read() {
             self.look_over(open || self.object.is_tolerant());

@@ -115,6 +115,7 @@ impl Layout {
             ..Self::without_names(parameters)
         }
     }
+
     fn without_names(parameters: &'static [Parameter]) -> Self {
         let has = |place| parameters.iter().any(|parameter| parameter.place == place);
         Self {
@@ -135,6 +136,7 @@ impl Fields {
     pub(crate) fn none() -> Self {
         Self::default()
     }
+
     /// An empty array to which parameters are added in order.
     pub(crate) fn with(parameters: Cow<'static, [Parameter]>) -> Self {
         let mut text = String::with_capacity(96);
@@ -142,6 +144,7 @@ impl Fields {
         let states = Vec::with_capacity(parameters.len());
         Self { parameters, text, states, ..Self::default() }
     }
+
     /// Reads the parameters of a request, or the header fields of a response.
     pub(crate) fn read(parameters: &'static [Parameter], sources: &Sources<'_>) -> Self {
         if !has_parameters(parameters) {
@@ -151,6 +154,7 @@ impl Fields {
             |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
         Self::read_with(&Layout::without_names(parameters), &path, sources.query, sources.headers)
     }
+
     /// Like [`read`](Self::read), with a function that returns path parameters by name.
     pub(crate) fn read_with<'s>(
         layout: &Layout,
@@ -192,10 +196,12 @@ impl Fields {
         fields.close();
         fields
     }
+
     /// Closes the JSON array.
     pub(crate) fn close(&mut self) {
         self.text.push(']');
     }
+
     /// Adds the next parameter; `write` appends its JSON.
     pub(crate) fn push(&mut self, write: impl FnOnce(&mut String) -> Found) {
         let before = self.text.len();
@@ -216,6 +222,7 @@ impl Fields {
         }
         self.states.push((state, start..self.text.len().max(start)));
     }
+
     /// Adds a parameter that consists of bytes.
     pub(crate) fn push_bytes(&mut self, bodies: Vec<Body>) {
         let state = if bodies.is_empty() { State::Absent } else { State::Bytes };
@@ -224,6 +231,7 @@ impl Fields {
         mine.extend(bodies.into_iter().map(|body| (index, body)));
         self.states.push((state, 0..0));
     }
+
     fn fault(&mut self, message: &str) {
         let index = self.states.len();
         let message = message.to_owned();
@@ -234,15 +242,18 @@ impl Fields {
             kind: ViolationKind::Constraint,
         });
     }
+
     pub(crate) fn state(&self, index: usize) -> State {
         self.states.get(index).map_or(State::Absent, |(state, _)| *state)
     }
+
     /// The JSON of one parameter.
     #[cfg(feature = "cursors")]
     pub(crate) fn json(&self, index: usize) -> Option<&str> {
         let (state, range) = self.states.get(index)?;
         if *state == State::Value { self.text.get(range.clone()) } else { None }
     }
+
     /// Replaces a cursor by the position that it contained.
     #[cfg(feature = "cursors")]
     pub(crate) fn open(&mut self, index: usize, position: &str) {
@@ -257,6 +268,7 @@ impl Fields {
             }
         }
     }
+
     /// The nodes of the array; `None` if no parameter was sent.
     pub(crate) fn scan(&self) -> Option<Scanned<'_>> {
         let present =
@@ -265,6 +277,7 @@ impl Fields {
         let scalars = Scanned::of_scalars(&self.text, present.map(|(_, range)| range.clone()));
         scalars.or_else(|| Scanned::new(self.text.as_bytes()).ok())
     }
+
     /// Assigns the faults that decoding found to their parameters.
     pub(crate) fn faults_of(&self, invalid: &Invalid) -> Vec<FieldFault> {
         let standing: Vec<usize> = (0..self.states.len())

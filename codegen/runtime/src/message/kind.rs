@@ -45,10 +45,12 @@ impl Kind {
         let found = named.iter().find(|(member, _)| *member == name).map(|(_, kind)| *kind);
         found.or(rest.copied()).unwrap_or(Self::Text)
     }
+
     /// Whether an object declares this property.
     pub(crate) fn names(&self, name: &str) -> bool {
         self.object().is_some_and(|(named, _)| named.iter().any(|(member, _)| *member == name))
     }
+
     /// Whether it is always sent as a single text.
     pub(crate) fn is_scalar(&self) -> bool {
         match self {
@@ -57,15 +59,18 @@ impl Kind {
             _ => true,
         }
     }
+
     fn alternatives(&self) -> &[Kind] {
         if let Self::Either(kinds) = self { kinds } else { std::slice::from_ref(self) }
     }
+
     /// The kind of the items, if it can be an array.
     pub(crate) fn items(&self) -> Option<&'static Kind> {
         self.alternatives()
             .iter()
             .find_map(|kind| if let Self::Array(items) = kind { Some(*items) } else { None })
     }
+
     /// The kind of the items of the first array alternative that matches all texts.
     pub(crate) fn items_of<'t>(
         &self,
@@ -80,6 +85,7 @@ impl Kind {
         let Some(second) = items.next() else { return Some(first) };
         Some([first, second].into_iter().chain(items).find(|items| fits(items)).unwrap_or(first))
     }
+
     /// The properties, if it can be an object.
     pub(crate) fn object(&self) -> Option<Members> {
         let members = |kind: &Self| {
@@ -87,6 +93,7 @@ impl Kind {
         };
         self.alternatives().iter().find_map(members)
     }
+
     /// Whether the text is a plain value of this kind, rather than a list with one item.
     pub(crate) fn takes(&self, text: &str) -> bool {
         match self {
@@ -106,6 +113,7 @@ impl Kind {
     pub(crate) fn push(self, out: &mut String, text: &str) {
         if self.is_unquoted(text) { out.push_str(text) } else { push_quoted(out, text) }
     }
+
     /// Whether a text is its own JSON.
     pub(super) fn is_unquoted(&self, text: &str) -> bool {
         match self {

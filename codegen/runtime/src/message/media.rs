@@ -36,21 +36,25 @@ impl Format {
     pub const fn text() -> Self {
         Self::Text(super::Kind::Text)
     }
+
     /// Changes text content to an integer.
     #[must_use]
     pub const fn whole(self) -> Self {
         Self::Text(super::Kind::Whole)
     }
+
     /// Changes text content to a number or boolean.
     #[must_use]
     pub const fn bare(self) -> Self {
         Self::Text(super::Kind::Bare)
     }
+
     /// Changes text content to a string, number, boolean or null.
     #[must_use]
     pub const fn guess(self) -> Self {
         Self::Text(super::Kind::Guess)
     }
+
     /// Whether no bytes are a value of this format. Otherwise they mean that there is no body.
     pub(crate) fn has_empty_value(&self) -> bool {
         match self {
@@ -61,6 +65,7 @@ impl Format {
             Self::Form(_) | Self::Bytes | Self::Events { .. } | Self::Lines | Self::Empty => true,
         }
     }
+
     /// Whether the content is passed on while it is still arriving.
     pub(crate) fn is_streamed(&self) -> bool {
         matches!(self, Self::Bytes | Self::Events { .. } | Self::Lines)
@@ -81,6 +86,7 @@ impl Media {
     pub const fn new(media_type: &'static str, format: Format) -> Self {
         Self { media_type, format }
     }
+
     /// The media type to send. A wildcard is replaced by a concrete type.
     pub(crate) fn written(&self) -> &'static str {
         if !self.media_type.contains('*') || !essence(self.media_type).contains('*') {

@@ -37,6 +37,7 @@ impl Place {
             Self::Status => "status",
         }
     }
+
     /// The first segment of JSON pointers to it.
     #[cfg(feature = "server")]
     pub(crate) fn step(self) -> &'static str {
@@ -129,40 +130,49 @@ impl Parameter {
             any_method,
         }
     }
+
     /// A path parameter in the style `simple`.
     pub const fn path(name: &'static str) -> Self {
         Self::new(Place::Path, name, Style::Simple, false)
     }
+
     /// A query parameter in the style `form`, exploded.
     pub const fn query(name: &'static str) -> Self {
         Self::new(Place::Query, name, Style::Form, true)
     }
+
     /// A header field in the style `simple`.
     pub const fn header(name: &'static str) -> Self {
         Self::new(Place::Header, name, Style::Simple, false)
     }
+
     /// A cookie in the style `form`, exploded.
     pub const fn cookie(name: &'static str) -> Self {
         Self::new(Place::Cookie, name, Style::Form, true)
     }
+
     /// A field of a form in the style `form`, exploded.
     pub const fn field(name: &'static str) -> Self {
         Self::new(Place::Field, name, Style::Form, true)
     }
+
     /// The properties of a form that no other field describes. Without this entry they are read as
     /// text.
     pub const fn others(members: &'static Kind) -> Self {
         Self::field("").object(&[], Some(members))
     }
+
     /// The entry for undescribed properties among these fields.
     pub(crate) fn others_of(fields: &[Self]) -> &Self {
         const TEXTS: &Parameter = &Parameter::others(&Kind::Text);
         fields.iter().find(|field| field.is_others()).unwrap_or(TEXTS)
     }
+
     /// Whether this is the entry for undescribed properties.
     pub(crate) fn is_others(&self) -> bool {
         self.place == Place::Field && self.name.is_empty()
     }
+
     pub(crate) const fn part(name: &'static str) -> Self {
         Self::new(Place::Part, name, Style::Form, true)
     }
@@ -172,19 +182,23 @@ impl Parameter {
     /// The whole response of a pass-through operation.
     pub const PASSED: Self =
         Self { is_passed: true, ..Self::body(&[Media::new("*/*", Format::Bytes)]) };
+
     /// The body, with one of these media types.
     pub const fn body(media: &'static [Media]) -> Self {
         Self { media, ..Self::new(Place::Body, "", Style::Simple, false) }
     }
+
     /// The status code of a response.
     pub const fn status() -> Self {
         Self::new(Place::Status, "", Style::Simple, false)
     }
+
     /// Marks the field as required.
     #[must_use]
     pub const fn required(self) -> Self {
         Self { required: true, ..self }
     }
+
     /// Marks the field as optional.
     #[must_use]
     pub const fn optional(self) -> Self {
@@ -196,26 +210,31 @@ impl Parameter {
     pub const fn kind(self, kind: Kind) -> Self {
         Self { kind, ..self }
     }
+
     /// Interprets the text as an integer.
     #[must_use]
     pub const fn whole(self) -> Self {
         self.kind(Kind::Whole)
     }
+
     /// Interprets the text as a number or boolean.
     #[must_use]
     pub const fn bare(self) -> Self {
         self.kind(Kind::Bare)
     }
+
     /// Interprets the text as a string, number, boolean or null.
     #[must_use]
     pub const fn guess(self) -> Self {
         self.kind(Kind::Guess)
     }
+
     /// Interprets the text as an array.
     #[must_use]
     pub const fn array(self, items: &'static Kind) -> Self {
         self.kind(Kind::Array(items))
     }
+
     /// Interprets the text as an object with these properties; `rest` is the kind of undeclared
     /// properties.
     #[must_use]
@@ -226,45 +245,54 @@ impl Parameter {
     ) -> Self {
         self.kind(Kind::Object(members, rest))
     }
+
     /// Interprets the text as one of several kinds, depending on the form in which the value was
     /// sent.
     #[must_use]
     pub const fn either(self, kinds: &'static [Kind]) -> Self {
         self.kind(Kind::Either(kinds))
     }
+
     const fn style(self, style: Style) -> Self {
         Self { style, ..self }
     }
+
     /// Sets `explode: false`.
     #[must_use]
     pub const fn flat(self) -> Self {
         Self { explode: false, ..self }
     }
+
     /// Sets `explode: true`.
     #[must_use]
     pub const fn exploded(self) -> Self {
         Self { explode: true, ..self }
     }
+
     /// Sets `style: label`.
     #[must_use]
     pub const fn label(self) -> Self {
         self.style(Style::Label)
     }
+
     /// Sets `style: matrix`.
     #[must_use]
     pub const fn matrix(self) -> Self {
         self.style(Style::Matrix)
     }
+
     /// Sets `style: spaceDelimited`, not exploded.
     #[must_use]
     pub const fn spaces(self) -> Self {
         self.style(Style::Spaces).flat()
     }
+
     /// Sets `style: pipeDelimited`, not exploded.
     #[must_use]
     pub const fn pipes(self) -> Self {
         self.style(Style::Pipes).flat()
     }
+
     /// Sets `style: deepObject`.
     ///
     /// Properties are written in brackets after the name, up to 16 levels deep: `dob[day]=1`. List
@@ -276,44 +304,52 @@ impl Parameter {
     pub const fn deep(self) -> Self {
         self.style(Style::Deep)
     }
+
     /// Sets `style: cookie`, which is `form` without percent-encoding. Values that a cookie cannot
     /// hold are not sent.
     #[must_use]
     pub const fn verbatim(self) -> Self {
         Self { is_verbatim: true, ..self }
     }
+
     /// Sets `content`: one text of this media type. Anything except JSON is used as it is.
     #[must_use]
     pub const fn content(self, media_type: &'static str) -> Self {
         if super::media::is_json(media_type) { self.style(Style::Json) } else { self }
     }
+
     /// Sets `allowReserved`.
     #[must_use]
     pub const fn reserved(self) -> Self {
         Self { reserved: true, ..self }
     }
+
     /// Sets `allowEmptyValue`.
     #[must_use]
     pub const fn empty(self) -> Self {
         Self { empty: true, ..self }
     }
+
     /// Reads the empty text in a form as absent, because the format or the enumeration of the
     /// string excludes it.
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
     }
+
     /// Hides the value in `Debug` output.
     #[must_use]
     pub const fn secret(self) -> Self {
         Self { secret: true, ..self }
     }
+
     /// Makes the last path parameter the rest of the path, and its operation a pass-through
     /// operation.
     #[must_use]
     pub const fn rest(self) -> Self {
         Self { is_passed: true, ..self }
     }
+
     /// Gives all methods to the operation of this [`rest`](Self::rest).
     #[must_use]
     pub const fn any_method(self) -> Self {
@@ -324,20 +360,24 @@ impl Parameter {
     pub fn name(&self) -> &'static str {
         self.name
     }
+
     /// The location of the field.
     pub fn place(&self) -> Place {
         self.place
     }
+
     /// Whether it is the header `Set-Cookie`. Each cookie has a field of its own, because it can
     /// contain commas.
     pub(crate) fn is_set_cookie(&self) -> bool {
         self.place == Place::Header && self.name.eq_ignore_ascii_case("set-cookie")
     }
+
     /// Whether a pair with this name belongs to this parameter, judging by the contract only.
     pub(crate) fn owns(&self, name: &str) -> bool {
         let Some(behind) = name.strip_prefix(self.name) else { return false };
         behind.is_empty() || self.style == Style::Deep && behind.starts_with('[')
     }
+
     /// Whether a name without a value means that the parameter is absent.
     pub(crate) fn is_absent(&self, text: &str) -> bool {
         text.is_empty() && self.empty && (self.kind == Kind::Guess || !self.kind.takes(text))

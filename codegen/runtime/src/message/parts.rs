@@ -27,37 +27,44 @@ impl PartRule {
     pub const fn new(name: &'static str, format: Format) -> Self {
         Self { name, format, repeated: false, is_never_empty: false, takes_lists: false }
     }
+
     /// Allows the part to occur several times.
     #[must_use]
     pub const fn repeated(self) -> Self {
         Self { repeated: true, ..self }
     }
+
     /// Reads the empty text as absent, because the format or the enumeration of the string excludes
     /// it.
     #[must_use]
     pub const fn never_empty(self) -> Self {
         Self { is_never_empty: true, ..self }
     }
+
     /// Reads a JSON array in a repeated part as several items, because an item cannot be an array.
     #[must_use]
     pub const fn or_list(self) -> Self {
         Self { takes_lists: true, ..self }
     }
+
     /// Interprets the text as an integer.
     #[must_use]
     pub const fn whole(self) -> Self {
         self.kind(Kind::Whole)
     }
+
     /// Interprets the text as a number or boolean.
     #[must_use]
     pub const fn bare(self) -> Self {
         self.kind(Kind::Bare)
     }
+
     /// Interprets the text as a string, number, boolean or null.
     #[must_use]
     pub const fn guess(self) -> Self {
         self.kind(Kind::Guess)
     }
+
     const fn kind(self, kind: Kind) -> Self {
         Self { format: Format::Text(kind), ..self }
     }
@@ -96,6 +103,7 @@ impl Raw {
     fn is_unchosen_file(&self) -> bool {
         self.file_name.as_deref() == Some("") && self.bytes.is_empty() && self.file.is_none()
     }
+
     /// Returns true if the part names the character set of the others.
     pub(crate) fn is_charset(&self) -> bool {
         self.name == charset::FIELD

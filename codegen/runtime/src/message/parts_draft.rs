@@ -45,6 +45,7 @@ impl PartsDraft {
         write(&mut draft);
         self.push(name, draft, None);
     }
+
     /// Adds a part that consists of bytes, such as a file.
     pub fn file(&mut self, name: &'static str, media_type: &'static str, body: &Body) {
         let mut draft = Draft::default();
@@ -110,6 +111,7 @@ struct Chain(VecDeque<Payload>);
 
 impl Stream for Chain {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             match self.0.front_mut() {

@@ -43,6 +43,7 @@ impl Faults {
     pub(crate) fn is_empty(&self) -> bool {
         self.fields.is_empty() && self.content.is_none()
     }
+
     /// A sentence for each fault of a message with these fields.
     pub(crate) fn sentences(&self, fields: &[Parameter]) -> Vec<String> {
         let sentence = |fault: &FieldFault| {
@@ -66,6 +67,7 @@ impl<'t> FieldReader<'t> {
     fn new(fields: &'t Fields, tape: Option<&'t Tape<'t>>) -> Self {
         Self { fields, tape, index: 0, node: 1, missing: Vec::new(), excuse: None }
     }
+
     fn next(&mut self) -> (State, Option<Value<'t>>) {
         self.excuse = None;
         let state = self.fields.state(self.index);
@@ -77,6 +79,7 @@ impl<'t> FieldReader<'t> {
         self.node = tape.after(self.node);
         (state, Some(value))
     }
+
     #[cold]
     fn missing(&mut self) {
         let index = self.index.saturating_sub(1);
@@ -88,6 +91,7 @@ impl<'t> FieldReader<'t> {
             kind: ViolationKind::Constraint,
         });
     }
+
     fn bodies(&mut self, mode: Mode) -> Vec<Body> {
         let index = self.index;
         self.index += 1;
@@ -110,6 +114,7 @@ impl<'t> Reader<'t> {
         }
         value
     }
+
     /// The next field, if it was sent. A tolerant client reads `null` and the empty text as absent,
     /// unless they are valid.
     pub fn optional(&mut self) -> Option<Value<'t>> {
@@ -121,30 +126,36 @@ impl<'t> Reader<'t> {
         }
         Some(value)
     }
+
     /// Whether the last field is a cursor that was unsealed.
     pub fn is_opened(&self) -> bool {
         self.fields.fields.state(self.fields.index.saturating_sub(1)) == State::Opened
     }
+
     /// The status code of the response.
     pub fn status(&mut self) -> Option<u16> {
         self.fields.index += 1;
         Some(self.message.status)
     }
+
     /// Whether the message matches the next variant of the enum.
     pub fn is_next_variant(&mut self) -> bool {
         let hit = self.variant == 0;
         self.variant = self.variant.wrapping_sub(1);
         hit
     }
+
     /// The content as JSON.
     pub fn content(&mut self) -> Option<Value<'t>> {
         self.fields.index += 1;
         self.content
     }
+
     /// The content, decoded as a named type.
     pub fn value<T: crate::Decode>(&mut self) -> Option<T> {
         T::decode(self.content()?)
     }
+
     /// The content as a stream of bytes.
     pub fn bytes(&mut self) -> Option<Body> {
         self.fields.index += 1;
@@ -154,6 +165,7 @@ impl<'t> Reader<'t> {
             (received, _) => received.stream(),
         }
     }
+
     /// The whole response of a pass-through operation. It can only be taken once.
     pub fn passed(&mut self) -> Option<PassedResponse> {
         let Received::Passed(response) = &self.message.received else { return None };
@@ -163,6 +175,7 @@ impl<'t> Reader<'t> {
             .take()
             .map(|response| *response)
     }
+
     /// The content as server-sent events.
     pub fn events<T: 'static>(
         &mut self,
@@ -171,6 +184,7 @@ impl<'t> Reader<'t> {
     ) -> Option<Events<T>> {
         self.framed_events(if plain { Framing::json().plain() } else { Framing::json() }, read)
     }
+
     /// The content as server-sent events with any framing.
     pub fn framed_events<T: 'static>(
         &mut self,
@@ -179,10 +193,12 @@ impl<'t> Reader<'t> {
     ) -> Option<Events<T>> {
         self.bytes().map(|body| Events::read(body, framing, (read, self.mode)))
     }
+
     /// The content as JSON lines.
     pub fn lines<T: 'static>(&mut self, read: fn(Value<'_>) -> Option<T>) -> Option<Lines<T>> {
         self.bytes().map(|body| Lines::read(body, (read, self.mode)))
     }
+
     /// The content as an enum over its media types.
     pub fn choice<T>(&mut self, read: fn(&mut Self) -> Option<T>) -> Option<T> {
         let index = self.fields.index;
@@ -192,6 +208,7 @@ impl<'t> Reader<'t> {
         self.fields.index = index + 1;
         found
     }
+
     /// The content as multipart fields.
     pub fn multipart<T>(&mut self, read: fn(&mut Self) -> Option<T>) -> Option<T> {
         self.fields.index += 1;
@@ -210,6 +227,7 @@ impl<'t> Reader<'t> {
         );
         found
     }
+
     /// The next part as bytes. Records a fault if it is missing.
     pub fn required_bytes(&mut self) -> Option<Body> {
         let bodies = self.fields.bodies(self.mode);
@@ -218,11 +236,13 @@ impl<'t> Reader<'t> {
         }
         self.once(bodies)
     }
+
     /// The next part as bytes, if it was sent.
     pub fn optional_bytes(&mut self) -> Option<Body> {
         let bodies = self.fields.bodies(self.mode);
         self.once(bodies)
     }
+
     fn once(&mut self, bodies: Vec<Body>) -> Option<Body> {
         if bodies.len() > 1 {
             let index = self.fields.index.saturating_sub(1);
@@ -237,10 +257,12 @@ impl<'t> Reader<'t> {
         }
         bodies.into_iter().next()
     }
+
     /// All parts with the next name, as bytes.
     pub fn repeated_bytes(&mut self) -> Option<Vec<Body>> {
         Some(self.fields.bodies(self.mode))
     }
+
     /// All parts with the next name, as bytes. Records a fault if there are none.
     pub fn some_bytes(&mut self) -> Option<Vec<Body>> {
         let bodies = self.fields.bodies(self.mode);
@@ -249,6 +271,7 @@ impl<'t> Reader<'t> {
         }
         Some(bodies)
     }
+
     /// All parts with the next name, decoded.
     pub fn repeated<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Option<Vec<T>> {
         match self.fields.next().1 {
@@ -256,6 +279,7 @@ impl<'t> Reader<'t> {
             None => Some(Vec::new()),
         }
     }
+
     /// All parts with the next name, decoded. Records a fault if there are none.
     pub fn some<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Option<Vec<T>> {
         self.required()?.array(0, usize::MAX, read)

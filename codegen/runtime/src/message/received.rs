@@ -54,6 +54,7 @@ impl Received {
         let Self::Stream(body) = self else { return None };
         body.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
+
     /// The content as JSON text.
     pub(crate) fn json(&self) -> Option<&[u8]> {
         match self {
@@ -64,6 +65,7 @@ impl Received {
             Self::Absent | Self::Stream(_) | Self::Passed(_) => None,
         }
     }
+
     /// Content that is passed on while it is still arriving.
     pub(crate) fn streamed(body: Body, media_type: Option<&str>) -> Self {
         let body = match media_type {
@@ -72,6 +74,7 @@ impl Received {
         };
         Self::Stream(Mutex::new(Some(body)))
     }
+
     /// Reads complete content according to its media type. The error explains why that is
     /// impossible.
     pub(crate) fn whole(bytes: Bytes, media: &Media, media_type: &str) -> Result<Self, String> {
@@ -138,6 +141,7 @@ impl Form {
         form.text.push('}');
         Ok(form)
     }
+
     /// Adds the pairs that belong to no field.
     fn others(&mut self, fields: &[Parameter], pairs: &[Pair<'_>]) -> Result<(), String> {
         let others = Parameter::others_of(fields);
@@ -156,16 +160,19 @@ impl Form {
         }
         Ok(())
     }
+
     fn name(&mut self, name: &str) {
         self.text.push_str(if self.text.len() > 1 { "," } else { "" });
         push_quoted(&mut self.text, name);
         self.text.push(':');
     }
+
     fn fault(&mut self, field: &Parameter, message: &str) {
         let pointer = step(field.name);
         let message = message.to_owned();
         self.faults.push(Violation { pointer, message, kind: ViolationKind::Shape });
     }
+
     /// Combines all faults. A field that was sent but malformed is not reported as missing too.
     pub(crate) fn faults(&self, found: Option<Invalid>) -> Option<DecodeError> {
         if self.faults.is_empty() {

@@ -29,6 +29,7 @@ impl Statuses {
             _ => Self::Default,
         }
     }
+
     /// Ranks how specifically this matches a status code; 0 if it does not match.
     pub(crate) fn fit(self, status: u16) -> u8 {
         match self {
@@ -38,6 +39,7 @@ impl Statuses {
             _ => 0,
         }
     }
+
     /// The status code to send if the response does not specify one.
     pub const fn typical(self) -> u16 {
         match self {
@@ -71,6 +73,7 @@ impl RequestSpec {
     pub(crate) fn body(&self) -> Option<&'static Parameter> {
         body(self.fields)
     }
+
     /// The parameter with the rest of the path, if this is the request of a pass-through operation.
     #[cfg(feature = "server")]
     pub(crate) fn rest(&self) -> Option<&'static Parameter> {
@@ -111,6 +114,7 @@ impl ResponseSpec {
             effect: None,
         }
     }
+
     /// The media types; empty if there is no body.
     pub(crate) fn media(&self) -> &'static [Media] {
         body(self.fields).map_or(&[], |body| body.media)
@@ -142,15 +146,18 @@ impl Retry {
     pub const fn same_request() -> Self {
         Self { when: RetryWhen::SameRequest, after_ms: None, at_most: None }
     }
+
     /// A new request may be made after reading the current state.
     pub const fn fresh_read() -> Self {
         Self { when: RetryWhen::FreshRead, after_ms: None, at_most: None }
     }
+
     /// Sets the delay before the next attempt.
     #[must_use]
     pub const fn after(self, milliseconds: u64) -> Self {
         Self { after_ms: Some(milliseconds), ..self }
     }
+
     /// Sets the maximum number of attempts.
     #[must_use]
     pub const fn at_most(self, times: u32) -> Self {
@@ -175,6 +182,7 @@ pub trait Request {
     const SPEC: &'static RequestSpec;
     /// The URL of the operation's own server, if it has one.
     const SERVER: Option<&'static str> = None;
+
     /// Decodes a request only to record its violations.
     fn check(_: &mut Reader<'_>) {}
 }

@@ -73,6 +73,7 @@ macro_rules! view {
         }
     };
 }
+
 view! {
     /// Writes the output of `Display` as a string.
     AsString: [Textual] = write_string
@@ -96,24 +97,29 @@ impl<T, V: View<T>> View<Option<T>> for Option<V> {
         = Option<V::Encoded<'v>>
     where
         T: 'v;
+
     fn view(value: &Option<T>) -> Self::Encoded<'_> {
         value.as_ref().map(V::view)
     }
 }
+
 impl<T, V: View<T>> View<Vec<T>> for Vec<V> {
     type Encoded<'v>
         = Vec<V::Encoded<'v>>
     where
         T: 'v;
+
     fn view(items: &Vec<T>) -> Self::Encoded<'_> {
         items.iter().map(V::view).collect()
     }
 }
+
 impl<T, V: View<T>> View<BTreeMap<String, T>> for BTreeMap<String, V> {
     type Encoded<'v>
         = BTreeMap<String, V::Encoded<'v>>
     where
         T: 'v;
+
     fn view(map: &BTreeMap<String, T>) -> Self::Encoded<'_> {
         map.iter().map(|(name, value)| (name.clone(), V::view(value))).collect()
     }

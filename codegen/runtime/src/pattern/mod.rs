@@ -104,19 +104,23 @@ impl Pattern {
             compiled: std::sync::OnceLock::new(),
         }
     }
+
     /// The pattern as written in the contract.
     pub fn as_str(&self) -> &'static str {
         self.original
     }
+
     /// Whether a part of the text matches the pattern.
     pub fn is_match(&self, text: &str) -> bool {
         (self.matcher)(self, text)
     }
+
     #[cfg(feature = "pattern")]
     fn search(&self, text: &str) -> bool {
         let runs = self.runs.get_or_init(|| runs::Runs::parse(self.rewritten));
         runs.as_ref().is_some_and(|runs| runs.accept(text.as_bytes())) || self.is_regex_match(text)
     }
+
     #[cfg(feature = "pattern")]
     #[inline(never)]
     fn is_regex_match(&self, text: &str) -> bool {
@@ -130,6 +134,7 @@ impl Pattern {
         // the generator has compiled the pattern already; if it fails here, nothing matches
         compiled.as_ref().is_some_and(|regex| regex.is_match(text))
     }
+
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
         self.is_match(text) || value.tolerates_or_notes(&error_text::pattern(self.original))
     }

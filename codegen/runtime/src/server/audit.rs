@@ -68,9 +68,11 @@ impl AuditEntry {
             problem: None,
         })
     }
+
     pub(super) fn with_context(self, context: &dyn Encode) -> Self {
         Self { context: Json::of(context), ..self }
     }
+
     /// Adds the problem that the caller received, so that the log contains its correlation id.
     pub(super) fn with_problem(self, response: &HandlerResponse) -> Self {
         let problem = match &response.draft.payload {

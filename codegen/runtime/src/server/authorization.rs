@@ -41,11 +41,13 @@ impl Unavailable {
         Self(reason.into())
     }
 }
+
 impl fmt::Display for Unavailable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
+
 impl std::error::Error for Unavailable {}
 
 /// The problem with which an authorization check denies access.

@@ -35,6 +35,7 @@ impl Budget {
             overdraft: AtomicUsize::new(0),
         }
     }
+
     pub(super) fn is_reserve_spent(&self) -> bool {
         self.overdraft.load(Relaxed) > self.reserve
     }
@@ -49,18 +50,22 @@ impl Account {
     pub(super) fn new(budget: Arc<Budget>) -> Self {
         Self { budget, held: AtomicUsize::new(0) }
     }
+
     pub(super) fn has_room(&self, bytes: usize) -> bool {
         self.may_grow(0, bytes)
     }
+
     fn may_grow(&self, from: usize, to: usize) -> bool {
         let others = |total: &AtomicUsize| total.load(Relaxed).saturating_sub(from);
         others(&self.held).saturating_add(to) <= ALLOWANCE
             || others(&self.budget.used) < self.budget.regular
     }
+
     fn add(&self, bytes: usize) {
         self.held.fetch_add(bytes, Relaxed);
         self.budget.used.fetch_add(bytes, Relaxed);
     }
+
     fn remove(&self, bytes: usize) {
         self.held.fetch_sub(bytes, Relaxed);
         self.budget.used.fetch_sub(bytes, Relaxed);

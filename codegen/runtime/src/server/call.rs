@@ -35,15 +35,18 @@ impl<P: Permission> Granted<P> {
     pub fn object(&self) -> &'static str {
         P::OBJECT
     }
+
     /// The id of the object that was checked.
     pub fn id(&self) -> &str {
         &self.id
     }
+
     /// The caller that was granted access.
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
 }
+
 impl<P: Permission> fmt::Debug for Granted<P> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Granted({} may {} {}:{})", self.caller, P::PERMISSION, P::OBJECT, self.id)
@@ -62,6 +65,7 @@ impl Witness for () {
         context.operation().gate.is_none().then_some(())
     }
 }
+
 impl<P: Permission> Witness for Granted<P> {
     fn take(context: &Context, caller: &Caller, id: Option<String>) -> Option<Self> {
         let gate = context.operation().gate?;
@@ -93,46 +97,56 @@ impl<W> Call<W> {
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
+
     /// The id of the request, which is also in the response and in the log.
     pub fn request_id(&self) -> &str {
         self.context.request_id.as_str()
     }
+
     /// The time after which the response is dropped. Long work should stop by then. Pass-through
     /// operations have none.
     pub fn deadline(&self) -> Option<Instant> {
         self.context.handler_deadline()
     }
+
     /// The proof of earlier phases.
     pub fn witness(&self) -> &W {
         &self.witness
     }
+
     /// The id of the operation.
     pub fn operation(&self) -> &'static str {
         self.context.operation().id
     }
+
     /// The header fields of the request.
     pub fn headers(&self) -> &HeaderMap {
         &self.context.parts.headers
     }
+
     /// The target of the request.
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
     }
+
     /// The bytes of the body as they arrived. Only requests that have passed a
     /// [`Receiver`](crate::webhooks::Receiver) or
     /// [`with_signature_check`](super::Service::with_signature_check) keep them.
     pub fn raw_body(&self) -> Option<&[u8]> {
         self.context.parts.extensions.get::<RawBody>().map(|RawBody(bytes)| &**bytes)
     }
+
     /// Values that tower layers have added to the request.
     pub fn extensions(&self) -> &http::Extensions {
         self.context.extensions()
     }
+
     /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of
     /// them.
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {
         super::accept::preferred(&self.context.parts.headers, media_types)
     }
+
     /// Takes the proof out of the call.
     pub fn into_witness(self) -> W {
         self.witness

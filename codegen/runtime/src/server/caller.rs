@@ -39,10 +39,12 @@ impl Caller {
             ..Inner::default()
         })))
     }
+
     /// A caller that presented no valid credentials.
     pub fn anonymous() -> Self {
         Self::default()
     }
+
     /// Attaches a value, such as a tenant or a set of roles. There can be one value of each type.
     #[must_use]
     pub fn with<T: Clone + Send + Sync + 'static>(self, value: T) -> Self {
@@ -50,6 +52,7 @@ impl Caller {
         inner.more.insert(value);
         Self(Some(Arc::new(inner)))
     }
+
     /// States the scopes that the credentials grant. If the operation requires another one, the
     /// response is 403.
     ///
@@ -67,26 +70,32 @@ impl Caller {
             .extend(scopes.into_iter().map(|scope| scope.as_ref().to_owned()));
         Self(Some(Arc::new(inner)))
     }
+
     /// Returns true if the authenticator has granted this scope with
     /// [`with_scopes`](Self::with_scopes).
     pub fn has_scope(&self, scope: &str) -> bool {
         self.scopes().is_some_and(|scopes| scopes.contains(scope))
     }
+
     pub(super) fn scopes(&self) -> Option<&BTreeSet<String>> {
         self.0.as_ref()?.scopes.as_ref()
     }
+
     /// Whether the caller presented no valid credentials.
     pub fn is_anonymous(&self) -> bool {
         self.kind().is_empty()
     }
+
     /// The kind of caller; empty if it is anonymous.
     pub fn kind(&self) -> &str {
         self.0.as_ref().map_or("", |inner| &inner.kind)
     }
+
     /// The id of the caller; empty if it is anonymous.
     pub fn subject(&self) -> &str {
         self.0.as_ref().map_or("", |inner| &inner.subject)
     }
+
     /// A value that the authenticator attached with [`with`](Self::with).
     pub fn get<T: Send + Sync + 'static>(&self) -> Option<&T> {
         self.0.as_ref()?.more.get()
@@ -98,6 +107,7 @@ impl fmt::Debug for Caller {
         write!(f, "Caller({self})")
     }
 }
+
 impl fmt::Display for Caller {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_anonymous() {

@@ -59,6 +59,7 @@ impl Completion<'_> {
         rows.retain(|_| decisions.next() == Some(true));
         Ok(())
     }
+
     async fn decide(&self, ids: &[String]) -> Result<Vec<bool>, CompletionError> {
         let Some(rule) = self.context.operation().rows.filter(|_| !ids.is_empty()) else {
             return Ok(vec![true; ids.len()]);
@@ -81,6 +82,7 @@ impl Completion<'_> {
         }
         Ok(decisions)
     }
+
     /// Writes the audit entry. The response waits until it is stored.
     pub async fn audit(&self, context: impl Encode) -> Result<(), CompletionError> {
         let entry = AuditEntry::of(
@@ -93,6 +95,7 @@ impl Completion<'_> {
         let written = guarded(|| self.handler.audit(entry)).await.map_err(panicked)?;
         written.map_err(unavailable(Fault::Panic))
     }
+
     /// Seals the cursor of the next page. Only positions can be sealed; text from a request is
     /// refused.
     #[cfg(feature = "cursors")]
@@ -112,6 +115,7 @@ impl Completion<'_> {
         *cursor = crate::Cursor::sealed(sealed);
         Ok(())
     }
+
     #[cfg(feature = "cursors")]
     fn sealed(&self, position: &[u8]) -> Option<String> {
         let rule = self.context.operation().cursor?;

@@ -56,36 +56,44 @@ impl Context {
     pub(super) fn operation(&self) -> &'static Operation {
         self.plan.operation
     }
+
     /// The handler of a pass-through operation has no deadline, because it may receive a body for a
     /// long time.
     pub(super) fn handler_deadline(&self) -> Option<Instant> {
         self.deadline.filter(|_| !self.plan.is_pass_through)
     }
+
     pub(super) fn watch_body(&self) -> Arc<Watch> {
         self.body_watch.get_or_init(Arc::default).clone()
     }
+
     /// The extensions of the request, including those of a router that it has skipped.
     pub(super) fn extensions(&self) -> &http::Extensions {
         self.skipped_router
             .as_ref()
             .map_or(&self.parts.extensions, |router| router.extensions(&self.parts))
     }
+
     /// The path of the request, as problems name it.
     pub(super) fn instance(&self) -> &str {
         sent_path(&self.parts)
     }
+
     /// Converts the parameters to JSON.
     pub(super) fn parameters(&self) -> Fields {
         let query = self.parts.uri.query().unwrap_or_default();
         Fields::read_with(&self.plan.layout, &|name| self.capture(name), query, &self.parts.headers)
     }
+
     fn capture(&self, name: &str) -> Option<&str> {
         self.captures.get(name, self.parts.uri.path())
     }
+
     /// The text of a path parameter.
     pub(super) fn path(&self, name: &str) -> Option<String> {
         decode(self.capture(name)?, Plus::Itself).map(Cow::into_owned)
     }
+
     /// The text of a path parameter in the canonical form of its type.
     pub(super) fn typed_path(&self, name: &str, canonical: Canonical) -> Option<String> {
         let raw = self.capture(name)?;
@@ -99,6 +107,7 @@ impl Context {
         let tape = Tape::new(json.as_bytes()).ok()?;
         canonical(Value::root(&tape))
     }
+
     /// The id of the object for which the operation requires a permission.
     pub(super) fn object_id(&self) -> Option<String> {
         match self.operation().gate?.id {

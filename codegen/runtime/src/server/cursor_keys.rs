@@ -37,6 +37,7 @@ impl fmt::Display for InvalidKeys {
         f.write_str(&self.0)
     }
 }
+
 impl std::error::Error for InvalidKeys {}
 
 impl CursorKeys {
@@ -61,6 +62,7 @@ impl CursorKeys {
             Ok(Self(keys))
         }
     }
+
     /// Generates a key as text, to be stored and [parsed](Self::parse) later.
     pub fn generate(id: &str) -> Result<String, InvalidKeys> {
         let mut bytes = [0; 32];
@@ -83,6 +85,7 @@ impl CursorKeys {
         sealed.extend_from_slice(&outer);
         Some(URL_SAFE_NO_PAD.encode(sealed))
     }
+
     /// Opens a cursor and returns the JSON of its position.
     pub(super) fn open(&self, text: &str, binding: &Binding) -> Result<String, Rejection> {
         let invalid = || Rejection::fault(Fault::CursorInvalid, response_text::CURSOR_INVALID);
@@ -96,6 +99,7 @@ impl CursorKeys {
             unpadded(&padded).and_then(|position| String::from_utf8(position.to_vec()).ok());
         position.ok_or_else(invalid)
     }
+
     fn split(&self, text: &str) -> Option<(&Key, [u8; NONCE], Vec<u8>)> {
         if text.len() > MAX_TEXT {
             return None;
@@ -212,6 +216,7 @@ mod tests {
     fn binding(scope: &str, caller: &str) -> Binding {
         Binding { scope: scope.into(), caller: caller.into() }
     }
+
     fn fault(outcome: Result<String, Rejection>) -> Fault {
         match &outcome.unwrap_err().kind {
             RejectionKind::Fault(fault) => *fault,

@@ -199,6 +199,7 @@ pin_project! {
 
 impl<F: Future> Future for Responding<'_, F> {
     type Output = Result<HandlerResponse, Rejection>;
+
     fn poll(self: Pin<&mut Self>, task: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         let this = self.project();
         this.outcome.poll(task).map(|outcome| (this.encode)(this.context, outcome))

@@ -63,11 +63,13 @@ impl<E, C: Into<Cause>> From<C> for Failure<E> {
         Self::Internal(Internal::from(cause))
     }
 }
+
 impl<E> From<Internal> for Failure<E> {
     fn from(failure: Internal) -> Self {
         Self::Internal(failure)
     }
 }
+
 impl<E> From<ConstraintError> for Failure<E> {
     fn from(error: ConstraintError) -> Self {
         Self::Invalid(error)
@@ -119,15 +121,18 @@ impl Internal {
     pub fn cause(&self) -> &(dyn Error + Send + Sync + 'static) {
         &*self.cause
     }
+
     pub(super) fn log(&self) {
         tracing::error!(cause = self.cause() as &dyn Error, place = %self.place, "the operation failed");
     }
 }
+
 impl fmt::Debug for Internal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Internal({:?} at {})", self.cause, self.place)
     }
 }
+
 impl fmt::Display for Internal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.cause.fmt(f)

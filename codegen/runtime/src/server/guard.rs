@@ -21,6 +21,7 @@ pub(super) fn guarded<'a, T>(make: impl FnOnce() -> Boxed<'a, T>) -> Guarded<'a,
 
 impl<T> Future for Guarded<'_, T> {
     type Output = Result<T, Panicked>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let Some(future) = &mut self.0 else { return Poll::Ready(Err(Panicked)) };
         match catch_unwind(AssertUnwindSafe(|| future.as_mut().poll(context))) {

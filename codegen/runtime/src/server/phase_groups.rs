@@ -164,14 +164,17 @@ mod tests {
             fields: &[],
         };
     }
+
     impl Response for Nothing {
         const SPECS: &'static [ResponseSpec] = &[];
     }
+
     impl Read for Nothing {
         fn read(_: &mut Reader<'_>) -> Option<Self> {
             None
         }
     }
+
     impl Write for Nothing {
         fn write(&self, _: &mut Draft) {}
     }

@@ -289,6 +289,7 @@ impl<'a> Pipeline<'a> {
         self.parameters().open(index, &position);
         Ok(())
     }
+
     #[cfg(not(feature = "cursors"))]
     #[expect(
         clippy::unused_self,

@@ -232,6 +232,7 @@ impl Whole {
 
 impl Future for Whole {
     type Output = Result<Bytes, Rejection>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut TaskContext<'_>) -> Poll<Self::Output> {
         self.poll_with(context, &mut || Ok(()))
     }
@@ -254,6 +255,7 @@ struct Limited {
 
 impl Stream for Limited {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(
         mut self: Pin<&mut Self>,
         context: &mut TaskContext<'_>,

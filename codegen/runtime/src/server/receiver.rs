@@ -64,6 +64,7 @@ impl Receiver {
     pub fn one<Q: message::Request>(service: Service) -> Self {
         Self { service, choice: Choice::One(Q::SPEC.path), check: None }
     }
+
     /// Receives all webhooks of the service. `name` returns the key of the webhook in the document,
     /// or its `operationId`.
     ///
@@ -74,6 +75,7 @@ impl Receiver {
     ) -> Self {
         Self { service, choice: Choice::Selected(Arc::new(name)), check: None }
     }
+
     /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the
     /// response is the 401 or else the 403 that the webhooks document, by default a 401.
     #[must_use]
@@ -164,9 +166,11 @@ impl tower_service::Service<Request> for Receiver {
     type Response = Response;
     type Error = Infallible;
     type Future = Pin<Box<dyn Future<Output = Result<Response, Infallible>> + Send>>;
+
     fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         Poll::Ready(Ok(()))
     }
+
     fn call(&mut self, request: Request) -> Self::Future {
         Box::pin(self.clone().receive(request))
     }

@@ -13,22 +13,26 @@ impl<R> Recorded<R> {
     pub(super) fn new(response: R) -> Self {
         Self(response)
     }
+
     /// The response.
     pub fn response(&self) -> &R {
         &self.0
     }
 }
+
 impl<R: Write> Write for Recorded<R> {
     fn write(&self, w: &mut Draft) {
         self.0.write(w);
     }
 }
+
 // only the check of responses reads it
 impl<R: Read> Read for Recorded<R> {
     fn read(r: &mut Reader<'_>) -> Option<Self> {
         R::read(r).map(Self)
     }
 }
+
 impl<R: Response> Response for Recorded<R> {
     const SPECS: &'static [ResponseSpec] = R::SPECS;
 }
@@ -58,6 +62,7 @@ impl Encode for Nothing {
 pub trait Transaction: Send {
     /// The error of the database.
     type Error;
+
     /// Adds the audit entry and the event, if the contract asks for them.
     fn append(
         &mut self,

@@ -32,6 +32,7 @@ impl Refusal<'_> {
     pub fn operation(&self) -> Option<&'static Operation> {
         self.context.operation
     }
+
     /// The reason.
     pub fn reason(&self) -> RefusalReason {
         match self.rejection.kind {
@@ -42,23 +43,28 @@ impl Refusal<'_> {
             RejectionKind::Denied(_) => RefusalReason::Fault(Fault::Denied),
         }
     }
+
     /// A text for the caller. It contains all violations.
     pub fn detail(&self) -> String {
         self.rejection.detail()
     }
+
     /// The violations of the contract in the request, at most 100 of each kind.
     pub fn violations(&self) -> &[RequestViolation] {
         &self.rejection.violations
     }
+
     /// The path of the request.
     pub fn path(&self) -> &str {
         self.context.instance
     }
+
     /// The id of the request.
     pub fn request_id(&self) -> &str {
         self.context.request_id
     }
 }
+
 impl fmt::Debug for Refusal<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Refusal({:?}: {})", self.reason(), self.detail())

@@ -62,6 +62,7 @@ pub(super) enum RejectionKind {
 
 impl Deref for Rejection {
     type Target = Grounds;
+
     fn deref(&self) -> &Grounds {
         &self.0
     }
@@ -80,20 +81,25 @@ impl Rejection {
             stage,
         }))
     }
+
     pub(super) fn fault(fault: Fault, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Fault(fault), detail)
     }
+
     /// A failure whose cause is in the log.
     pub(super) fn internal() -> Self {
         Self::fault(Fault::Panic, super::response_text::INTERNAL)
     }
+
     pub(super) fn service(error: ServiceError, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Service(error), detail)
     }
+
     pub(super) fn method_not_allowed(allow: &[&str]) -> Self {
         let detail = super::response_text::method_not_allowed(allow);
         Self::service(ServiceError::MethodNotAllowed, detail).advising(ALLOW, allow.join(", "))
     }
+
     /// Valid credentials without all of these scopes (RFC 6750, 3.1).
     pub(super) fn insufficient_scope(required: &[&str]) -> Self {
         let scopes = super::challenge::quoted(&required.join(" "));
@@ -101,10 +107,12 @@ impl Rejection {
         Self::fault(Fault::Denied, super::response_text::scopes(required))
             .advising(WWW_AUTHENTICATE, challenge)
     }
+
     pub(super) fn advising(mut self, name: HeaderName, value: impl Into<String>) -> Self {
         self.0.advice = Some(Advice { name, value: value.into() });
         self
     }
+
     /// An invalid request, with its violations and the number of those that are not listed.
     pub(super) fn invalid(
         kind: RejectionKind,
@@ -114,6 +122,7 @@ impl Rejection {
         (rejection.0.violations, rejection.0.more) = (violations, more);
         rejection
     }
+
     /// A body that cannot be parsed.
     pub(super) fn unreadable(reason: &str) -> Self {
         Self::invalid(
@@ -159,6 +168,7 @@ impl Rejection {
         let more = (self.more > 0).then(|| error_text::more(self.more));
         self.violations.iter().map(ToString::to_string).chain(more).collect()
     }
+
     /// All sentences.
     pub(super) fn detail(&self) -> String {
         self.sentences().join("; ")
@@ -193,6 +203,7 @@ impl RequestViolation {
             message: fault.message.clone(),
         }
     }
+
     pub(super) fn in_body(pointer: &str, message: &str) -> Self {
         let place = if pointer.is_empty() { "the request body" } else { pointer };
         let place = place.to_owned();
@@ -200,6 +211,7 @@ impl RequestViolation {
         let message = message.to_owned();
         Self { place, pointer, root: Some("body"), message }
     }
+
     /// All violations of a kind in a body, and the number of those that are not listed.
     pub(super) fn all(invalid: &Invalid, kind: Option<ViolationKind>) -> (Vec<Self>, usize) {
         let of_kind = invalid
@@ -217,12 +229,14 @@ impl RequestViolation {
             more,
         )
     }
+
     /// The location and the names that lead to the value: `["body", "user", "email"]`,
     /// `["query", "limit"]`.
     pub fn steps(&self) -> Vec<String> {
         let steps = self.pointer.split('/').skip(1).map(json_pointer::unescape);
         self.root.map(str::to_owned).into_iter().chain(steps).collect()
     }
+
     /// The name of the invalid property or parameter: `user.email`, `limit`.
     pub fn property(&self) -> String {
         let steps = self.steps();

@@ -21,6 +21,7 @@ impl RequestId {
     pub(super) fn as_str(&self) -> &str {
         self.0.to_str().unwrap_or_default()
     }
+
     pub(super) fn to_header(&self) -> HeaderValue {
         self.0.clone()
     }

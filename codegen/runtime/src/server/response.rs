@@ -60,12 +60,15 @@ impl HandlerResponse {
             passed: Some(Box::new(response.map(crate::Body::from))),
         }
     }
+
     pub(super) fn status(&self) -> u16 {
         self.draft.status
     }
+
     pub(super) fn into_http(self) -> http::Response<Body> {
         self.into_http_with(None)
     }
+
     /// Reuses the memory of the header fields and extensions of a finished request, which saves
     /// four allocations.
     pub(super) fn into_http_with(mut self, request: Option<&mut Parts>) -> http::Response<Body> {

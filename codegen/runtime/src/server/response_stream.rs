@@ -53,6 +53,7 @@ struct ResponseStream {
 
 impl Stream for ResponseStream {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(
         self: Pin<&mut Self>,
         context: &mut std::task::Context<'_>,

@@ -28,21 +28,27 @@ pub(super) const INTERNAL: &str = "the server failed";
 pub(super) fn method_not_allowed(allowed: &[&str]) -> String {
     format!("method not allowed; allowed methods: {}", allowed.join(", "))
 }
+
 pub(super) fn not_provisioned(operation: &str) -> String {
     format!("`{operation}` is not provisioned")
 }
+
 pub(super) fn not_acceptable(available: &[&str]) -> String {
     format!("the response is only available as {}", available.join(" or "))
 }
+
 pub(super) fn media_type(expected: &[&str]) -> String {
     format!("the request body must have the media type {}", expected.join(" or "))
 }
+
 pub(super) fn body_too_large(limit: u64) -> String {
     format!("the request body exceeds {limit} bytes")
 }
+
 pub(super) fn rejected_property(name: &str) -> String {
     format!("the request body must not contain `{name}`")
 }
+
 pub(super) fn scopes(required: &[&str]) -> String {
     format!("the credentials lack a scope; required scopes: {}", required.join(", "))
 }

@@ -101,9 +101,11 @@ impl tower_service::Service<Request> for Mount {
     type Response = Response;
     type Error = Infallible;
     type Future = ResponseFuture;
+
     fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         Poll::Ready(Ok(()))
     }
+
     fn call(&mut self, request: Request) -> Self::Future {
         self.handle(request)
     }

@@ -60,11 +60,13 @@ impl Token {
     pub fn new(token: impl Into<String>) -> Self {
         Self(token.into())
     }
+
     /// The secret.
     pub fn reveal(&self) -> &str {
         &self.0
     }
 }
+
 impl fmt::Debug for Token {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Token([redacted])")
@@ -107,11 +109,13 @@ impl Unauthenticated {
         Self(reason.into())
     }
 }
+
 impl fmt::Display for Unauthenticated {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
+
 impl<E: From<Unauthenticated>> From<Unauthenticated> for Failure<E> {
     fn from(reason: Unauthenticated) -> Self {
         Self::Problem(reason.into())
@@ -135,6 +139,7 @@ impl PresentedCredentials<'_> {
     pub fn token(&self, scheme: &str) -> Option<Token> {
         self.tokens.iter().find(|(own, _)| *own == scheme).map(|(_, token)| token.clone())
     }
+
     /// The user name and password for a scheme.
     pub fn basic(&self, scheme: &str) -> Option<Basic> {
         let decoded =
@@ -143,6 +148,7 @@ impl PresentedCredentials<'_> {
         let (user, password) = decoded.split_once(':')?;
         Some(Basic { user: user.to_owned(), password: Token::new(password) })
     }
+
     /// The requirement of the operation.
     pub fn requirement(&self) -> SecurityRequirement {
         self.requirement

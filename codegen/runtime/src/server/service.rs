@@ -101,6 +101,7 @@ impl Service {
         };
         Self { inner: Arc::new(inner) }
     }
+
     /// Checks the scopes of all callers: one without
     /// [`Caller::with_scopes`](super::Caller::with_scopes) has none. Otherwise the authenticator is
     /// trusted to have checked such a caller.
@@ -111,6 +112,7 @@ impl Service {
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)
     }
+
     /// Reads requests as a client reads responses, so open enumerations and unions keep what they
     /// do not list. Generated receivers of webhooks call this, because their owner cannot change
     /// the sender.
@@ -119,17 +121,20 @@ impl Service {
     pub fn read_as_client(self) -> Self {
         self.change(|inner| inner.mode = Mode::Lenient)
     }
+
     /// Like [`read_as_client`](Self::read_as_client), for a tolerant client.
     #[doc(hidden)]
     #[must_use]
     pub fn read_as_tolerant_client(self) -> Self {
         self.change(|inner| inner.mode = Mode::Tolerant)
     }
+
     /// Replaces the default options.
     #[must_use]
     pub fn with_options(self, options: Options) -> Self {
         self.change(|inner| inner.options = options)
     }
+
     /// Disables the operations with this tag. Callers receive the contract's problem for operations
     /// that are not provisioned, by default a response with status 501.
     #[must_use]
@@ -140,6 +145,7 @@ impl Service {
             }
         })
     }
+
     /// Adds tower layers to the selected operations, around those that they already have. To add a
     /// layer to all requests, wrap the service itself.
     ///
@@ -170,6 +176,7 @@ impl Service {
     ) -> Self {
         self.change(|inner| layers::add(&mut inner.layers, inner.surface.operations, selects, wrap))
     }
+
     /// Replaces responses that the service sends by itself, for example to invalid requests. If the
     /// function returns `None`, the response of the contract is sent.
     ///
@@ -195,27 +202,33 @@ impl Service {
     {
         self.change(|inner| inner.on_refusal = Some(Arc::new(respond)))
     }
+
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
         let mut inner = Arc::unwrap_or_clone(self.inner);
         change(&mut inner);
         Self { inner: Arc::new(inner) }
     }
+
     /// The contract's response for an error outside any operation. Layers use it, for example to
     /// reject requests while the server is overloaded.
     pub fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.inner.error_context(None, path, "").response(Rejection::service(error, detail))
     }
+
     fn is_same(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.inner, &other.inner)
     }
+
     /// The options that the service has now.
     pub fn options(&self) -> &Options {
         &self.inner.options
     }
+
     /// The description of the contract.
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface
     }
+
     /// Whether a request would reach a pass-through operation. A server asks this to exempt the
     /// request from its own limits on time and size.
     pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
@@ -225,6 +238,7 @@ impl Service {
             uri.query().unwrap_or_default(),
         )
     }
+
     /// The operation that a request would reach, if any.
     pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
         match self.inner.routes.find(method.as_str(), uri.path(), uri.query().unwrap_or_default()) {
@@ -416,6 +430,7 @@ impl ResponseFuture {
 
 impl Future for ResponseFuture {
     type Output = Result<Response<Body>, Infallible>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         match &mut self.0 {
             State::Ready(response) => Poll::Ready(Ok(*response.take().unwrap_or_default())),
@@ -541,13 +556,16 @@ impl tower_service::Service<Request<Body>> for Service {
     type Response = Response<Body>;
     type Error = Infallible;
     type Future = ResponseFuture;
+
     fn poll_ready(&mut self, _: &mut std::task::Context<'_>) -> Poll<Result<(), Infallible>> {
         Poll::Ready(Ok(()))
     }
+
     fn call(&mut self, request: Request<Body>) -> Self::Future {
         self.handle(request)
     }
 }
+
 impl fmt::Debug for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Service({} {})", self.inner.surface.contract, self.inner.surface.version)

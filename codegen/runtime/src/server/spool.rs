@@ -56,6 +56,7 @@ struct Reading {
 
 impl Stream for Reading {
     type Item = io::Result<Bytes>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         if self.block.is_none() && !self.range.is_empty() {
             let file = self.file.clone();

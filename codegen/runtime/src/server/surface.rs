@@ -218,14 +218,17 @@ impl Operation {
             problems: &[],
         }
     }
+
     /// Whether the handler receives the original request and returns any response.
     pub fn is_pass_through(&self) -> bool {
         self.request.rest().is_some()
     }
+
     /// The index of the response for a fault.
     pub(super) fn response_for(&self, fault: Fault) -> Option<usize> {
         self.faults.iter().find(|(own, _)| *own == fault).map(|(_, response)| *response)
     }
+
     /// The index of the response for an invalid parameter.
     pub(super) fn response_for_parameter(&self, name: &str) -> Option<usize> {
         let find = |name: &str| {
@@ -284,6 +287,7 @@ impl Surface {
     pub(super) fn response(&self, index: usize) -> Option<&'static PreparedResponse> {
         self.responses.get(index)
     }
+
     pub(super) fn response_for(&self, error: ServiceError) -> Option<usize> {
         self.service_errors.iter().find(|(own, _)| *own == error).map(|(_, response)| *response)
     }

@@ -71,6 +71,7 @@ impl SharedPosition {
     fn lock(&self) -> MutexGuard<'_, Position> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
     /// Takes over the fields that a complete block sets, and gives it the others. An empty id
     /// clears the id.
     fn advance(&self, block: &mut Block) {
@@ -89,15 +90,18 @@ impl<T> Events<T> {
     pub fn last_event_id(&self) -> Option<String> {
         self.position.lock().id.clone()
     }
+
     /// The time that the server has asked clients to wait before they reconnect.
     pub fn retry_delay(&self) -> Option<Duration> {
         self.position.lock().retry.map(Duration::from_millis)
     }
+
     /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as
     /// complete.
     pub fn is_done(&self) -> bool {
         self.position.lock().is_done
     }
+
     /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless
     /// the stream fails.
     ///
@@ -113,6 +117,7 @@ impl<T: Send + 'static> Events<T> {
     pub fn new(events: impl Stream<Item = Event<T>> + Send + 'static) -> Self {
         Self::try_new(Fine(Box::pin(events)))
     }
+
     /// Sends the events of a stream. An error is logged, and closes the connection.
     pub fn try_new(
         events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static,
@@ -171,6 +176,7 @@ impl<T: Encode + 'static> Events<T> {
 
 impl<T> Stream for Events<T> {
     type Item = Result<Event<T>, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         Pin::new(&mut self.items).poll_next(context)
     }
@@ -277,6 +283,7 @@ impl<T> Reading<T> {
 
 impl<T> Stream for Reading<T> {
     type Item = Result<Event<T>, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         while !self.ended {
             // the standard discards incomplete events

@@ -40,16 +40,19 @@ impl<T> Framing<T> {
     pub fn json() -> Self {
         Self { is_plain: false, ends_with_done: false, by_name: None }
     }
+
     /// The data of all events is a string, which is sent without the quotes of JSON.
     #[must_use]
     pub fn plain(self) -> Self {
         Self { is_plain: true, ..self }
     }
+
     /// The stream ends with the data `[DONE]`.
     #[must_use]
     pub fn done(self) -> Self {
         Self { ends_with_done: true, ..self }
     }
+
     /// The name of an event selects the variant of `T`.
     #[must_use]
     pub fn named(self) -> Self

@@ -23,6 +23,7 @@ impl<T: Send + 'static> Lines<T> {
     pub fn new(values: impl Stream<Item = T> + Send + 'static) -> Self {
         Self(Once::new(Fine(Box::pin(values))))
     }
+
     /// Sends the values of a stream. An error closes the connection.
     pub fn try_new(values: impl Stream<Item = Result<T, BodyError>> + Send + 'static) -> Self {
         Self(Once::new(values))
@@ -49,6 +50,7 @@ impl<T: Encode + 'static> Lines<T> {
 
 impl<T> Stream for Lines<T> {
     type Item = Result<T, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         Pin::new(&mut self.0).poll_next(context)
     }
@@ -62,6 +64,7 @@ struct Reading<T> {
 
 impl<T> Stream for Reading<T> {
     type Item = Result<T, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         while !self.ended {
             let Some(text) = ready!(self.texts.poll_text(context)) else { break };
@@ -91,6 +94,7 @@ mod tests {
 
     impl Stream for Trickle {
         type Item = Result<Bytes, BodyError>;
+
         fn poll_next(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<Self::Item>> {
             match self.0.first() {
                 None => Poll::Ready(None),

@@ -50,6 +50,7 @@ impl<T> Once<T> {
     fn new(stream: impl Stream<Item = Result<T, BodyError>> + Send + 'static) -> Self {
         Self(Mutex::new(Some(Box::pin(stream))))
     }
+
     fn take(&self) -> Option<Inner<T>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
@@ -57,6 +58,7 @@ impl<T> Once<T> {
 
 impl<T> Stream for Once<T> {
     type Item = Result<T, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         match self.0.get_mut().unwrap_or_else(PoisonError::into_inner) {
             Some(stream) => stream.as_mut().poll_next(context),
@@ -76,6 +78,7 @@ struct Fine<S>(Pin<Box<S>>);
 
 impl<S: Stream> Stream for Fine<S> {
     type Item = Result<S::Item, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         self.0.as_mut().poll_next(context).map(|item| item.map(Ok))
     }
@@ -86,6 +89,7 @@ struct WithEnd<T>(Option<Inner<T>>);
 
 impl<T> Stream for WithEnd<T> {
     type Item = Result<Option<T>, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Some(stream) = &mut self.0 else { return Poll::Ready(None) };
         let item = ready!(stream.as_mut().poll_next(context)).transpose();
@@ -104,6 +108,7 @@ struct Mapped<T, U> {
 
 impl<T, U> Stream for Mapped<T, U> {
     type Item = Result<U, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = &mut *self;
         this.stream

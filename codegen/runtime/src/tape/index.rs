@@ -30,6 +30,7 @@ impl NameFilter {
     fn bit(len: usize, first: u8) -> u64 {
         1 << (len.wrapping_add(8 * usize::from(first)) % 64)
     }
+
     #[inline]
     pub(crate) fn may_contain(self, name: &str) -> bool {
         // In the text, an empty name starts with its closing quote.
@@ -59,6 +60,7 @@ impl Tape<'_> {
     pub(crate) fn has_duplicate_keys(&self, object: u32) -> bool {
         self.has_duplicates(|| self.keys(object))
     }
+
     /// Whether an array consists of strings without escapes that are all different. For two short
     /// ones, this takes 78 instructions, and the general comparison 292.
     pub(crate) fn has_distinct_strings(&self, array: u32) -> bool {

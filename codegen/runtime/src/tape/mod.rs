@@ -38,6 +38,7 @@ impl Node {
     fn bytes(self) -> Range<usize> {
         (self.at & !FLAG) as usize..(self.end & !FLAG) as usize
     }
+
     /// The node after the value at `node`. The branch is well predicted, which avoids a data
     /// dependency on `self.end`.
     #[inline]
@@ -48,6 +49,7 @@ impl Node {
         std::hint::cold_path();
         self.end
     }
+
     /// The range between the quotes of a string.
     fn inside(self) -> Range<usize> {
         self.at as usize + 1..(self.end & !FLAG) as usize
@@ -138,25 +140,30 @@ impl<'a> Tape<'a> {
         };
         *node
     }
+
     /// The first byte of a value or key.
     #[inline]
     pub(crate) fn byte(&self, node: u32) -> u8 {
         self.text.as_bytes().get(self.node(node).bytes().start).copied().unwrap_or(b'n')
     }
+
     /// The node after the last descendant of an array or object.
     #[inline]
     pub(crate) fn end(&self, node: u32) -> u32 {
         self.node(node).end
     }
+
     /// The node after a value.
     #[inline]
     pub(crate) fn after(&self, node: u32) -> u32 {
         self.node(node).after(node)
     }
+
     /// The text of a number or literal.
     pub(crate) fn scalar(&self, node: u32) -> &str {
         self.text.get(self.node(node).bytes()).unwrap_or_default()
     }
+
     /// A string or key with its escapes resolved.
     #[inline]
     pub(crate) fn str(&self, node: u32) -> Cow<'_, str> {
@@ -164,11 +171,13 @@ impl<'a> Tape<'a> {
         let text = self.text.get(node.inside()).unwrap_or_default();
         if node.end & FLAG == 0 { Cow::Borrowed(text) } else { Cow::Owned(unescape(text)) }
     }
+
     /// A string without escapes.
     pub(crate) fn plain_str(&self, node: u32) -> Option<&str> {
         let Node { at, end } = self.node(node);
         if end & FLAG == 0 { self.text.get(at as usize + 1..end as usize) } else { None }
     }
+
     /// The value at `node`, if it is a string without escapes.
     #[inline]
     pub(crate) fn as_plain_str(&self, node: u32) -> Option<&str> {
@@ -183,6 +192,7 @@ impl<'a> Tape<'a> {
         }
         self.text.get(at..end)?.strip_prefix('"')
     }
+
     /// The text of a number or literal. Other values yield nothing, or bytes that start with a
     /// quote.
     #[inline]
@@ -190,20 +200,24 @@ impl<'a> Tape<'a> {
         let Node { at, end } = *self.nodes.get(node as usize)?;
         self.text.as_bytes().get(at as usize..end as usize)
     }
+
     #[inline]
     fn plain_bytes(&self, Node { at, end }: Node) -> Option<&[u8]> {
         self.text.as_bytes().get(at as usize + 1..end as usize)
     }
+
     /// Whether a string or key equals `name`.
     #[inline]
     pub(crate) fn key_is(&self, node: u32, name: &str) -> bool {
         self.is(self.node(node), name)
     }
+
     #[expect(clippy::inline_always, reason = "one comparison rules out most keys")]
     #[inline(always)]
     fn is(&self, node: Node, name: &str) -> bool {
         self.is_plain(node, name) || node.end & FLAG != 0 && self.is_escaped(node, name)
     }
+
     /// Whether a string or key has no escapes and equals `name`.
     #[expect(clippy::inline_always, reason = "one comparison rules out most keys")]
     #[inline(always)]
@@ -217,20 +231,24 @@ impl<'a> Tape<'a> {
                 .get(start..start + name.len())
                 .is_some_and(|key| same_bytes(key, name.as_bytes()))
     }
+
     #[cold]
     fn is_escaped(&self, node: Node, name: &str) -> bool {
         self.text.get(node.inside()).is_some_and(|text| unescape(text) == name)
     }
+
     /// Whether a value is a string without escapes that equals `text`.
     #[inline]
     pub(crate) fn is_plain_string(&self, node: u32, text: &str) -> bool {
         matches!(self.scalar_bytes(node), Some([b'"', inside @ ..]) if same_bytes(inside, text.as_bytes()))
     }
+
     /// Whether a key has escapes and equals `name`.
     #[inline]
     pub(crate) fn is_escaped_key(&self, key: u32, name: &str) -> bool {
         self.node(key).end & FLAG != 0 && self.is_escaped(self.node(key), name)
     }
+
     /// The node after a property, if its key has no escapes and equals `name`.
     #[expect(clippy::inline_always, reason = "the caller knows a bound for the length of the name")]
     #[inline(always)]
@@ -240,12 +258,14 @@ impl<'a> Tape<'a> {
         };
         self.is_plain(name_node, name).then(|| value.after(key + 1))
     }
+
     /// The value of a property, if the value at `node` is an object that has it.
     #[inline]
     pub(crate) fn member(&self, node: u32, name: &str) -> Option<u32> {
         let end = if self.byte(node) == b'{' { self.end(node) } else { 0 };
         self.search(Child { node: node + 1, position: 0 }, end, name).map(|key| key.node + 1)
     }
+
     /// The first key with this name, from the key `from` to the node `end`.
     #[expect(clippy::inline_always, reason = "most searches end after a few keys")]
     #[inline(always)]
@@ -257,6 +277,7 @@ impl<'a> Tape<'a> {
         }
         None
     }
+
     /// The keys from `key` to the node `end`.
     #[inline]
     fn key_nodes(&self, key: u32, end: u32) -> impl Iterator<Item = (u32, Node)> {
@@ -268,6 +289,7 @@ impl<'a> Tape<'a> {
             Some((std::mem::replace(&mut next, after), key))
         })
     }
+
     pub(crate) fn same_key(&self, left: u32, right: u32) -> bool {
         let one = self.node(left);
         let other = self.node(right);
@@ -279,16 +301,19 @@ impl<'a> Tape<'a> {
             _ => self.str(left) == self.str(right),
         }
     }
+
     /// The keys of an object.
     #[inline]
     pub(crate) fn keys(&self, node: u32) -> impl Iterator<Item = u32> {
         self.children(node, 1)
     }
+
     /// The items of an array.
     #[inline]
     pub(crate) fn elements(&self, node: u32) -> impl Iterator<Item = u32> {
         self.children(node, 0)
     }
+
     #[inline]
     fn children(&self, node: u32, key: u32) -> impl Iterator<Item = u32> {
         let nodes = self.nodes.get(..self.end(node) as usize).unwrap_or_default();
@@ -298,6 +323,7 @@ impl<'a> Tape<'a> {
             Some(std::mem::replace(&mut next, after))
         })
     }
+
     /// The text of a value.
     pub(crate) fn raw(&self, node: u32) -> &str {
         let Range { start, end } = self.node(node).bytes();
@@ -308,6 +334,7 @@ impl<'a> Tape<'a> {
         };
         self.text.get(start..end).unwrap_or_default()
     }
+
     /// The approximate length of a value. It may include white space after the value.
     pub(crate) fn raw_len(&self, node: u32) -> usize {
         let behind = self
@@ -316,6 +343,7 @@ impl<'a> Tape<'a> {
             .map_or(self.text.len(), |next| next.bytes().start);
         behind.saturating_sub(self.node(node).bytes().start)
     }
+
     /// The byte after an array or object, found by skipping the closing brackets after its last
     /// descendant.
     fn byte_after(&self, node: u32) -> usize {

@@ -44,6 +44,7 @@ impl Selector {
     ) -> Self {
         Self { property, values, is_closed: true }
     }
+
     /// With another value, the variants are tried.
     pub const fn open(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
         Self { property, values, is_closed: false }
@@ -69,6 +70,7 @@ impl<'t> Value<'t> {
     ) -> Option<T> {
         self.selected_or(selector, variants, || otherwise(self, variants))
     }
+
     /// Like [`selected`](Self::selected), for any kind of variants.
     #[doc(hidden)]
     pub fn selected_or<T, V: Variants<'t, T> + ?Sized>(
@@ -85,6 +87,7 @@ impl<'t> Value<'t> {
             Selection::Undecided => otherwise(),
         }
     }
+
     #[inline]
     fn selection(self, selector: Selector, variants: usize) -> Selection {
         let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
@@ -104,25 +107,30 @@ impl<'t> Value<'t> {
             None => Selection::Undecided,
         }
     }
+
     /// Decodes a value as an attempt: violations are not recorded.
     pub fn attempt<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
         let _level = self.descend()?;
         self.spend_on_repeating(self.nodes())?;
         self.quietly(read)
     }
+
     /// An attempt whose caller bounds the recursion and the work.
     #[inline]
     pub(crate) fn quietly<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
         self.tape.notes.attempt(|| read(self))
     }
+
     /// Decodes the only variant that matches. In responses, several may match.
     pub fn one_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         self.anonymous_union(UnionRule::OneOf, variants)
     }
+
     /// Decodes the matching variant that declares most of the value, and the first of those.
     pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         self.anonymous_union(UnionRule::AnyOf, variants)
     }
+
     /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the
     /// value, `several` receives them as well.
     pub fn any_of_or<T: Encode>(
@@ -132,6 +140,7 @@ impl<'t> Value<'t> {
     ) -> Option<T> {
         self.anonymous_union(UnionRule::Several(several), variants)
     }
+
     /// A union without a [`SchemaId`], whose verdicts cannot be remembered.
     fn anonymous_union<T>(self, rule: UnionRule<T>, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         let _level = self.descend()?;
@@ -148,10 +157,12 @@ impl<'t> Value<'t> {
         }
         slots.take_result()
     }
+
     /// The discriminator of a union.
     pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         self.plain_tag(name).or_else(|| self.unusual_tag(name))
     }
+
     /// Like [`tag`](Self::tag), but an object may lack the property.
     #[doc(hidden)]
     pub fn tag_if(self, name: &'static str) -> Option<Option<Cow<'t, str>>> {
@@ -161,6 +172,7 @@ impl<'t> Value<'t> {
             None => self.unusual_tag(name).map(Some),
         }
     }
+
     /// Decodes an object without a discriminator as the variant that accepts it. Otherwise the
     /// property is required.
     #[doc(hidden)]
@@ -173,27 +185,32 @@ impl<'t> Value<'t> {
         let read = self.quietly(|value| value.untagged(schema, UnionRule::OneOf, variants));
         read.or_else(|| self.unusual_tag(name).and(None))
     }
+
     #[inline]
     fn plain_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         let found = if self.tag_set_aside().is_none() { self.get(name) } else { None };
         found.and_then(Self::plain).map(Cow::Borrowed)
     }
+
     #[cold]
     fn unusual_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         self.object().require(name)?.str()
     }
+
     /// The name of the discriminator, if a union has read it and now decodes this value as a
     /// variant without it.
     #[inline]
     pub(crate) fn tag_set_aside(self) -> Option<&'static str> {
         self.tape.set_aside.get().filter(|(node, _)| *node == self.node).map(|(_, name)| name)
     }
+
     /// Records that no variant has this discriminator value.
     #[cold]
     pub fn unknown_tag<T>(self, name: &str, known: &[&str]) -> Option<T> {
         let place = self.get(name).unwrap_or(self);
         place.constraint(&error_text::enumeration(known.iter().copied()))
     }
+
     /// Decodes a variant that does not declare the discriminator.
     pub fn without_tag<T>(self, name: &'static str, read: fn(Self) -> Option<T>) -> Option<T> {
         let outer = self.tape.set_aside.replace(Some((self.node, name)));

@@ -32,10 +32,12 @@ impl<'t, T> Variants<'t, T> for OpenUnion<'_, 't, T> {
     fn count(&self) -> usize {
         self.variants.len()
     }
+
     fn read(&self, index: usize, value: Value<'t>) -> Option<T> {
         let _reading = VariantReading::new(value.tape, Some(value.node));
         self.variants.get(index)?(value)
     }
+
     fn unrecognized(&self) -> Option<fn(Json) -> T> {
         Some(self.unrecognized)
     }

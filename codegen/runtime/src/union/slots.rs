@@ -28,14 +28,19 @@ pub(super) struct Outline {
 /// A union of any type, with room for the variant that was read last and for the result.
 pub(super) trait Union<'t> {
     fn outline(&self) -> Outline;
+
     /// Decodes a value as the variant with this index.
     fn read(&self, index: usize, value: Value<'t>) -> Option<()>;
+
     /// Makes the variant that was read last the result.
     fn keep(&self);
+
     /// Combines that variant and `further` others into the result. The function gets the position
     /// of each, and reads it.
     fn keep_several(&self, further: usize, read: &dyn Fn(usize) -> Option<()>) -> Option<()>;
+
     fn keep_unrecognized(&self, json: Json);
+
     /// Frees the values of a trial before the real ones are decoded.
     fn clear(&self);
 }
@@ -44,6 +49,7 @@ pub(super) trait Union<'t> {
 /// `T: Clone`.
 pub(super) trait UnionWithStandIns<'t>: Union<'t> {
     fn copy_result(&self) -> Option<Box<dyn Any>>;
+
     fn keep_copy(&self, stand_in: &dyn Any) -> Option<()>;
 }
 

@@ -34,8 +34,10 @@ impl<T> Clone for UnionRule<T> {
 pub trait Variants<'t, T> {
     /// The number of variants.
     fn count(&self) -> usize;
+
     /// Decodes a value as the variant with this index.
     fn read(&self, index: usize, value: Value<'t>) -> Option<T>;
+
     /// The variant of an open union for values that are none of the others.
     fn unrecognized(&self) -> Option<fn(Json) -> T> {
         None
@@ -47,6 +49,7 @@ impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {
     fn count(&self) -> usize {
         self.len()
     }
+
     #[inline]
     fn read(&self, index: usize, value: Value<'t>) -> Option<T> {
         self.get(index)?(value)

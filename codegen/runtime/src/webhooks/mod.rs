@@ -38,27 +38,33 @@ impl<'r> RawRequest<'r> {
     pub fn body(&self) -> &'r [u8] {
         self.body
     }
+
     /// The value of a header field; `None` if it is missing, occurs several times, or is not ASCII.
     pub fn header(&self, name: &str) -> Option<&'r str> {
         let mut values = self.parts.headers.get_all(name).iter();
         values.next().filter(|_| values.next().is_none())?.to_str().ok()
     }
+
     /// All header fields.
     pub fn headers(&self) -> &'r HeaderMap {
         &self.parts.headers
     }
+
     /// The method.
     pub fn method(&self) -> &'r Method {
         &self.parts.method
     }
+
     /// The target, with the whole path and the query.
     pub fn uri(&self) -> &'r Uri {
         self.uri
     }
+
     /// Values that tower layers have added, such as the secret of a tenant.
     pub fn extensions(&self) -> &'r Extensions {
         &self.parts.extensions
     }
+
     /// A property of the body, if that is a JSON object and the property is a string. Each call
     /// parses the body.
     pub fn property(&self, name: &str) -> Option<String> {

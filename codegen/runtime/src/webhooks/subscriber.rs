@@ -52,6 +52,7 @@ impl Subscriber {
     pub fn new(url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
     }
+
     /// Sends requests with a reqwest client that is used as it is.
     ///
     /// **By default, such a client follows redirects**, so that a subscriber can send signed
@@ -60,11 +61,13 @@ impl Subscriber {
     pub fn with_client(client: reqwest::Client, url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::with_client(client, origin)))
     }
+
     /// Sends requests over any transport, such as an `axum::Router` in a test. It gets the path and
     /// the query of the URL.
     pub fn with_transport(transport: impl Transport + 'static, url: &str) -> Self {
         Self::connect(url, |_| Arc::new(transport))
     }
+
     fn connect(url: &str, transport: impl FnOnce(&str) -> Arc<dyn Transport>) -> Self {
         let destination =
             split(url).map(|(origin, target)| Destination { transport: transport(origin), target });
@@ -113,6 +116,7 @@ impl SubscriberPool {
     pub fn new(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
         build_client(builder).map(Self)
     }
+
     /// The subscriber at this URL.
     pub fn subscriber(&self, url: &str) -> Subscriber {
         Subscriber::with_client(self.0.clone(), url)
@@ -182,6 +186,7 @@ impl Transport for Subscriber {
             transport.send(request).await
         })
     }
+
     fn may_send_again(&self) -> bool {
         self.destination.as_ref().is_some_and(|destination| destination.transport.may_send_again())
     }

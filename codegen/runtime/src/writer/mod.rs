@@ -93,23 +93,28 @@ impl Writer {
     pub(crate) fn raw(&mut self, text: &str) {
         self.out.extend_from_slice(text.as_bytes());
     }
+
     pub(crate) fn free_form(&mut self, text: &str) {
         self.free_form = true;
         self.raw(text);
     }
+
     /// Writes NaN or an infinity.
     #[cold]
     fn not_finite(&mut self) {
         self.has_non_finite = true;
         self.raw("null");
     }
+
     /// The JSON text.
     pub fn into_text(self) -> String {
         text_of(self.out)
     }
+
     pub(crate) fn into_bytes(self) -> Vec<u8> {
         self.out
     }
+
     /// Starts an object.
     pub fn begin(&mut self) {
         self.out.push(b'{');
@@ -117,22 +122,27 @@ impl Writer {
             self.required(name, &pin);
         }
     }
+
     /// Whether the next object starts with a discriminator.
     pub(crate) fn is_tagged(&self) -> bool {
         self.first.is_some()
     }
+
     /// Ends an object.
     pub fn end(&mut self) {
         self.out.push(b'}');
     }
+
     /// Starts an array.
     pub fn begin_array(&mut self) {
         self.out.push(b'[');
     }
+
     /// Ends an array.
     pub fn end_array(&mut self) {
         self.out.push(b']');
     }
+
     /// Writes the separator before the next item.
     #[inline]
     pub(crate) fn next_item(&mut self) {
@@ -140,57 +150,68 @@ impl Writer {
             self.out.push(b',');
         }
     }
+
     /// Writes an item.
     pub fn item(&mut self, value: &(impl Encode + ?Sized)) {
         self.next_item();
         value.encode(self);
     }
+
     /// Writes an item unless it is `None`.
     pub fn optional_item(&mut self, value: &Option<impl Encode>) {
         if let Some(value) = value {
             self.item(value);
         }
     }
+
     /// Writes the remaining items.
     pub fn rest_items<T: Encode>(&mut self, values: &[T]) {
         values.iter().for_each(|value| self.item(value));
     }
+
     /// Writes the name of a property.
     #[inline]
     pub(crate) fn name(&mut self, name: &str) {
         strings::push_name(&mut self.out, name);
     }
+
     /// Writes a property of a map.
     pub(crate) fn member(&mut self, name: &str, value: &(impl Encode + ?Sized)) {
         self.name(name);
         value.encode(self);
     }
+
     /// Writes a required property. `None` becomes null.
     pub fn required(&mut self, name: &'static str, value: &(impl Encode + ?Sized)) {
         self.name(name);
         value.encode(self);
     }
+
     /// Writes an optional property unless it is `None`.
     pub fn optional(&mut self, name: &'static str, value: &Option<impl Encode>) {
         if let Some(value) = value {
             self.required(name, value);
         }
     }
+
     /// Writes a required property that `Debug` output hides.
     pub fn secret(&mut self, name: &'static str, value: &(impl Encode + ?Sized)) {
         self.name(name);
         self.hidden(value);
     }
+
     /// Writes an optional property that `Debug` output hides.
     pub fn optional_secret(&mut self, name: &'static str, value: &Option<impl Encode>) {
         if let Some(value) = value {
             self.secret(name, value);
         }
     }
+
     /// Writes a value that `Debug` output hides.
     pub fn hidden(&mut self, value: &(impl Encode + ?Sized)) {
         if self.redacts { self.raw("\"[redacted]\"") } else { value.encode(self) }
     }
+
     /// Writes the unrecognized variant of a union. No schema marks its secrets, so `Debug` output
     /// has only the names of its properties, and the value of the discriminator.
     #[doc(hidden)]
@@ -211,16 +232,19 @@ impl Writer {
         }
         self.end();
     }
+
     /// Writes a constant property.
     pub fn pinned(&mut self, name: &'static str, pin: impl Into<Pin>) {
         self.required(name, &pin.into());
     }
+
     /// Writes undeclared properties, except those whose name is declared.
     pub fn rest<T: Encode>(&mut self, named: &[&str], rest: &BTreeMap<String, T>) {
         for (name, value) in rest.iter().filter(|(name, _)| !named.contains(&name.as_str())) {
             self.member(name, value);
         }
     }
+
     /// Writes an object with a discriminator that its type does not declare.
     pub fn tagged(
         &mut self,
@@ -232,6 +256,7 @@ impl Writer {
         value.encode(self);
         self.first = None;
     }
+
     /// Writes an object whose discriminator is a field. Unless the field has one of the values, the
     /// first one replaces it.
     pub fn retagged(
@@ -259,21 +284,25 @@ impl Writer {
             _ => self.raw(&text),
         }
     }
+
     /// Returns the text of a value instead of writing it.
     pub(crate) fn aside(&mut self, value: &(impl Encode + ?Sized)) -> String {
         let start = self.out.len();
         value.encode(self);
         text_of(self.out.split_off(start))
     }
+
     /// Writes a whole number without `.0`, which servers with a stricter type than their document
     /// refuse.
     fn number(&mut self, text: &str) {
         self.raw(text.strip_suffix(".0").unwrap_or(text));
     }
+
     /// Writes a constant JSON text.
     pub fn literal(&mut self, json: &'static str) {
         self.raw(json);
     }
+
     /// Writes a string.
     #[inline]
     pub fn string(&mut self, text: &str) {
@@ -292,6 +321,7 @@ macro_rules! encode {
         }
     )* };
 }
+
 // Only what passes the value on is inlined. The others would be compiled again for each property of
 // each type.
 encode! {
@@ -317,6 +347,7 @@ impl<T: Encode> Encode for Option<T> {
         }
     }
 }
+
 impl<T: Encode> Encode for [T] {
     fn encode(&self, w: &mut Writer) {
         w.begin_array();
@@ -324,11 +355,13 @@ impl<T: Encode> Encode for [T] {
         w.end_array();
     }
 }
+
 impl<T: Encode> Encode for Vec<T> {
     fn encode(&self, w: &mut Writer) {
         self.as_slice().encode(w);
     }
 }
+
 impl<T: Encode> Encode for BTreeMap<String, T> {
     fn encode(&self, w: &mut Writer) {
         w.begin();

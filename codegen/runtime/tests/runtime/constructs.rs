@@ -156,6 +156,7 @@ fn violations<T: Decode + Debug>(text: &str) -> String {
         other => format!("{other:?}"),
     }
 }
+
 fn round<T: Decode + Encode + Debug + PartialEq>(text: &str) {
     let value: T = counterpart::decode(text.as_bytes()).expect(text);
     let written = counterpart::encode_to_string(&value);
@@ -408,6 +409,7 @@ fn single_variant() {
 fn lists() -> Rules {
     LISTS
 }
+
 static LISTS: Rules = &[
     Assertion::Types(&[counterpart::JsonType::Object]),
     Assertion::Properties(&[

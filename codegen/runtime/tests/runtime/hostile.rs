@@ -42,20 +42,24 @@ untagged_union! {
 newtype! {
     pub struct Endless(Json) = value where [Assertion::Refer(endless)];
 }
+
 fn endless() -> Rules {
     ENDLESS
 }
+
 static ENDLESS: Rules = &[Assertion::Refer(endless)];
 
 fn decode<T: Decode>(text: &str) -> Result<T, DecodeError> {
     counterpart::decode(text.as_bytes())
 }
+
 fn unreadable<T: Decode>(text: &str) -> &'static str {
     match decode::<T>(text) {
         Err(DecodeError::Syntax(error)) => error.message,
         _ => "readable",
     }
 }
+
 fn sentences<T: Decode>(text: &str) -> Vec<String> {
     match decode::<T>(text) {
         Err(DecodeError::Invalid(invalid)) => invalid.sentences(),

@@ -77,9 +77,11 @@ fn cycles_through_discriminators_and_assertions_end() {
 newtype! {
     pub struct Negated(Json) = value where [Assertion::Not(&[Assertion::Refer(endless)])];
 }
+
 fn endless() -> Rules {
     &[Assertion::Refer(endless)]
 }
+
 untagged_union! {
     pub enum Fallback any_of {
         Tagged(Tagged) = value,
@@ -182,11 +184,13 @@ impl Decode for Bulk {
         None
     }
 }
+
 impl counterpart::Encode for Bulk {
     fn encode(&self, w: &mut counterpart::Writer) {
         u32::from(self.0[0]).encode(w);
     }
 }
+
 object! {
     pub struct Large, open {
         pub bulk: Option<Bulk> = optional "bulk" value_if,

@@ -20,12 +20,14 @@ impl Clone for Counted {
         Self(self.0)
     }
 }
+
 impl Decode for Counted {
     fn decode(value: Value<'_>) -> Option<Self> {
         WORK.set(WORK.get() + 1);
         i64::decode(value).map(Self)
     }
 }
+
 impl Encode for Counted {
     fn encode(&self, w: &mut Writer) {
         self.0.encode(w);
@@ -65,6 +67,7 @@ macro_rules! tree {
         }
     };
 }
+
 tree!(any, [any_of], optional value_if, Option<Counted>);
 tree!(several, [any_of or Several], optional value_if, Option<Counted>);
 tree!(one, [one_of], required value, Counted);

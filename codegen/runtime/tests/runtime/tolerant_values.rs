@@ -96,6 +96,7 @@ enum Verdict {
     Dropped,
     Refused,
 }
+
 use Verdict::{Becomes, Dropped, Kept, Refused, Valid};
 
 const ID: &str = r#""0190c6f0-a2b3-7c4d-8e5f-0123456789ab""#;
@@ -257,10 +258,12 @@ pub struct Day(Date);
 
 impl std::str::FromStr for Day {
     type Err = counterpart::Invalid;
+
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         text.parse().map(Self)
     }
 }
+
 impl std::fmt::Display for Day {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(self.0.as_str())

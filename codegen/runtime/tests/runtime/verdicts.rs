@@ -32,6 +32,7 @@ macro_rules! union {
         }
     };
 }
+
 union!(One, UnionRule::OneOf, Value::one_of, Row(Row), Grid(Grid), Text(String));
 union!(Any, UnionRule::AnyOf, Value::any_of, Plain(Plain), Nested(One), Painted(Painted));
 union!(
@@ -52,6 +53,7 @@ impl Decode for All {
         None
     }
 }
+
 impl Encode for All {
     fn encode(&self, w: &mut Writer) {
         self.0.encode(w);

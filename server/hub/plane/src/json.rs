@@ -4,8 +4,11 @@ use serde_json::Value;
 
 pub(crate) trait ValueExt {
     fn text(&self) -> &str;
+
     fn items(&self) -> &[Value];
+
     fn members(&self) -> impl Iterator<Item = (&String, &Value)>;
+
     /// Sets a member of an object, or removes it if the value is null or an empty list.
     fn set(&mut self, name: &str, value: impl Into<Value>);
 }

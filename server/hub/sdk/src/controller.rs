@@ -199,18 +199,23 @@ impl<K: Resource<DynamicType = ()>> Resource for TenantObject<K> {
     fn kind((): &()) -> Cow<'_, str> {
         K::kind(&())
     }
+
     fn group((): &()) -> Cow<'_, str> {
         K::group(&())
     }
+
     fn version((): &()) -> Cow<'_, str> {
         K::version(&())
     }
+
     fn plural((): &()) -> Cow<'_, str> {
         K::plural(&())
     }
+
     fn meta(&self) -> &ObjectMeta {
         &self.metadata
     }
+
     fn meta_mut(&mut self) -> &mut ObjectMeta {
         &mut self.metadata
     }

@@ -43,6 +43,7 @@ impl fmt::Display for TokenMissing {
         f.write_str("the token of the provider is being replaced")
     }
 }
+
 impl std::error::Error for TokenMissing {}
 
 impl SigningKeys {

@@ -43,6 +43,7 @@ impl fmt::Display for InvalidEvent {
         }
     }
 }
+
 impl std::error::Error for InvalidEvent {}
 
 impl From<SyntaxError> for InvalidEvent {

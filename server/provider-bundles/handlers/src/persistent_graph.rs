@@ -58,6 +58,7 @@ impl fmt::Display for LoadError {
         }
     }
 }
+
 impl std::error::Error for LoadError {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match self {

@@ -55,6 +55,7 @@ impl SyncOptions {
     fn retry_delay(&self, failures: u32) -> Duration {
         doubled(self.first_delay, failures).min(self.max_delay)
     }
+
     fn outage_pause(&self, failures: u32) -> Duration {
         doubled(self.interval.max(Duration::from_millis(1)), failures).min(self.max_outage_pause)
     }
@@ -87,6 +88,7 @@ impl fmt::Display for SyncError {
         }
     }
 }
+
 impl Error for SyncError {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
@@ -113,6 +115,7 @@ impl From<InvalidEvent> for DeliveryError {
         Self::Invalid(error.to_string())
     }
 }
+
 impl From<WriteError> for DeliveryError {
     fn from(error: WriteError) -> Self {
         match error {

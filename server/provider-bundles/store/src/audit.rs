@@ -104,13 +104,16 @@ pub trait AuditLog: Clone + Send + Sync + 'static {
     /// Appends a row. It is durable when this returns. Rows that arrive at the same time share one
     /// transaction.
     fn append(&self, row: AuditRow) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Rows after a sequence number, in order.
     fn rows(
         &self,
         after: i64,
         limit: u32,
     ) -> impl Future<Output = Result<Vec<AuditRow>, StoreError>> + Send;
+
     fn head(&self) -> impl Future<Output = Result<AuditHead, StoreError>> + Send;
+
     /// Recomputes the hashes of all rows that are not archived, and compares them.
     fn verify(&self) -> impl Future<Output = Result<Verdict, StoreError>> + Send;
 }

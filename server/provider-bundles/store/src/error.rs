@@ -23,4 +23,5 @@ impl fmt::Display for StoreError {
         }
     }
 }
+
 impl std::error::Error for StoreError {}

@@ -11,6 +11,7 @@ impl Failpoint {
     pub(crate) fn set(&self, cloud: NewCloud) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(cloud);
     }
+
     pub(crate) fn take(&self) -> Option<NewCloud> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).take()
     }

@@ -16,6 +16,7 @@ impl From<PathBuf> for Location {
         Self::File(path)
     }
 }
+
 impl From<Address> for Location {
     fn from(address: Address) -> Self {
         Self::Server(address)

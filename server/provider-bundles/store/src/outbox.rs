@@ -62,8 +62,10 @@ pub trait Outbox: Clone + Send + Sync + 'static {
     /// The next event of each object, if it is due, oldest first. Objects with a dead event have
     /// none.
     fn claim(&self, limit: u32) -> impl Future<Output = Result<Vec<Event>, StoreError>> + Send;
+
     /// Marks events as delivered. Repeating it has no effect.
     fn delivered(&self, ids: &[i64]) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Records a failed delivery. The event is due again after `retry_after`, or dead without it.
     fn refused(
         &self,
@@ -71,13 +73,16 @@ pub trait Outbox: Clone + Send + Sync + 'static {
         reason: &str,
         retry_after: Option<Duration>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Undelivered events, by id.
     fn events(
         &self,
         state: Option<EventState>,
         limit: u32,
     ) -> impl Future<Output = Result<Vec<Event>, StoreError>> + Send;
+
     /// Makes one dead event pending again, or all of them, and returns their number.
     fn redrive(&self, id: Option<i64>) -> impl Future<Output = Result<u64, StoreError>> + Send;
+
     fn lag(&self) -> impl Future<Output = Result<Lag, StoreError>> + Send;
 }

@@ -7,22 +7,26 @@ use std::future::Future;
 pub trait Relationships: Clone + Send + Sync + 'static {
     /// All relationships, sorted.
     fn load(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+
     /// Adds relationships. Those that exist already or were revoked are ignored.
     fn touch(
         &self,
         relationships: Vec<String>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Deletes relationships. Those that do not exist are ignored.
     fn delete(
         &self,
         relationships: Vec<String>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Deletes all relationships of an object, given as type and id.
     fn delete_object(
         &self,
         object: &str,
         id: &str,
     ) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Deleted objects that have relationships again, as type and id. An event that was delivered
     /// late can cause this.
     fn revived(&self) -> impl Future<Output = Result<Vec<(String, String)>, StoreError>> + Send;
@@ -37,21 +41,26 @@ pub trait RelationshipLog: Relationships {
         &self,
         relationships: Vec<String>,
     ) -> impl Future<Output = Result<(), StoreError>> + Send;
+
     /// Adds relationships, and returns those that had been revoked. Each is an urgent change, even
     /// if it was present.
     fn grant(
         &self,
         relationships: Vec<String>,
     ) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+
     /// All revoked relationships, sorted.
     fn revoked(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+
     /// Changes after a sequence number, in order.
     fn changes(
         &self,
         after: i64,
         limit: u32,
     ) -> impl Future<Output = Result<Vec<RelationshipChange>, StoreError>> + Send;
+
     fn log_state(&self) -> impl Future<Output = Result<LogState, StoreError>> + Send;
+
     /// Stores the progress of the copy, and returns `true`, provided that the stored marker is the
     /// expected one. If the position moves back, all changes become urgent.
     fn record_copy(
@@ -59,6 +68,7 @@ pub trait RelationshipLog: Relationships {
         expected_marker: &str,
         progress: &CopyProgress,
     ) -> impl Future<Output = Result<bool, StoreError>> + Send;
+
     /// Commits the marker of a write before the external checker gets it. It is kept for at least
     /// 30 days.
     ///
@@ -67,6 +77,7 @@ pub trait RelationshipLog: Relationships {
     fn announce(&self, _marker: &str) -> impl Future<Output = Result<(), StoreError>> + Send {
         std::future::ready(Ok(()))
     }
+
     fn is_announced(&self, _marker: &str) -> impl Future<Output = Result<bool, StoreError>> + Send {
         std::future::ready(Ok(false))
     }

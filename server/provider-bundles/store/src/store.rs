@@ -16,12 +16,14 @@ pub trait Store: Clone + Send + Sync + 'static {
         &self,
         id: ProviderBundleId,
     ) -> impl Future<Output = Result<Option<Bundle>, StoreError>> + Send;
+
     /// Bundles after a slug, sorted by the bytes of their slugs.
     fn bundles(
         &self,
         after: Option<Slug>,
         limit: u32,
     ) -> impl Future<Output = Result<Page<Bundle>, StoreError>> + Send;
+
     /// Versions of a bundle before a number, newest first.
     fn versions(
         &self,
@@ -29,6 +31,7 @@ pub trait Store: Clone + Send + Sync + 'static {
         before: Option<VersionNumber>,
         limit: u32,
     ) -> impl Future<Output = Result<Page<Version>, StoreError>> + Send;
+
     /// Clouds that use a bundle, after an id, sorted by id.
     fn bundle_clouds(
         &self,
@@ -36,13 +39,16 @@ pub trait Store: Clone + Send + Sync + 'static {
         after: Option<CloudId>,
         limit: u32,
     ) -> impl Future<Output = Result<Page<BundleCloud>, StoreError>> + Send;
+
     fn cloud(&self, id: CloudId) -> impl Future<Output = Result<Option<Cloud>, StoreError>> + Send;
+
     /// Clouds after a slug, sorted by the bytes of their slugs.
     fn clouds(
         &self,
         after: Option<Slug>,
         limit: u32,
     ) -> impl Future<Output = Result<Page<Cloud>, StoreError>> + Send;
+
     /// Begins a change. With SQLite it waits until no other change is running.
     fn begin(&self) -> impl Future<Output = Result<Self::Change, StoreError>> + Send;
 }
@@ -54,6 +60,7 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         &mut self,
         bundle: NewBundle,
     ) -> impl Future<Output = Result<InsertOutcome<Bundle>, StoreError>> + Send;
+
     /// Changes a bundle, provided that it still has this revision.
     fn update_bundle(
         &mut self,
@@ -61,6 +68,7 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         revision: i64,
         patch: BundlePatch,
     ) -> impl Future<Output = Result<UpdateOutcome<Bundle>, StoreError>> + Send;
+
     /// Deletes a bundle, provided that no Cloud uses it.
     fn delete_bundle(
         &mut self,
@@ -71,6 +79,7 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         &mut self,
         cloud: NewCloud,
     ) -> impl Future<Output = Result<InsertOutcome<Cloud>, StoreError>> + Send;
+
     /// Changes a Cloud, provided that it still has this revision.
     fn update_cloud(
         &mut self,
@@ -78,6 +87,7 @@ pub trait Change: Transaction<Error = StoreError> + Send {
         revision: i64,
         patch: CloudPatch,
     ) -> impl Future<Output = Result<UpdateOutcome<Cloud>, StoreError>> + Send;
+
     fn delete_cloud(
         &mut self,
         id: CloudId,

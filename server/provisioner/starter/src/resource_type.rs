@@ -41,19 +41,23 @@ impl Success {
 
 pub(crate) trait ResourceType: Send + Sync {
     fn kind(&self) -> Kind;
+
     fn name(&self) -> &str;
+
     fn run_change(
         self: Arc<Self>,
         step: Step,
         change: Change,
         target: Target,
     ) -> Work<Result<Success, Failure>>;
+
     /// Returns the present settings among `requested`; `None` if the resource does not exist.
     fn run_inspection(
         self: Arc<Self>,
         requested: JsonObject,
         target: Target,
     ) -> Work<Result<Option<JsonObject>, Failure>>;
+
     fn run_readiness_check(self: Arc<Self>) -> Work<Result<(), Failure>>;
 }
 

@@ -168,4 +168,5 @@ impl fmt::Display for OpenError {
         write!(f, "; {}", self.help())
     }
 }
+
 impl std::error::Error for OpenError {}

@@ -23,6 +23,7 @@ pub enum PrincipalType {
 
 impl PrincipalType {
     pub const ALL: [Self; 2] = [Self::User, Self::ServiceIdentity];
+
     /// The name in tokens, which is also the object type of the subject in relationships.
     pub fn name(self) -> &'static str {
         match self {
@@ -30,6 +31,7 @@ impl PrincipalType {
             Self::ServiceIdentity => "service_identity",
         }
     }
+
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)
     }

@@ -39,6 +39,7 @@ impl Secret {
         }
         Ok(Self { key: key(text), whole_line: Some(Box::new(key(line))) })
     }
+
     fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
         if token.algorithm != "HS256" {
             return Err(TokenError::Algorithm);
@@ -47,6 +48,7 @@ impl Secret {
         let is_valid = keys.any(|key| hmac::verify(key, token.signed, &token.signature).is_ok());
         if is_valid { Ok(()) } else { Err(TokenError::Signature) }
     }
+
     pub(crate) fn sign(&self, text: &[u8]) -> Vec<u8> {
         hmac::sign(&self.key, text).as_ref().to_vec()
     }
@@ -67,6 +69,7 @@ impl fmt::Display for InvalidKeys {
         f.write_str(&self.0)
     }
 }
+
 impl std::error::Error for InvalidKeys {}
 
 /// A public key. A token can only choose among the algorithms of the key.
@@ -89,6 +92,7 @@ impl PublicKey {
             Self::Elliptic { curve, .. } => curve.name,
         }
     }
+
     fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
         let stated = token.algorithm.as_str();
         let verified = match self {

@@ -55,4 +55,5 @@ impl fmt::Display for TokenError {
         })
     }
 }
+
 impl std::error::Error for TokenError {}

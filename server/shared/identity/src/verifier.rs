@@ -48,6 +48,7 @@ impl KeySource {
             }
         }
     }
+
     fn parse(&self, bytes: &[u8]) -> Result<Keys, InvalidKeys> {
         let keys = match self {
             Self::Secret(_) => Secret::parse(bytes).map(Keys::Secret),
@@ -55,6 +56,7 @@ impl KeySource {
         };
         keys.map_err(|invalid| self.error(&invalid))
     }
+
     fn error(&self, error: &dyn fmt::Display) -> InvalidKeys {
         match self {
             Self::Secret(path) | Self::Jwks(path) => {
@@ -64,6 +66,7 @@ impl KeySource {
             Self::Issuer(url) => InvalidKeys(format!("{url}: {error}")),
         }
     }
+
     fn poll_interval(&self) -> Duration {
         match self {
             Self::Secret(_) | Self::Jwks(_) => POLL_INTERVAL,

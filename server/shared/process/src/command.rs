@@ -23,11 +23,13 @@ impl From<InvalidSettings> for CommandError {
         Self::InvalidSettings(invalid)
     }
 }
+
 impl From<Failure> for CommandError {
     fn from(failure: Failure) -> Self {
         Self::Failed(failure)
     }
 }
+
 impl<E: Error> From<E> for CommandError {
     fn from(error: E) -> Self {
         Self::Failed(error.into())

@@ -14,6 +14,7 @@ impl Failure {
     pub fn new(message: impl Into<String>) -> Self {
         Self(message.into())
     }
+
     /// An error about a file. The message begins with the path.
     pub fn in_file(path: &Path, error: &dyn Error) -> Self {
         Self(format!("`{}`: {}", path.display(), with_causes(error)))

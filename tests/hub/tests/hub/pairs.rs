@@ -93,19 +93,23 @@ impl Draft {
         ];
         Self { operation, method, path, headers, body: "{}".to_owned() }
     }
+
     /// Replaces a header field; an empty value removes it.
     fn with(mut self, name: &'static str, value: &str) -> Self {
         self.headers.retain(|(own, _)| *own != name);
         self.headers.extend((!value.is_empty()).then(|| (name, value.to_owned())));
         self
     }
+
     fn body(self, body: impl Into<String>) -> Self {
         Self { body: body.into(), ..self }
     }
+
     /// Replaces a part of the path.
     fn at(self, part: &str, other: &str) -> Self {
         Self { path: self.path.replace(part, other), ..self }
     }
+
     async fn send(&self, world: &World) -> Reply {
         let request = Request::builder().method(&self.method).uri(&self.path);
         let request = self
@@ -114,9 +118,11 @@ impl Draft {
             .fold(request, |request, (name, value)| request.header(*name, value));
         world.send(request.body(self.body.clone()).unwrap()).await
     }
+
     async fn fails(self, code: &str, world: &World) {
         check_problem(self.operation, code, &self.send(world).await);
     }
+
     /// Repeats the request until the hub or the control plane has noticed a change.
     async fn comes_to_fail(self, code: &str, world: &World) {
         let reply = eventually(code, async || {
@@ -227,6 +233,7 @@ macro_rules! defective {
         })*
     };
 }
+
 defective!(ProvidersHandlers, ProxiesHandlers, ToolsHandlers);
 
 impl Authenticator for Defect {

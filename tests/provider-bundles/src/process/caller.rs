@@ -22,20 +22,24 @@ impl Answer {
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.text).unwrap_or_default()
     }
+
     /// The code of a problem, or an empty string.
     #[must_use]
     pub fn code(&self) -> String {
         self.json()["code"].as_str().unwrap_or_default().to_owned()
     }
+
     /// The ID of the object in the body.
     #[must_use]
     pub fn id(&self) -> String {
         self.json()["id"].as_str().unwrap_or_default().to_owned()
     }
+
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name).and_then(|value| value.to_str().ok())
     }
+
     /// Asserts status and problem code.
     ///
     /// # Panics
@@ -77,6 +81,7 @@ impl Caller {
             http: http.expect("a client"),
         }
     }
+
     #[must_use]
     pub fn with_token(&self, token: &str) -> Self {
         self.known.token(token);
@@ -112,6 +117,7 @@ impl Caller {
         self.known.cursor(target, &answer.json());
         Ok(answer)
     }
+
     /// Sends a request with a body unless it is null.
     ///
     /// # Panics
@@ -121,10 +127,12 @@ impl Caller {
         let answer = self.send(method, target, "", &body).await;
         answer.unwrap_or_else(|error| panic!("no answer to {method} {target}: {error:?}"))
     }
+
     /// Sends a GET request.
     pub async fn get(&self, target: &str) -> Answer {
         self.ask("GET", target, Value::Null).await
     }
+
     /// Creates an object, waits until it can be read, and returns its ID.
     ///
     /// # Panics

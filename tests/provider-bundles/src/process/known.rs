@@ -28,15 +28,18 @@ impl Known {
             self.0.lock().expect("no test fails here").insert(text.to_owned());
         }
     }
+
     /// Adds a token and each of its parts.
     pub fn token(&self, token: &str) {
         self.secret(token);
         token.split('.').for_each(|part| self.secret(part));
     }
+
     /// Adds the secret part of each line of a file with cursor keys.
     pub fn cursor_keys(&self, file: &str) {
         file.lines().filter_map(|line| line.split_once(':')).for_each(|(_, key)| self.secret(key));
     }
+
     /// Adds all strings of a body.
     pub fn body(&self, value: &Value) {
         match value {
@@ -52,6 +55,7 @@ impl Known {
             Value::Null | Value::Bool(_) | Value::Number(_) => {}
         }
     }
+
     /// Adds the cursors in a request target and in a response.
     pub fn cursor(&self, target: &str, answer: &Value) {
         let given = target.split(['?', '&']).find_map(|pair| pair.strip_prefix("cursor="));
@@ -77,6 +81,7 @@ impl Known {
             panic!("{} repeats `{secret}`: {line}", log.display());
         }
     }
+
     /// The number of values.
     ///
     /// # Panics

@@ -31,6 +31,7 @@ impl Namespace {
             .run(&format!("mount -t tmpfs -o size={kilobytes}k tmpfs disk"))
             .then_some(namespace)
     }
+
     /// Runs a shell command in the namespace and returns whether it succeeds.
     pub fn run(&mut self, line: &str) -> bool {
         let Some(input) = self.shell.stdin.as_mut() else { return false };
@@ -39,6 +40,7 @@ impl Namespace {
         let mut answer = String::new();
         sent.is_ok() && self.answers.read_line(&mut answer).is_ok() && answer.trim() == "yes"
     }
+
     /// Changes a command so that it runs in the namespace.
     #[must_use]
     pub fn within(&self, command: &Command) -> Command {

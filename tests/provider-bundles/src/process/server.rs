@@ -62,16 +62,19 @@ impl Server {
     pub fn address(&self) -> &str {
         &self.address
     }
+
     /// The process ID.
     #[must_use]
     pub fn id(&self) -> u32 {
         self.child.id()
     }
+
     /// The path of its log.
     #[must_use]
     pub fn log(&self) -> &Path {
         &self.log
     }
+
     /// The content of its log so far.
     ///
     /// # Panics
@@ -81,11 +84,13 @@ impl Server {
     pub fn said(&self) -> String {
         std::fs::read_to_string(&self.log).expect("there is a log")
     }
+
     /// A client without a token.
     #[must_use]
     pub fn caller(&self) -> Caller {
         Caller::new(&self.address, self.known.clone())
     }
+
     /// Sends a signal.
     ///
     /// # Panics
@@ -95,10 +100,12 @@ impl Server {
         let id = i32::try_from(self.child.id()).expect("ids are small");
         kill(Pid::from_raw(id), signal).expect("the server runs");
     }
+
     /// Waits until the process ends.
     pub async fn ended(mut self) -> ExitStatus {
         wait(&mut self.child).await
     }
+
     /// Stops the process with SIGTERM and returns its log.
     ///
     /// # Panics
@@ -112,6 +119,7 @@ impl Server {
         assert!(said.contains("server stopped"), "{said}");
         said
     }
+
     /// Kills the process with SIGKILL.
     ///
     /// # Panics

@@ -80,6 +80,7 @@ impl World {
         fs::create_dir(world.file("logs")).expect("a folder");
         world
     }
+
     /// A world whose commands use these engines, with TLS and credentials. `None` if one of them is
     /// not installed.
     ///
@@ -107,6 +108,7 @@ impl World {
         }
         Some(world)
     }
+
     /// Creates another empty database in PostgreSQL, and returns its URL.
     ///
     /// # Panics
@@ -120,6 +122,7 @@ impl World {
             .expect("a database");
         postgres.tls_url_for("bundles", PASSWORD, name)
     }
+
     /// Starts a synchronous standby. Programs then get a URL with both hosts, the standby first.
     #[must_use]
     pub fn add_standby(&mut self) -> Postgres {
@@ -128,6 +131,7 @@ impl World {
         self.database_url = format!("{hosts}&target_session_attrs=read-write");
         standby
     }
+
     /// Starts a PgBouncer, through which programs then reach PostgreSQL. `None` if it is not
     /// installed.
     #[must_use]
@@ -136,10 +140,12 @@ impl World {
         self.database_url = format!("postgres://bundles@{}/bundles", pooler.address());
         Some(pooler)
     }
+
     #[must_use]
     pub fn database_url(&self) -> &str {
         &self.database_url
     }
+
     /// # Panics
     ///
     /// If the world has no PostgreSQL.
@@ -150,17 +156,20 @@ impl World {
             .lock()
             .expect("no test fails here")
     }
+
     /// # Panics
     ///
     /// If the world has no SpiceDB.
     pub fn spicedb(&self) -> MutexGuard<'_, SpiceDb> {
         self.spicedb.as_ref().expect("the world has SpiceDB").lock().expect("no test fails here")
     }
+
     /// The path of a file in the folder.
     #[must_use]
     pub fn file(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
+
     /// Writes a file in the folder and returns its path.
     ///
     /// # Panics
@@ -171,6 +180,7 @@ impl World {
         fs::write(&path, content).expect("a file can be written");
         path
     }
+
     /// Replaces the secret for tokens. Cached tokens are removed.
     ///
     /// # Panics
@@ -181,6 +191,7 @@ impl World {
         self.write("secret", format!("{secret}\n"));
         self.tokens.lock().expect("no test fails here").clear();
     }
+
     /// Values that no log may contain.
     #[must_use]
     pub fn known(&self) -> &Known {
@@ -194,6 +205,7 @@ impl World {
         command.args(arguments).current_dir(self.folder.path()).env_clear();
         command
     }
+
     /// The program with these arguments and the settings for database and secret.
     #[must_use]
     pub fn command(&self, arguments: &[&str]) -> Command {
@@ -203,6 +215,7 @@ impl World {
             .env("COUNTERPART_JWT_SECRET_FILE", "secret");
         command
     }
+
     /// Runs the program and returns its exit code and output.
     ///
     /// # Panics
@@ -212,6 +225,7 @@ impl World {
     pub fn run(&self, arguments: &[&str]) -> (Option<i32>, String) {
         run(&mut self.command(arguments))
     }
+
     /// Runs the program and returns its output.
     ///
     /// # Panics
@@ -222,6 +236,7 @@ impl World {
         assert_eq!(code, Some(0), "{arguments:?}: {text}");
         text
     }
+
     /// The token of a user, created by the program.
     ///
     /// # Panics
@@ -233,6 +248,7 @@ impl World {
         let mint = || self.done(&["token", "--subject", subject]).trim().to_owned();
         tokens.entry(subject.to_owned()).or_insert_with(mint).clone()
     }
+
     /// A client with the token of a user.
     #[must_use]
     pub fn caller(&self, server: &Server, subject: &str) -> Caller {
@@ -256,6 +272,7 @@ impl World {
         }
         command
     }
+
     /// Starts several servers at the same moment, with further settings.
     ///
     /// # Panics
@@ -269,11 +286,13 @@ impl World {
             starting.map(|thread| thread.join().expect("each replica starts"))
         })
     }
+
     /// Starts the server. Every other log is in JSON.
     #[must_use]
     pub fn serve(&self) -> Server {
         self.start(self.serving())
     }
+
     /// Starts the server with further settings.
     #[must_use]
     pub fn serve_with(&self, settings: &[(&str, &str)]) -> Server {
@@ -281,11 +300,13 @@ impl World {
         command.envs(settings.iter().map(|(name, value)| (format!("COUNTERPART_{name}"), value)));
         self.start(command)
     }
+
     #[must_use]
     pub fn start(&self, command: Command) -> Server {
         let number = self.servers.load(Ordering::Relaxed);
         self.start_in(command, if number.is_multiple_of(2) { Log::Text } else { Log::Json })
     }
+
     /// Starts a command of [`serving`](Self::serving) with this format of the log.
     #[must_use]
     pub fn start_in(&self, mut command: Command, log: Log) -> Server {
@@ -302,10 +323,12 @@ impl World {
         }
         server
     }
+
     #[must_use]
     pub fn logs(&self) -> PathBuf {
         self.file("logs")
     }
+
     #[must_use]
     pub fn folder(&self) -> &Path {
         self.folder.path()

@@ -52,32 +52,39 @@ impl<S> Faulty<S> {
     pub fn new(inner: S) -> Self {
         Self { inner, fault: Arc::default(), meanwhile: Arc::default(), calls: Arc::default() }
     }
+
     /// The database that does not fail.
     pub fn inner(&self) -> &S {
         &self.inner
     }
+
     /// Sets the step that fails from now on.
     pub fn set(&self, fault: Option<Fault>) {
         *locked(&self.fault) = fault;
     }
+
     /// Runs a future before the next transaction begins, which is between the read and the write of
     /// a patch, or before the next page of a bundle's versions or Clouds is read.
     pub fn before_change<F: Future<Output = ()> + Send + 'static>(&self, meanwhile: F) {
         *locked(&self.meanwhile) = Some(Box::new(move || Box::pin(meanwhile)));
     }
+
     /// The methods that were called since the last call of this one.
     pub fn taken(&self) -> Vec<&'static str> {
         std::mem::take(&mut *locked(&self.calls))
     }
+
     async fn run_meanwhile(&self) {
         let meanwhile = locked(&self.meanwhile).take();
         if let Some(meanwhile) = meanwhile {
             meanwhile().await;
         }
     }
+
     fn has(&self, fault: Fault) -> bool {
         *locked(&self.fault) == Some(fault)
     }
+
     pub(crate) fn check(&self, fault: Fault) -> Result<(), StoreError> {
         if self.has(fault) {
             Err(StoreError::Unavailable(format!("a test wants {fault:?} to fail")))
@@ -85,6 +92,7 @@ impl<S> Faulty<S> {
             Ok(())
         }
     }
+
     fn called(&self, call: &'static str, fault: Fault) -> Result<(), StoreError> {
         locked(&self.calls).push(call);
         self.check(fault)
@@ -104,10 +112,12 @@ impl<S: Store> Store for Faulty<S> {
         self.called("bundle", Fault::Read)?;
         self.inner.bundle(id).await
     }
+
     async fn bundles(&self, after: Option<Slug>, limit: u32) -> Result<Page<Bundle>, StoreError> {
         self.called("bundles", Fault::Read)?;
         self.inner.bundles(after, limit).await
     }
+
     async fn versions(
         &self,
         bundle: ProviderBundleId,
@@ -118,6 +128,7 @@ impl<S: Store> Store for Faulty<S> {
         self.run_meanwhile().await;
         self.inner.versions(bundle, before, limit).await
     }
+
     async fn bundle_clouds(
         &self,
         bundle: ProviderBundleId,
@@ -128,14 +139,17 @@ impl<S: Store> Store for Faulty<S> {
         self.run_meanwhile().await;
         self.inner.bundle_clouds(bundle, after, limit).await
     }
+
     async fn cloud(&self, id: CloudId) -> Result<Option<Cloud>, StoreError> {
         self.called("cloud", Fault::Read)?;
         self.inner.cloud(id).await
     }
+
     async fn clouds(&self, after: Option<Slug>, limit: u32) -> Result<Page<Cloud>, StoreError> {
         self.called("clouds", Fault::Read)?;
         self.inner.clouds(after, limit).await
     }
+
     async fn begin(&self) -> Result<Self::Change, StoreError> {
         self.called("begin", Fault::Begin)?;
         self.run_meanwhile().await;
@@ -148,12 +162,15 @@ impl<S: AuditLog> AuditLog for Faulty<S> {
         self.check(Fault::Log)?;
         self.inner.append(row).await
     }
+
     async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
         self.inner.rows(after, limit).await
     }
+
     async fn head(&self) -> Result<AuditHead, StoreError> {
         self.inner.head().await
     }
+
     async fn verify(&self) -> Result<Verdict, StoreError> {
         self.inner.verify().await
     }
@@ -182,6 +199,7 @@ impl<S: Store> FaultyChange<S> {
     fn inserted<T>(&self) -> Option<InsertOutcome<T>> {
         self.store.has(Fault::Conflict).then_some(InsertOutcome::Conflict)
     }
+
     fn updated<T>(&self) -> Option<UpdateOutcome<T>> {
         if self.store.has(Fault::Stale) {
             return Some(UpdateOutcome::Stale);
@@ -200,6 +218,7 @@ impl<S: Store> Change for FaultyChange<S> {
         }
         self.inner.insert_bundle(bundle).await
     }
+
     async fn update_bundle(
         &mut self,
         id: ProviderBundleId,
@@ -211,15 +230,18 @@ impl<S: Store> Change for FaultyChange<S> {
         }
         self.inner.update_bundle(id, revision, patch).await
     }
+
     async fn delete_bundle(&mut self, id: ProviderBundleId) -> Result<DeleteOutcome, StoreError> {
         self.inner.delete_bundle(id).await
     }
+
     async fn insert_cloud(&mut self, cloud: NewCloud) -> Result<InsertOutcome<Cloud>, StoreError> {
         if let Some(outcome) = self.inserted() {
             return Ok(outcome);
         }
         self.inner.insert_cloud(cloud).await
     }
+
     async fn update_cloud(
         &mut self,
         id: CloudId,
@@ -231,9 +253,11 @@ impl<S: Store> Change for FaultyChange<S> {
         }
         self.inner.update_cloud(id, revision, patch).await
     }
+
     async fn delete_cloud(&mut self, id: CloudId) -> Result<DeleteOutcome, StoreError> {
         self.inner.delete_cloud(id).await
     }
+
     async fn commit(self) -> Result<(), StoreError> {
         self.store.check(Fault::Commit)?;
         self.inner.commit().await

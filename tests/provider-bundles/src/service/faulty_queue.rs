@@ -13,10 +13,12 @@ impl<S: Outbox> Outbox for Faulty<S> {
     async fn claim(&self, limit: u32) -> Result<Vec<Event>, StoreError> {
         self.inner().claim(limit).await
     }
+
     async fn delivered(&self, ids: &[i64]) -> Result<(), StoreError> {
         self.check(Fault::Delivered)?;
         self.inner().delivered(ids).await
     }
+
     async fn refused(
         &self,
         id: i64,
@@ -25,6 +27,7 @@ impl<S: Outbox> Outbox for Faulty<S> {
     ) -> Result<(), StoreError> {
         self.inner().refused(id, reason, retry_after).await
     }
+
     async fn events(
         &self,
         state: Option<EventState>,
@@ -32,9 +35,11 @@ impl<S: Outbox> Outbox for Faulty<S> {
     ) -> Result<Vec<Event>, StoreError> {
         self.inner().events(state, limit).await
     }
+
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
         self.inner().redrive(id).await
     }
+
     async fn lag(&self) -> Result<Lag, StoreError> {
         self.inner().lag().await
     }
@@ -44,15 +49,19 @@ impl<S: Relationships> Relationships for Faulty<S> {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
         self.inner().load().await
     }
+
     async fn touch(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.inner().touch(relationships).await
     }
+
     async fn delete(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.inner().delete(relationships).await
     }
+
     async fn delete_object(&self, object: &str, id: &str) -> Result<(), StoreError> {
         self.inner().delete_object(object, id).await
     }
+
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
         self.inner().revived().await
     }
@@ -62,18 +71,23 @@ impl<S: RelationshipLog> RelationshipLog for Faulty<S> {
     async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.inner().revoke(relationships).await
     }
+
     async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
         self.inner().grant(relationships).await
     }
+
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
         self.inner().revoked().await
     }
+
     async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
         self.inner().changes(after, limit).await
     }
+
     async fn log_state(&self) -> Result<LogState, StoreError> {
         self.inner().log_state().await
     }
+
     async fn record_copy(
         &self,
         expected_marker: &str,

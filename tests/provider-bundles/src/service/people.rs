@@ -41,10 +41,12 @@ impl People {
             TokenVerifier::open(KeySource::Secret(file), expected.clone()).expect("a secret");
         Self { authenticator: BearerAuthenticator(verifier), expected }
     }
+
     #[must_use]
     pub fn authenticator(&self) -> BearerAuthenticator {
         self.authenticator.clone()
     }
+
     /// The token of a user, or of a service if the name is `bot`.
     #[must_use]
     pub fn token(&self, name: &str) -> String {
@@ -52,6 +54,7 @@ impl People {
             if name == "bot" { PrincipalType::ServiceIdentity } else { PrincipalType::User };
         self.token_of(name, principal_type)
     }
+
     /// The token of a user or service.
     ///
     /// # Panics

@@ -21,23 +21,28 @@ impl<C> Recording<C> {
         let left = AtomicUsize::new(usize::MAX);
         Self { inner, asked: Mutex::default(), unavailable, left }
     }
+
     pub fn inner(&self) -> &C {
         &self.inner
     }
+
     /// Makes the backend unavailable, or available again.
     pub fn set_unavailable(&self, unavailable: bool) {
         self.unavailable.store(unavailable, Ordering::SeqCst);
         self.left.store(usize::MAX, Ordering::SeqCst);
     }
+
     /// Makes the backend unavailable after this many further checks.
     pub fn cut_after(&self, questions: usize) {
         self.left.store(questions, Ordering::SeqCst);
     }
+
     /// The checks since the last call of this method: subject, permission and object type, without
     /// the object's ID.
     pub fn taken(&self) -> Vec<String> {
         std::mem::take(&mut *self.asked.lock().unwrap_or_else(PoisonError::into_inner))
     }
+
     fn note(&self, question: String) -> Result<(), CheckError> {
         self.asked.lock().unwrap_or_else(PoisonError::into_inner).push(question);
         let count = |left: usize| if left == usize::MAX { Some(left) } else { left.checked_sub(1) };
@@ -61,6 +66,7 @@ impl<C: Checker> Checker for Recording<C> {
         self.note(format!("{subject} {permission} {}", object.object_type()))?;
         self.inner.check(subject, object, permission).await
     }
+
     async fn check_bulk(
         &self,
         subject: &Subject,

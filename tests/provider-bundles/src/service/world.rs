@@ -79,11 +79,13 @@ impl World {
     pub fn with_keys(&self, keys: &str) -> Service {
         compose(&self.store, &self.checker, &self.people, keys)
     }
+
     /// The same service with all operations disabled.
     #[must_use]
     pub fn dark(&self) -> Service {
         TAGS.into_iter().fold(self.service.clone(), Service::without)
     }
+
     /// Serves over TCP until the test ends.
     #[must_use]
     pub fn serve(&self) -> SocketAddr {
@@ -95,11 +97,13 @@ impl World {
     pub fn kept(&self) -> &PersistentGraph<Database> {
         self.checker.inner()
     }
+
     /// The database without its wrapper.
     #[must_use]
     pub fn database(&self) -> &Database {
         self.store.inner()
     }
+
     /// Adds a relationship.
     ///
     /// # Panics
@@ -109,11 +113,13 @@ impl World {
         let relationship: Relationship = relationship.parse().expect("a relationship");
         self.kept().touch(vec![relationship]).await.expect("it is written");
     }
+
     /// The consumer of the outbox, which writes relationships for new and deleted objects.
     #[must_use]
     pub fn consumer(&self, options: SyncOptions) -> AuthzSync<Database, PersistentGraph<Database>> {
         AuthzSync::new(self.database().clone(), self.kept().clone(), options)
     }
+
     /// Writes all pending relationships.
     ///
     /// # Panics
@@ -123,10 +129,12 @@ impl World {
         let consumer = self.consumer(SyncOptions::default());
         while consumer.process_due().await.expect("the outbox") > 0 {}
     }
+
     /// Clears the recorded calls of the database and of the authorization backend.
     pub fn forget(&self) {
         drop((self.store.taken(), self.checker.taken()));
     }
+
     /// The audit log.
     ///
     /// # Panics
@@ -142,16 +150,19 @@ impl World {
         HttpMessage::request(method, target)
             .with("Authorization", &format!("Bearer {}", self.people.token(who)))
     }
+
     /// Sends a request of a user. It has a body unless the value is null.
     pub async fn ask(&self, who: &str, method: &str, target: &str, body: Value) -> HttpMessage {
         let request = self.request(who, method, target);
         let request = if body.is_null() { request } else { request.with_json(MEDIA_TYPE, &body) };
         send(&self.service, &request).await
     }
+
     /// Sends a GET request of a user.
     pub async fn get(&self, who: &str, target: &str) -> HttpMessage {
         self.ask(who, "GET", target, Value::Null).await
     }
+
     /// Creates an object as Ada and returns the response.
     ///
     /// # Panics
@@ -162,14 +173,17 @@ impl World {
         assert_eq!(answer.status(), 201, "{answer:?}");
         answer
     }
+
     /// Creates a bundle as Ada and returns its ID.
     pub async fn bundle(&self, body: Value) -> String {
         self.settled("/v1/provider-bundles", body).await
     }
+
     /// Creates a Cloud as Ada and returns its ID.
     pub async fn cloud(&self, body: Value) -> String {
         self.settled("/v1/clouds", body).await
     }
+
     async fn settled(&self, path: &str, body: Value) -> String {
         let answer = self.create(path, body).await;
         self.drain().await;

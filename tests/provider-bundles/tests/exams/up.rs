@@ -60,9 +60,11 @@ impl Up {
         }
         up
     }
+
     fn lines(&self, start: &str) -> Vec<&str> {
         self.printed.iter().map(String::as_str).filter(|line| line.starts_with(start)).collect()
     }
+
     /// The lines that assign tokens to shell variables.
     fn tokens(&self) -> String {
         let is_token = |line: &&String| {
@@ -72,6 +74,7 @@ impl Up {
         assert_eq!(tokens.len(), 4, "{:?}", self.printed);
         tokens.join("\n")
     }
+
     /// Runs a command line in a shell with these variables. Returns the output, and the HTTP status
     /// if it is a `curl` command.
     fn paste(&self, line: &str) -> (String, String) {
@@ -85,6 +88,7 @@ impl Up {
         let (body, status) = text.rsplit_once('\n').unwrap();
         (body.to_owned(), status.to_owned())
     }
+
     /// Sends SIGINT to the process group, as Ctrl-C does. The command must end successfully, and
     /// its log must contain no secrets.
     async fn interrupt(mut self) {

@@ -47,19 +47,24 @@ impl Operation {
     pub(crate) fn is_of_clouds(self) -> bool {
         self.collection == CLOUDS
     }
+
     pub(crate) fn is_list(self) -> bool {
         self.name.starts_with("List")
     }
+
     /// Whether the result is filtered row by row instead of a single authorization check.
     pub(crate) fn is_filtered(self) -> bool {
         self.is_list() && self.tail.is_none()
     }
+
     pub(crate) fn has_id(self) -> bool {
         self.tail.is_some()
     }
+
     pub(crate) fn has_body(self) -> bool {
         matches!(self.method, "POST" | "PATCH")
     }
+
     pub(crate) fn path(self, id: &str) -> String {
         self.tail.map_or_else(
             || self.collection.to_owned(),
@@ -117,12 +122,15 @@ impl Draft {
             fault: None,
         }
     }
+
     pub(crate) fn set(&mut self, name: &str, value: impl Into<Value>) {
         self.members.insert(name.to_owned(), value.into());
     }
+
     pub(crate) fn path(&self) -> String {
         self.operation.path(&self.id)
     }
+
     pub(crate) fn request(&self, stage: &Stage) -> HttpMessage {
         let cursor = self.cursor.as_ref().map(|cursor| format!("cursor={cursor}"));
         let query: Vec<_> =
@@ -135,6 +143,7 @@ impl Draft {
         };
         if self.operation.has_body() { self.with_body(request) } else { request }
     }
+
     fn with_body(&self, request: HttpMessage) -> HttpMessage {
         let request = request.with("Content-Type", self.media_type).with_body(self.body());
         match self.encoding {
@@ -142,6 +151,7 @@ impl Draft {
             None => request,
         }
     }
+
     fn body(&self) -> String {
         let mut body = Value::Object(self.members.clone()).to_string();
         if self.is_truncated {

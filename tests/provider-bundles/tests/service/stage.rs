@@ -87,6 +87,7 @@ impl Stage {
             .cloned()
             .unwrap_or_else(|| self.first_cursor(caller, draft.operation))
     }
+
     /// A valid cursor for the path with the ID of an existing object, because the draft may have an
     /// invalid one.
     fn first_cursor(&self, caller: &'static str, operation: Operation) -> String {
@@ -105,6 +106,7 @@ impl Stage {
         self.tidy();
         answer
     }
+
     /// Sends a draft over TCP.
     pub(crate) async fn exchange(&self, draft: &Draft) -> HttpMessage {
         self.prepare(draft);
@@ -113,12 +115,14 @@ impl Stage {
         self.tidy();
         answer
     }
+
     fn prepare(&self, draft: &Draft) {
         self.world.store.set(draft.fault);
         if let Some(questions) = draft.cut_after {
             self.world.checker.cut_after(questions);
         }
     }
+
     fn tidy(&self) {
         self.world.store.set(None);
         self.world.checker.set_unavailable(false);

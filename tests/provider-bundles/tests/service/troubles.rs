@@ -42,6 +42,7 @@ impl Row {
         self.troubles.push(Trouble { name, code, says: "", takes, spoil });
         self
     }
+
     /// Sets the expected `detail` of the last problem.
     fn saying(&mut self, says: &'static str) -> &mut Self {
         if let Some(last) = self.troubles.last_mut() {
@@ -49,6 +50,7 @@ impl Row {
         }
         self
     }
+
     /// Selects a value by the object type of the operation.
     fn of(&self, bundles: &'static str, clouds: &'static str) -> &'static str {
         if self.operation.is_of_clouds() { clouds } else { bundles }

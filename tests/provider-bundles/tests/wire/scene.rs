@@ -59,10 +59,12 @@ impl Scene {
             client,
         }
     }
+
     /// The origin sends the response of the operation's successful example.
     pub(crate) fn success(operation: &str) -> Self {
         Self::new(Origin::always(example_response(EXAMPLES.success(operation))))
     }
+
     pub(crate) fn service(&self) -> Service {
         let client = Client::new(self.origin.transport(), V1_0_0).with_options(self.client.clone());
         let proxy = Proxy { client, behavior: self.behavior, journal: self.journal.clone() };
@@ -80,14 +82,17 @@ impl Scene {
             None => service,
         }
     }
+
     /// Starts the server.
     pub(crate) fn serve(&self) -> SocketAddr {
         serve(self.service())
     }
+
     /// A client of the server with the credentials of a user.
     pub(crate) fn client_of(&self, name: &str) -> Client {
         Client::new(transport(self.serve()), V1_0_0).with_bearer(name)
     }
+
     pub(crate) async fn send(&self, request: &HttpMessage) -> HttpMessage {
         exchange(self.serve(), request).await
     }

@@ -28,23 +28,28 @@ impl Scene {
     pub(crate) fn new(origin: Origin) -> Self {
         Self { origin, behavior: Behavior::Normal, options: Options::default() }
     }
+
     /// The origin sends the response of the operation's successful example.
     pub(crate) fn success(operation: &str) -> Self {
         Self::new(Origin::always(example_response(EXAMPLES.get(operation, success(operation)))))
     }
+
     pub(crate) fn service(&self) -> Service {
         let client = Client::new(self.origin.transport(), V0_2_0);
         let router = Router { provisioner: Proxy { client, behavior: self.behavior } };
         router.into_service().with_options(self.options.clone())
     }
+
     /// Starts the server.
     pub(crate) fn serve(&self) -> SocketAddr {
         serve(self.service())
     }
+
     /// A client of the server.
     pub(crate) fn client(&self) -> Client {
         patient(transport(self.serve()))
     }
+
     pub(crate) async fn send(&self, request: &HttpMessage) -> HttpMessage {
         exchange(self.serve(), request).await
     }

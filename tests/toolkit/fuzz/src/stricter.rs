@@ -63,24 +63,31 @@ impl<'de> Visitor<'de> for Look {
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("JSON")
     }
+
     fn visit_unit<E>(self) -> Result<Features, E> {
         Ok(Features::default())
     }
+
     fn visit_bool<E>(self, _: bool) -> Result<Features, E> {
         Ok(Features::default())
     }
+
     fn visit_i64<E>(self, _: i64) -> Result<Features, E> {
         Ok(Features::default())
     }
+
     fn visit_u64<E>(self, number: u64) -> Result<Features, E> {
         Ok(Features { wide: i64::try_from(number).is_err(), ..Features::default() })
     }
+
     fn visit_f64<E>(self, number: f64) -> Result<Features, E> {
         Ok(Features { wide: number.abs() >= 9_223_372_036_854_775_807.0, ..Features::default() })
     }
+
     fn visit_str<E>(self, _: &str) -> Result<Features, E> {
         Ok(Features::default())
     }
+
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Features, A::Error> {
         let mut all = Features::default();
         while let Some(Seen(item)) = items.next_element()? {
@@ -88,6 +95,7 @@ impl<'de> Visitor<'de> for Look {
         }
         Ok(all.deeper())
     }
+
     fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Features, A::Error> {
         let mut all = Features::default();
         let mut names = HashSet::new();
@@ -104,6 +112,7 @@ impl Features {
         let depth = self.depth.max(other.depth);
         Self { repeats: self.repeats || other.repeats, wide: self.wide || other.wide, depth }
     }
+
     fn deeper(self) -> Self {
         Self { depth: self.depth + 1, ..self }
     }

@@ -94,8 +94,11 @@ fn tree(node: Node<'_>) -> Literal {
 /// Shorthands for trees.
 pub(crate) trait Tree {
     fn get(&self, name: &str) -> Option<&Literal>;
+
     fn at(&self, pointer: &[String]) -> Option<&Literal>;
+
     fn at_mut(&mut self, pointer: &[String]) -> Option<&mut Literal>;
+
     /// The members of the object with this name, which is made where it is missing.
     fn object(&mut self, name: &str) -> &mut Vec<(String, Literal)>;
 }

@@ -187,6 +187,7 @@ impl Reads {
             }),
         }
     }
+
     /// Returns whether a text can be a string in one of them, and a number or boolean in the other.
     fn differs(self, other: Self) -> bool {
         self.text && (other.number && !self.number || other.boolean && !self.boolean)

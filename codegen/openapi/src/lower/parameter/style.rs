@@ -74,9 +74,11 @@ impl<'k> Shapes<'k> {
         }
         shapes
     }
+
     fn is_one(&self) -> bool {
         u8::from(self.plain) + u8::from(self.items.is_some()) + u8::from(self.object.is_some()) == 1
     }
+
     fn members(&self) -> impl Iterator<Item = &'k Kind> {
         self.object
             .into_iter()

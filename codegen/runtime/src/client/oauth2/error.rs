@@ -43,10 +43,12 @@ impl OAuth2Error {
     pub fn status(&self) -> Option<StatusCode> {
         if let Cause::Refused { status, .. } = &self.0 { Some(*status) } else { None }
     }
+
     /// The property `error` of the response, such as `invalid_client`.
     pub fn code(&self) -> Option<&str> {
         if let Cause::Refused { code, .. } = &self.0 { code.as_deref() } else { None }
     }
+
     /// The property `error_description` of the response. Some servers quote the secret or the token
     /// in it.
     pub fn description(&self) -> Option<&str> {

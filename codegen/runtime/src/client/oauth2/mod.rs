@@ -62,6 +62,7 @@ impl OAuth2 {
     ) -> Self {
         Self::new(client_id.into()).with_client_secret(client_secret)
     }
+
     /// Requests tokens for a user who has signed in before.
     ///
     /// The default URL is the `refreshUrl` of the document, or else its `tokenUrl`. By default, the
@@ -70,6 +71,7 @@ impl OAuth2 {
     pub fn refresh_token(client_id: impl Into<String>, refresh_token: impl Into<String>) -> Self {
         Self { refresh_token: Some(refresh_token.into()), ..Self::new(client_id.into()) }
     }
+
     fn new(client_id: String) -> Self {
         Self {
             client_id,
@@ -90,11 +92,13 @@ impl OAuth2 {
     pub fn with_client_secret(self, client_secret: impl Into<String>) -> Self {
         Self { client_secret: Some(client_secret.into()), ..self }
     }
+
     /// Sends the client's ID and secret in the body instead (`client_secret_post`).
     #[must_use]
     pub fn with_secret_in_body(self) -> Self {
         Self { sends_secret_in_body: true, ..self }
     }
+
     /// Replaces the URL of the document.
     ///
     /// Like that one, it can be relative to the base URL of the client: for
@@ -104,17 +108,20 @@ impl OAuth2 {
     pub fn with_token_url(self, url: impl Into<String>) -> Self {
         Self { token_url: Some(url.into()), ..self }
     }
+
     /// Replaces the scopes. Without any, the server chooses them.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl Into<String>>) -> Self {
         Self { scopes: Some(scopes.into_iter().map(Into::into).collect()), ..self }
     }
+
     /// Adds a parameter to each request for a token, such as `audience` or `resource`.
     #[must_use]
     pub fn with_parameter(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.parameters.push((name.into(), value.into()));
         self
     }
+
     /// Requests tokens over this transport, which gets the path and the query of the URL.
     ///
     /// By default, they are requested with the settings of the client's transport, but without its
@@ -124,6 +131,7 @@ impl OAuth2 {
     pub fn with_transport(self, transport: impl Transport + 'static) -> Self {
         Self { transport: Some(Arc::new(transport)), ..self }
     }
+
     /// Calls `store` with each refresh token that replaces the previous one, before the new access
     /// token is used.
     ///

@@ -189,18 +189,22 @@ impl TokenResponse for Tokens {
     fn access_token(&self) -> &::oauth2::AccessToken {
         &self.access_token
     }
+
     fn token_type(&self) -> &BasicTokenType {
         &BasicTokenType::Bearer
     }
+
     /// Servers send 0 or -1 for a token that does not expire.
     fn expires_in(&self) -> Option<Duration> {
         let seconds =
             self.expires_in.as_f64().or_else(|| self.expires_in.as_str()?.parse().ok())?;
         Duration::try_from_secs_f64(seconds).ok().filter(|lifetime| !lifetime.is_zero())
     }
+
     fn refresh_token(&self) -> Option<&RefreshToken> {
         self.refresh_token.as_ref()
     }
+
     fn scopes(&self) -> Option<&Vec<Scope>> {
         None
     }

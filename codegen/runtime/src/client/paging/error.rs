@@ -44,6 +44,7 @@ impl PageError {
     pub(super) fn new(spec: &RequestSpec, kind: PageErrorKind, reason: impl Into<String>) -> Self {
         Self { method: spec.method, path: spec.path, kind, reason: reason.into() }
     }
+
     /// The kind of the error.
     pub fn kind(&self) -> PageErrorKind {
         self.kind
@@ -59,6 +60,7 @@ impl fmt::Display for PageError {
         )
     }
 }
+
 impl Error for PageError {}
 
 impl<E> PagingError<E> {
@@ -79,6 +81,7 @@ impl<E> fmt::Display for PagingError<E> {
         }
     }
 }
+
 impl<E: fmt::Debug> Error for PagingError<E> {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {

@@ -99,6 +99,7 @@ impl<R: Response + Read, E: Response + Read, I> Pager<'_, R, E, I> {
 
 impl<R: Response + Read, E: Response + Read, I> Stream for Pager<'_, R, E, I> {
     type Item = Result<I, PagingError<E>>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             if let Some(item) = self.items.next() {
@@ -157,6 +158,7 @@ impl<'c, R: Response + Read, E: Response + Read, I> PageStream<'c, R, E, I> {
 
 impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, I> {
     type Item = Result<Page<R, I>, PagingError<E>>;
+
     fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = self.get_mut();
         if this.pending.is_none() {
@@ -180,18 +182,22 @@ impl<R, I> Page<R, I> {
     pub fn items(&self) -> &[I] {
         &self.items
     }
+
     /// Like [`items`](Self::items), by value.
     pub fn into_items(self) -> Vec<I> {
         self.items
     }
+
     /// The status code of the response.
     pub fn status(&self) -> StatusCode {
         self.reply.status()
     }
+
     /// All header fields of the response, including those that the contract does not document.
     pub fn headers(&self) -> &HeaderMap {
         self.reply.headers()
     }
+
     /// The whole response, with the properties next to the items, such as a total or a cursor to
     /// resume from.
     pub fn reply(&self) -> &Reply<R> {
@@ -207,11 +213,13 @@ impl<R, E, I> fmt::Debug for Pager<'_, R, E, I> {
         f.debug_struct("Pager").field("items", &self.items.len()).finish_non_exhaustive()
     }
 }
+
 impl<R, E, I> fmt::Debug for PageStream<'_, R, E, I> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("PageStream").finish_non_exhaustive()
     }
 }
+
 impl<R, I: fmt::Debug> fmt::Debug for Page<R, I> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Page")

@@ -53,6 +53,7 @@ impl Decompressing {
 
 impl Stream for Decompressing {
     type Item = Result<Bytes, BodyError>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             let output = if self.input.is_empty() {

@@ -44,6 +44,7 @@ impl MiddlewareTransport {
             ReqwestTransport::with_settings(client.clone(), &base.into(), super::Settings::Builder);
         Ok(Self { client: add_middleware(ClientBuilder::new(client)).build(), plain })
     }
+
     /// Uses a client as it is.
     ///
     /// **By default, the reqwest client inside follows redirects**, and sends API keys and
@@ -83,6 +84,7 @@ impl Transport for MiddlewareTransport {
             Err(sentence) => invalid_base(sentence),
         }
     }
+
     fn destination_of_url(&self, url: &str) -> Option<Destination> {
         self.plain.destination_of_url(url)
     }

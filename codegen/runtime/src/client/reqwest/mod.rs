@@ -99,6 +99,7 @@ impl ReqwestTransport {
                 .and_then(|base| Ok(Server::new(client_for(&base)?, Settings::Default, base))),
         }
     }
+
     /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another
     /// certificate authority:
     ///
@@ -121,6 +122,7 @@ impl ReqwestTransport {
     ) -> ::reqwest::Result<Self> {
         Ok(Self::with_settings(build_client(builder)?, &base.into(), Settings::Builder))
     }
+
     /// Like [`new`](Self::new), with a reqwest client that is used as it is.
     ///
     /// **By default, such a client follows redirects**, and sends API keys and signatures on to the
@@ -129,6 +131,7 @@ impl ReqwestTransport {
     pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_settings(client, &base.into(), Settings::Unknown)
     }
+
     fn with_settings(client: ::reqwest::Client, base: &str, settings: Settings) -> Self {
         Self { server: base_url(base).map(|base| Server::new(client, settings, base)) }
     }
@@ -183,6 +186,7 @@ impl Server {
         base.set_path(&"_".repeat(256));
         Self { client, settings, blank: base, prefix, query, login }
     }
+
     fn url(&self, target: &http::Uri) -> Url {
         let mut url = self.blank.clone();
         match &*self.prefix {
@@ -201,6 +205,7 @@ impl Server {
         url.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
         url
     }
+
     fn request(&self, parts: Parts, body: Option<::reqwest::Body>) -> ::reqwest::Request {
         let mut request = ::reqwest::Request::new(parts.method, self.url(&parts.uri));
         *request.headers_mut() = parts.headers;

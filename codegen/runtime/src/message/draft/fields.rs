@@ -39,6 +39,7 @@ impl Draft {
         self.field(parameter, &json);
         self.buffer = json;
     }
+
     /// Writes a header field of a response. Null is skipped.
     pub fn header_field(&mut self, field: &'static Parameter, value: &(impl Encode + ?Sized)) {
         let w = written_into(std::mem::take(&mut self.buffer), value);
@@ -49,6 +50,7 @@ impl Draft {
         self.field(field, &json);
         self.buffer = json;
     }
+
     /// Writes a field from its JSON. Most are scalars in the default style, which need no tape:
     /// that takes a quarter of the instructions.
     fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
@@ -76,6 +78,7 @@ impl Draft {
             _ => self.styled_field(parameter, json),
         }
     }
+
     fn styled_field(&mut self, parameter: &'static Parameter, json: &[u8]) {
         let Ok(tape) = Tape::new(json) else {
             return self.fault(parameter, error_text::TOO_DEEP);
@@ -116,9 +119,11 @@ impl Draft {
             }
         }
     }
+
     pub(super) fn fault(&mut self, parameter: &Parameter, message: &str) {
         self.faults.push(format!("{} `{}` {message}", parameter.place.noun(), parameter.name));
     }
+
     fn path(&mut self, parameter: &'static Parameter, text: Option<String>) {
         let text = text.unwrap_or_default();
         // these segments would change the path
@@ -128,6 +133,7 @@ impl Draft {
             _ => self.path.push((parameter.name, text)),
         }
     }
+
     /// The rest of a path is written as it is. It must not end the path, or leave it when a URL
     /// parser normalizes it.
     fn rest(&mut self, parameter: &'static Parameter, text: &str) {
@@ -141,6 +147,7 @@ impl Draft {
             self.path.push((parameter.name, text.to_owned()));
         }
     }
+
     fn header(&mut self, parameter: &Parameter, text: Option<&[u8]>) {
         let Some(text) = text else { return };
         let name = HeaderName::from_bytes(parameter.name.as_bytes());
@@ -151,6 +158,7 @@ impl Draft {
             _ => self.fault(parameter, "contains characters that are not allowed in headers"),
         }
     }
+
     /// Writes a header field with a constant value.
     pub fn pinned_header(&mut self, name: &'static str, value: &'static str) {
         if let (Ok(name), Ok(value)) =

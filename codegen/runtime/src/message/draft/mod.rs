@@ -102,6 +102,7 @@ impl Draft {
     pub(crate) fn response_to(instance: &str) -> Self {
         Self { instance: instance.to_owned(), ..Self::default() }
     }
+
     /// Starts a request with these fields.
     #[cfg(feature = "client")]
     pub(crate) fn request(unwritten: &'static [Parameter]) -> Self {
@@ -110,14 +111,17 @@ impl Draft {
         );
         Self { direction: Direction::Request, path, unwritten, ..Self::default() }
     }
+
     /// Starts a part of a multipart body.
     pub(super) fn part(direction: Direction) -> Self {
         Self { direction, ..Self::default() }
     }
+
     /// Sets the status.
     pub fn status(&mut self, status: u16) {
         self.status = status;
     }
+
     /// Sets the status from the form that generated code uses, such as `"4XX"`. A status in the
     /// message itself replaces it.
     pub fn under(&mut self, statuses: &str) {
@@ -133,10 +137,12 @@ impl Draft {
         self.faults.extend(w.has_unfit.then(|| format!("the body {}", error_text::UNFIT)));
         w
     }
+
     fn set(&mut self, media_type: impl Into<Cow<'static, str>>, payload: Payload) {
         self.media_type = Some(media_type.into());
         self.payload = payload;
     }
+
     /// Writes JSON content. Cursors in responses are sealed.
     pub fn json(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
         let w = self.written(value);
@@ -145,6 +151,7 @@ impl Draft {
         }
         self.whole(media_type, Format::Json, w.into_bytes());
     }
+
     /// Writes a problem with its code. `members` writes the properties and receives the path of the
     /// request.
     pub fn problem(
@@ -159,10 +166,12 @@ impl Draft {
         self.faults.extend(w.has_unfit.then(|| format!("the body {}", error_text::UNFIT)));
         self.whole(media_type, Format::Json, w.into_bytes());
     }
+
     /// Sets content that is already encoded.
     pub(crate) fn whole(&mut self, media_type: &'static str, format: Format, bytes: Vec<u8>) {
         self.set(Media::new(media_type, format).written(), Payload::Whole(bytes.into()));
     }
+
     /// Writes text content.
     pub fn text(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
         let json = self.written(value).into_bytes();
@@ -186,6 +195,7 @@ impl Draft {
         };
         self.set(media_type, Payload::Whole(bytes.into()));
     }
+
     /// Writes XML content.
     #[cfg(feature = "xml")]
     pub fn xml(
@@ -205,6 +215,7 @@ impl Draft {
         });
         self.whole(media_type, Format::Xml(document), text.into_bytes());
     }
+
     /// Writes `application/x-www-form-urlencoded` content.
     pub fn form(
         &mut self,
@@ -216,6 +227,7 @@ impl Draft {
         let form = self.pairs(fields, &json);
         self.whole(media_type, Format::Form(fields), form.into_bytes());
     }
+
     /// The properties of an object as form pairs. Properties without a field description are
     /// written as text.
     fn pairs(&mut self, fields: &'static [Parameter], json: &[u8]) -> String {
@@ -246,6 +258,7 @@ impl Draft {
         }
         form
     }
+
     /// Sends a stream of bytes.
     pub fn bytes(&mut self, media_type: &'static str, body: &Body) {
         let wild = essence(media_type).contains('*');
@@ -268,6 +281,7 @@ impl Draft {
         let payload = body.whole().map_or_else(|| Payload::Stream(body.take()), Payload::Whole);
         self.set(media_type, payload);
     }
+
     /// Sends server-sent events.
     pub fn events<T: Encode + 'static>(
         &mut self,
@@ -281,6 +295,7 @@ impl Draft {
             events,
         );
     }
+
     /// Sends server-sent events with any framing.
     pub fn framed_events<T: Encode + 'static>(
         &mut self,
@@ -292,16 +307,19 @@ impl Draft {
         self.has_events = true;
         self.set(media_type, Payload::Stream(events.to_body(framing, self.direction)));
     }
+
     /// Sends JSON lines.
     pub fn lines<T: Encode + 'static>(&mut self, media_type: &'static str, lines: &Lines<T>) {
         let media_type = Media::new(media_type, Format::Lines).written();
         let body = lines.to_body(media_type.starts_with("application/json-seq"), self.direction);
         self.set(media_type, Payload::Stream(body));
     }
+
     /// Sends an empty body with a media type.
     pub fn nothing(&mut self, media_type: &'static str) {
         self.whole(media_type, Format::Empty, Vec::new());
     }
+
     /// Sends a multipart body.
     pub fn multipart(
         &mut self,

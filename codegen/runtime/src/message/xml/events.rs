@@ -66,10 +66,12 @@ impl<'x> Events<'x> {
         config.expand_empty_elements = true;
         Self { reader, bindings: Vec::new(), depth: 0, begun: false }
     }
+
     /// An error message with the position.
     pub(super) fn fault(&self, why: &str) -> Why {
         error_text::invalid(why, self.reader.buffer_position())
     }
+
     /// The next tag or text. Comments and processing instructions are skipped.
     pub(super) fn next(&mut self) -> Result<Step, Why> {
         loop {
@@ -102,6 +104,7 @@ impl<'x> Events<'x> {
             };
         }
     }
+
     /// Resolves a character reference, or one of the five predefined entities.
     fn reference(&self, reference: &BytesRef<'_>) -> Result<String, Why> {
         let number = reference.resolve_char_ref().map_err(|_| self.fault(error_text::MALFORMED))?;
@@ -115,6 +118,7 @@ impl<'x> Events<'x> {
         });
         character.map(String::from).ok_or_else(|| self.fault(error_text::ENTITY))
     }
+
     fn end(&mut self) -> Result<Step, Why> {
         self.depth = self.depth.checked_sub(1).ok_or_else(|| self.fault(error_text::MALFORMED))?;
         let kept = self
@@ -125,6 +129,7 @@ impl<'x> Events<'x> {
         self.bindings.truncate(kept);
         Ok(Step::End)
     }
+
     fn start(&mut self, start: &BytesStart<'_>) -> Result<Tag, Why> {
         if self.depth >= MAX_DEPTH {
             return Err(self.fault(error_text::TOO_DEEP));
@@ -163,6 +168,7 @@ impl<'x> Events<'x> {
         }
         Ok(Tag { prefix: prefix.to_owned(), local: local.to_owned(), attributes })
     }
+
     fn bind(&mut self, prefix: &str, namespace: String) -> Result<(), Why> {
         let odd = matches!(prefix, "xml" | "xmlns") || (namespace.is_empty() && !prefix.is_empty());
         if odd || self.bindings.len() >= MAX_BINDINGS {
@@ -171,6 +177,7 @@ impl<'x> Events<'x> {
         self.bindings.push(Binding { prefix: prefix.to_owned(), namespace, depth: self.depth });
         Ok(())
     }
+
     /// The namespace of a prefix.
     pub(super) fn namespace(&self, prefix: &str) -> Option<&str> {
         self.bindings
@@ -179,6 +186,7 @@ impl<'x> Events<'x> {
             .find(|binding| binding.prefix == prefix)
             .map(|binding| &*binding.namespace)
     }
+
     /// Whether an element has this name. If the name has no namespace, the element must not have a
     /// prefix.
     pub(super) fn is_element(&self, name: &Name, prefix: &str, local: &str) -> bool {
@@ -188,18 +196,22 @@ impl<'x> Events<'x> {
         };
         name.local == local && namespaced()
     }
+
     /// Whether an attribute has this name. Attributes without a prefix have no namespace.
     pub(super) fn is_attribute(&self, name: &Name, attribute: &Attribute) -> bool {
         self.is_element(name, &attribute.prefix, &attribute.local)
             && attribute.prefix.is_empty() == name.namespace.is_empty()
     }
+
     /// Whether an attribute belongs to XML itself or to XML Schema, and so carries no data.
     pub(super) fn is_aside(&self, attribute: &Attribute) -> bool {
         attribute.prefix == "xml" || self.is_instance(attribute)
     }
+
     fn is_instance(&self, attribute: &Attribute) -> bool {
         !attribute.prefix.is_empty() && self.namespace(&attribute.prefix) == Some(INSTANCE)
     }
+
     /// Whether an element has `xsi:nil="true"`.
     pub(super) fn is_nil(&self, tag: &Tag) -> bool {
         let nil = |attribute: &Attribute| {

@@ -36,6 +36,7 @@ impl Name {
     pub const fn new(local: &'static str) -> Self {
         Self { local, namespace: "", prefix: "" }
     }
+
     /// Sets the namespace. The prefix is only used for writing; any prefix is accepted.
     #[must_use]
     pub const fn of(self, namespace: &'static str, prefix: &'static str) -> Self {
@@ -91,26 +92,31 @@ impl Member {
     pub const fn new(wire: &'static str, form: usize) -> Self {
         Self { wire, name: Name::new(wire), form, place: Place::Element }
     }
+
     /// Sets a different name.
     #[must_use]
     pub const fn named(self, name: Name) -> Self {
         Self { name, ..self }
     }
+
     /// Makes it an attribute.
     #[must_use]
     pub const fn attribute(self) -> Self {
         Self { place: Place::Attribute, ..self }
     }
+
     /// Makes it an optional list with an element for each item; the form is that of an item.
     #[must_use]
     pub const fn repeated(self) -> Self {
         Self { place: Place::Repeated { required: false }, ..self }
     }
+
     /// Makes it a required list with an element for each item; the form is that of an item.
     #[must_use]
     pub const fn items(self) -> Self {
         Self { place: Place::Repeated { required: true }, ..self }
     }
+
     fn is_attribute(&self) -> bool {
         self.place == Place::Attribute
     }

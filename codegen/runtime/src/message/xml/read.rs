@@ -62,6 +62,7 @@ impl Source<'_, '_> {
             Form::Object(members, others) => Members::new(members, others).read(self, tag, out),
         }
     }
+
     /// Skips the rest of an element.
     fn skip(&mut self) -> Result<(), Why> {
         let mut open = 1_usize;
@@ -74,6 +75,7 @@ impl Source<'_, '_> {
         }
         Ok(())
     }
+
     fn text(&mut self, kind: Kind, out: &mut String) -> Result<(), Why> {
         let mut text = String::new();
         let mut nested = false;
@@ -95,6 +97,7 @@ impl Source<'_, '_> {
         }
         Ok(())
     }
+
     fn items(&mut self, name: &Name, form: usize, out: &mut String) -> Result<(), Why> {
         out.push('[');
         let empty = out.len();
@@ -133,6 +136,7 @@ impl Members {
         let items = vec![String::new(); named.len()];
         Self { named, others, seen, items, unnamed: HashSet::new(), empty: true }
     }
+
     fn read(mut self, source: &mut Source<'_, '_>, tag: &Tag, out: &mut String) -> Result<(), Why> {
         out.push('{');
         for attribute in &tag.attributes {
@@ -158,11 +162,13 @@ impl Members {
         out.push('}');
         Ok(())
     }
+
     fn key(&mut self, name: &str, out: &mut String) {
         out.push_str(if std::mem::replace(&mut self.empty, false) { "" } else { "," });
         push_quoted(out, name);
         out.push(':');
     }
+
     /// Adds an undeclared property to a closed object, so that its type rejects it.
     fn unknown(&mut self, name: &str, out: &mut String) {
         if matches!(self.others, Others::Closed) && self.unnamed.insert(name.to_owned()) {
@@ -170,6 +176,7 @@ impl Members {
             out.push_str("null");
         }
     }
+
     fn once(&mut self, source: &Source<'_, '_>, index: usize, name: &str) -> Result<(), Why> {
         match self.seen.get_mut(index) {
             Some(seen) if !*seen => *seen = true,
@@ -177,6 +184,7 @@ impl Members {
         }
         Ok(())
     }
+
     /// The property name of an undeclared element or attribute, with its namespace if it has a
     /// prefix.
     fn unnamed(&self, source: &Source<'_, '_>, prefix: &str, local: &str) -> String {
@@ -187,6 +195,7 @@ impl Members {
             None => local.to_owned(),
         }
     }
+
     fn attribute(
         &mut self,
         source: &Source<'_, '_>,
@@ -214,6 +223,7 @@ impl Members {
         push_scalar(out, kind, &given.value);
         Ok(())
     }
+
     fn element(
         &mut self,
         source: &mut Source<'_, '_>,
@@ -237,6 +247,7 @@ impl Members {
         self.key(member.wire, out);
         source.value(tag, member.form, out)
     }
+
     fn other(
         &mut self,
         source: &mut Source<'_, '_>,

@@ -71,6 +71,7 @@ impl Sink<'_> {
         self.depth -= 1;
         Ok(())
     }
+
     fn name(&mut self, name: &Name, local: &str) {
         if !name.prefix.is_empty() {
             self.out.push_str(name.prefix);
@@ -78,6 +79,7 @@ impl Sink<'_> {
         }
         self.out.push_str(local);
     }
+
     /// Declares the namespace of a name unless it is in scope.
     fn declare(&mut self, name: &Name) {
         let known = self.bindings.iter().rev().find(|(prefix, _)| *prefix == name.prefix);
@@ -97,6 +99,7 @@ impl Sink<'_> {
         self.out.push('"');
         self.bindings.push((name.prefix, name.namespace));
     }
+
     /// Writes the attributes of an object. Null is skipped.
     fn attributes(&mut self, value: Value<'_>, form: usize) -> Result<(), Why> {
         let Form::Object(members, _) = self.document.form(form) else { return Ok(()) };
@@ -111,6 +114,7 @@ impl Sink<'_> {
         }
         Ok(())
     }
+
     fn content(&mut self, value: Value<'_>, form: usize) -> Result<(), Why> {
         match (self.document.form(form), value.kind()) {
             (Form::Text(_), JsonKind::Boolean | JsonKind::Number | JsonKind::String) => {
@@ -124,12 +128,14 @@ impl Sink<'_> {
             _ => Err(FORM),
         }
     }
+
     fn items(&mut self, name: &Name, value: Value<'_>, form: usize) -> Result<(), Why> {
         value
             .tape
             .elements(value.node)
             .try_for_each(|item| self.element(name, name.local, value.at(item), form))
     }
+
     fn members(
         &mut self,
         value: Value<'_>,
@@ -157,6 +163,7 @@ impl Sink<'_> {
         }
         Ok(())
     }
+
     /// Writes an undeclared property.
     fn other(
         &mut self,

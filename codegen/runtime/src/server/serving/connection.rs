@@ -269,6 +269,7 @@ impl OpenRequest {
 
 impl Deref for OpenRequest {
     type Target = Connection;
+
     fn deref(&self) -> &Connection {
         &self.0
     }

@@ -86,6 +86,7 @@ impl Serve {
     pub fn with_limits(self, limits: ConnectionLimits) -> Self {
         Self { limits, ..self }
     }
+
     /// Refuses requests during overload, and those with too large header sections, with the
     /// responses of this service's contract. A service that is passed to [`serve`] needs no such
     /// call, but one within a router does.
@@ -93,6 +94,7 @@ impl Serve {
         self.site.contract = Some(service);
         self
     }
+
     /// Serves an OpenAPI document at `/openapi.json`, and a viewer for it at `/docs`. Generated
     /// crates contain the document: `include_str!("../api/openapi.json")`.
     ///
@@ -101,11 +103,13 @@ impl Serve {
         self.site.docs = Some(Docs { document, find_page: DocsPage::find });
         self
     }
+
     /// Serves `/metrics` for Prometheus, with the number and duration of requests by operation.
     pub fn with_metrics(mut self) -> Self {
         self.site.metrics = Some(RequestMetrics::default());
         self
     }
+
     /// Shuts down when this future completes, and leaves signals to the program.
     pub fn with_shutdown(self, shutdown: impl Future<Output = ()> + Send + 'static) -> Self {
         Self { shutdown: Some(Box::pin(shutdown)), ..self }
@@ -139,6 +143,7 @@ impl Serve {
 impl IntoFuture for Serve {
     type Output = io::Result<()>;
     type IntoFuture = Boxed<io::Result<()>>;
+
     fn into_future(self) -> Self::IntoFuture {
         Box::pin(self.run())
     }

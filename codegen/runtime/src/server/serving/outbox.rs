@@ -76,9 +76,11 @@ impl Buf for Chunk {
     fn remaining(&self) -> usize {
         self.bytes.len()
     }
+
     fn chunk(&self) -> &[u8] {
         &self.bytes
     }
+
     fn advance(&mut self, count: usize) {
         self.bytes.advance(count);
         if let Some(parcel) = &self.parcel {

@@ -69,6 +69,7 @@ impl<F> Unreported<F> {
 
 impl<F: Future<Output = Response<Body>>> Future for Unreported<F> {
     type Output = Reply;
+
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Reply> {
         self.project().response.poll(context).map(Reply::unreported)
     }

@@ -27,6 +27,7 @@ impl Wake for Relay {
     fn wake(self: Arc<Self>) {
         self.wake_by_ref();
     }
+
     fn wake_by_ref(self: &Arc<Self>) {
         if self.flags.fetch_or(WOKEN, AcqRel) & POLLING == 0 {
             self.task.wake_by_ref();

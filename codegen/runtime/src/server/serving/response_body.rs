@@ -151,9 +151,11 @@ impl http_body::Body for ResponseBody {
         }
         Poll::Ready(Some(Ok(Frame::data(self.next_chunk()))))
     }
+
     fn is_end_stream(&self) -> bool {
         self.rest.is_empty() && self.written.is_none() && self.body.is_end_stream()
     }
+
     fn size_hint(&self) -> SizeHint {
         let exact = self.body.size_hint().exact();
         exact.map_or_else(SizeHint::default, |length| {

@@ -18,6 +18,7 @@ impl Signals {
             interrupt: signal(SignalKind::interrupt())?,
         })
     }
+
     pub(super) async fn next(&mut self) {
         tokio::select! {
             _ = self.terminate.recv() => {}
@@ -34,6 +35,7 @@ impl Signals {
     pub(super) fn listen() -> io::Result<Self> {
         tokio::signal::windows::ctrl_c().map(Self)
     }
+
     pub(super) async fn next(&mut self) {
         self.0.recv().await;
     }

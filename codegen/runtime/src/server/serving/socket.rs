@@ -31,11 +31,13 @@ impl SocketState {
     pub(super) fn is_blocked(&self) -> bool {
         self.is_blocked.load(Ordering::Relaxed)
     }
+
     /// Set while the caller may still be sending a body. Closing the socket then would reset the
     /// connection, and destroy the response before it is read (RFC 9112, 9.6).
     pub(super) fn set_lingering(&self, is_lingering: bool) {
         self.is_lingering.store(is_lingering, Ordering::Relaxed);
     }
+
     /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends
     /// with its connection. So the connection has to be reset if the response is cut, even by the
     /// end of the process.
@@ -116,6 +118,7 @@ impl AsyncWrite for Socket {
         let written = Pin::new(&mut self.stream).poll_write(context, bytes);
         self.limit(written, context)
     }
+
     fn poll_write_vectored(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -133,12 +136,15 @@ impl AsyncWrite for Socket {
         };
         self.limit(written, context)
     }
+
     fn is_write_vectored(&self) -> bool {
         self.stream.is_write_vectored()
     }
+
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         Pin::new(&mut self.stream).poll_flush(context)
     }
+
     fn poll_shutdown(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         if this.linger.is_none() {

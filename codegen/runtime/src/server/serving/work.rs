@@ -36,6 +36,7 @@ impl Summary {
         let has_body = !request.body().is_end_stream();
         Self { method, version: request.version(), has_body, head: None, refusable_target }
     }
+
     pub(super) fn is_multiplexed(&self) -> bool {
         self.version == Version::HTTP_2
     }
@@ -105,6 +106,7 @@ impl Work {
 
 impl Future for Work {
     type Output = Result<Response<ResponseBody>, Infallible>;
+
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         // It is taken out, so that it is not continued after a panic.
         while let Some(mut running) = self.running.take() {

@@ -13,9 +13,11 @@ pub(crate) struct Compiler<'s> {
 fn leak<T>(list: Vec<T>) -> &'static [T] {
     list.leak()
 }
+
 fn text(text: &str) -> &'static str {
     text.to_owned().leak()
 }
+
 fn texts(list: &Tree) -> &'static [&'static str] {
     leak(
         list.as_array()
@@ -25,6 +27,7 @@ fn texts(list: &Tree) -> &'static [&'static str] {
             .collect(),
     )
 }
+
 fn count(number: &Tree) -> usize {
     // counts may be written with a fraction of zero
     number
@@ -33,6 +36,7 @@ fn count(number: &Tree) -> usize {
         .and_then(|count| count.parse().ok())
         .expect("a count")
 }
+
 fn pattern(source: &str) -> &'static Pattern {
     let rewritten = source.replace("\\d", "[0-9]").replace("\\w", "[A-Za-z0-9_]");
     Box::leak(Box::new(Pattern::new(text(source), text(&rewritten))))
@@ -42,9 +46,11 @@ impl<'s> Compiler<'s> {
     pub(crate) fn new(root: &'s Tree) -> Self {
         Self { root }
     }
+
     pub(crate) fn root(&self) -> Rules {
         self.schema(self.root, 0)
     }
+
     pub(crate) fn accepts(rules: Rules, json: &str) -> bool {
         let tape = counterpart::__private::Tape::new(json.as_bytes()).expect(json);
         let value = counterpart::Value::root(&tape);
@@ -72,6 +78,7 @@ impl<'s> Compiler<'s> {
             }
         }
     }
+
     fn schemas(&self, list: &Tree, depth: usize) -> &'static [Rules] {
         leak(
             list.as_array()
@@ -81,6 +88,7 @@ impl<'s> Compiler<'s> {
                 .collect(),
         )
     }
+
     fn named(&self, map: &Tree, depth: usize) -> &'static [(&'static str, Rules)] {
         let map = map.as_object().expect("a map");
         leak(map.iter().map(|(name, schema)| (text(name), self.schema(schema, depth))).collect())

@@ -20,6 +20,7 @@ macro_rules! coded {
         }
     )* };
 }
+
 coded! {
     Stale 409 "stale" [retry fresh_read(), effect None];
     HalfDone 409 "half_done" [effect Partial];
@@ -88,9 +89,11 @@ impl Script {
     pub fn new(steps: &[&'static str]) -> Self {
         Self { steps: steps.to_vec(), requests: Arc::default() }
     }
+
     pub fn client(&self, options: ClientOptions) -> Client {
         Client::new(self.clone()).named("bank").with_options(options)
     }
+
     /// The values of a header field in the requests so far.
     pub fn sent(&self, name: &str) -> Vec<String> {
         let value = |headers: &HeaderMap| {
@@ -98,6 +101,7 @@ impl Script {
         };
         self.requests.lock().unwrap().iter().map(value).collect()
     }
+
     pub fn attempts(&self) -> usize {
         self.requests.lock().unwrap().len()
     }

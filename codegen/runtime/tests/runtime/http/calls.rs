@@ -30,9 +30,11 @@ impl Script {
             ..Self::default()
         }
     }
+
     fn client(&self) -> Client {
         Client::new(self.clone())
     }
+
     /// The values of a header field in the requests so far.
     fn sent(&self, name: &str) -> Vec<String> {
         let value = |headers: &HeaderMap| {
@@ -40,6 +42,7 @@ impl Script {
         };
         self.requests.lock().unwrap().iter().map(value).collect()
     }
+
     fn attempts(&self) -> usize {
         self.requests.lock().unwrap().len()
     }

@@ -14,6 +14,7 @@ macro_rules! operations {
         pub fn $name(&self, request: &$request) -> CallFuture<'_, $response, $error> { self.0.call(request) }
     )* } };
 }
+
 operations! {
     list_pets ListPetsRequest ListPetsResponse ListPetsError;
     create_pet CreatePetRequest CreatePetResponse CreatePetError;
@@ -34,16 +35,20 @@ impl Client {
     pub fn new(transport: impl Transport + 'static) -> Self {
         Self(counterpart::client::Client::new(transport))
     }
+
     pub fn with_options(self, options: ClientOptions) -> Self {
         Self(self.0.with_options(options))
     }
+
     pub fn with_bearer(self, token: &str) -> Self {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))
     }
+
     pub fn with_key_and_login(self, key: &str, user: &str, password: &str) -> Self {
         let client = self.0.with_credential("key", Credential::header("X-Key", key));
         Self(client.with_credential("login", Credential::basic(user, password)))
     }
+
     pub fn list_pets_pages(
         &self,
         request: ListPetsRequest,
@@ -56,6 +61,7 @@ impl Client {
             },
         )
     }
+
     pub fn start_job_wait<'c>(
         &'c self,
         request: &StartJobRequest,

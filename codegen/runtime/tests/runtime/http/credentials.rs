@@ -84,6 +84,7 @@ impl Handler for Club {
             }),
         }
     }
+
     fn authenticate<'a>(
         &'a self,
         credentials: PresentedCredentials<'a>,

@@ -30,6 +30,7 @@ struct Panicking(Body);
 impl http_body::Body for Panicking {
     type Data = Bytes;
     type Error = axum::Error;
+
     fn poll_frame(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,

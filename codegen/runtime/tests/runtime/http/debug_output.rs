@@ -141,6 +141,7 @@ impl Handler for Recorder {
             Ok::<_, Failure<PingError>>(PingResponse::NoContent)
         })
     }
+
     fn authenticate<'a>(
         &'a self,
         credentials: PresentedCredentials<'a>,

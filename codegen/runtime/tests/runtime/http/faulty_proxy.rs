@@ -55,6 +55,7 @@ impl World {
     fn choose<const N: usize>(&mut self, faults: [&'static str; N]) -> &'static str {
         faults[self.random.usize(..N)]
     }
+
     fn serve(&mut self, key: Option<&HeaderValue>) -> &'static str {
         let (response, works) = RESPONSES[self.random.usize(..RESPONSES.len())];
         if works && key.is_none_or(|key| self.keys.insert(key.clone())) {

@@ -25,6 +25,7 @@ pub trait Gate: Send + Sync + 'static {
         caller: &Caller,
         check: Check<'_>,
     ) -> impl Future<Output = Result<(), Refusal>> + Send;
+
     fn check_rows(
         &self,
         caller: &Caller,

@@ -59,6 +59,7 @@ impl Handler for Open {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         exchange.respond(pong)
     }
+
     fn authenticate<'a>(
         &'a self,
         credentials: PresentedCredentials<'a>,

@@ -46,6 +46,7 @@ impl Write for Log {
     fn write(&mut self, bytes: &[u8]) -> Result<usize> {
         self.0.lock().unwrap().write(bytes)
     }
+
     fn flush(&mut self) -> Result<()> {
         Ok(())
     }

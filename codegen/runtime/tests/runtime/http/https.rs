@@ -19,6 +19,7 @@ struct TlsListener(TcpListener, TlsAcceptor);
 impl Listener for TlsListener {
     type Io = TlsStream<TcpStream>;
     type Addr = SocketAddr;
+
     async fn accept(&mut self) -> (Self::Io, Self::Addr) {
         loop {
             let (stream, address) = Listener::accept(&mut self.0).await;
@@ -28,6 +29,7 @@ impl Listener for TlsListener {
             }
         }
     }
+
     fn local_addr(&self) -> std::io::Result<Self::Addr> {
         self.0.local_addr()
     }

@@ -31,19 +31,23 @@ impl Script {
             ..Self::default()
         }
     }
+
     fn take(&self) -> Vec<String> {
         std::mem::take(&mut *self.requests.lock().unwrap())
     }
+
     fn note<B>(&self, request: &Request<B>, body: &[u8]) {
         let login =
             request.headers().get("authorization").map_or("-", |value| value.to_str().unwrap());
         let line = format!("{} {login} {}", request.uri(), String::from_utf8_lossy(body));
         self.requests.lock().unwrap().push(line.trim_end().to_owned());
     }
+
     /// Makes this the token endpoint.
     fn issuing(&self, login: OAuth2) -> OAuth2 {
         login.with_token_url("https://login.example/token?tenant=1").with_transport(self.clone())
     }
+
     fn client(&self, token: impl Into<TokenSource>) -> Client {
         Client::new(self.clone()).with_credential("login", Credential::bearer(token))
     }

@@ -95,6 +95,7 @@ struct Script {
 impl HttpBody for Script {
     type Data = Bytes;
     type Error = &'static str;
+
     fn poll_frame(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
@@ -114,9 +115,11 @@ impl HttpBody for Script {
             }
         }
     }
+
     fn is_end_stream(&self) -> bool {
         self.steps.is_empty()
     }
+
     fn size_hint(&self) -> SizeHint {
         let length = |step: &Step| if let Step::Chunk(text) = step { text.len() as u64 } else { 0 };
         SizeHint::with_exact(self.steps.iter().map(length).sum())

@@ -27,6 +27,7 @@ pub trait Authenticator: Send + Sync + 'static {
 
 pub trait Audit: Send + Sync + 'static {
     fn list_pets(&self, response: &ListPetsResponse) -> types::ListPetsAudit;
+
     fn append(&self, entry: AuditEntry) -> impl Future<Output = Result<(), Unavailable>> + Send;
 }
 
@@ -43,21 +44,25 @@ pub trait Pets: Send + Sync + 'static {
         call: Call,
         request: ListPetsRequest,
     ) -> impl Future<Output = Outcome<ListPetsResponse, ListPetsError>> + Send;
+
     fn create_pet(
         &self,
         call: Call,
         request: CreatePetRequest,
     ) -> impl Future<Output = Outcome<Recorded<CreatePetResponse>, CreatePetError>> + Send;
+
     fn get_pet(
         &self,
         call: Call<Granted<gate::pet::Observe>>,
         request: GetPetRequest,
     ) -> impl Future<Output = Outcome<GetPetResponse, GetPetError>> + Send;
+
     fn patch_pet(
         &self,
         call: Call<Granted<gate::pet::Manage>>,
         request: PatchPetRequest,
     ) -> impl Future<Output = Outcome<PatchPetResponse, PatchPetError>> + Send;
+
     fn delete_pet(
         &self,
         call: Call,
@@ -71,36 +76,43 @@ pub trait More: Send + Sync + 'static {
         call: Call,
         request: StylesRequest,
     ) -> impl Future<Output = Outcome<StylesResponse, StylesError>> + Send;
+
     fn upload(
         &self,
         call: Call,
         request: UploadRequest,
     ) -> impl Future<Output = Outcome<UploadResponse, UploadError>> + Send;
+
     fn stream(
         &self,
         call: Call,
         request: StreamRequest,
     ) -> impl Future<Output = Outcome<StreamResponse, StreamError>> + Send;
+
     fn start_job(
         &self,
         call: Call,
         request: StartJobRequest,
     ) -> impl Future<Output = Outcome<StartJobResponse, StartJobError>> + Send;
+
     fn get_job(
         &self,
         call: Call,
         request: GetJobRequest,
     ) -> impl Future<Output = Outcome<GetJobResponse, GetJobError>> + Send;
+
     fn odd(
         &self,
         call: Call,
         request: OddRequest,
     ) -> impl Future<Output = Outcome<OddResponse, OddError>> + Send;
+
     fn headers(
         &self,
         call: Call,
         request: HeadersRequest,
     ) -> impl Future<Output = Outcome<HeadersResponse, HeadersError>> + Send;
+
     fn fail(
         &self,
         call: Call,
@@ -132,6 +144,7 @@ impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> server::Handler
             _ => more(&self.more, exchange),
         }
     }
+
     fn authenticate<'a>(&'a self, presented: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
         let credentials = Credentials {
             bearer: presented.token("bearer"),
@@ -140,15 +153,19 @@ impl<P: Pets, M: More, A: Authenticator, G: Gate, L: Audit> server::Handler
         };
         Box::pin(self.authenticator.authenticate(credentials, presented.requirement()))
     }
+
     fn check<'a>(&'a self, caller: &'a Caller, check: Check<'a>) -> CheckFuture<'a> {
         Box::pin(async move { self.gate.check(caller, check).await.map_err(server::deny) })
     }
+
     fn check_rows<'a>(&'a self, caller: &'a Caller, rows: RowCheck<'a>) -> RowCheckFuture<'a> {
         Box::pin(self.gate.check_rows(caller, rows))
     }
+
     fn audit(&self, entry: AuditEntry) -> AuditFuture<'_> {
         Box::pin(self.audit.append(entry))
     }
+
     fn cursors(&self) -> Option<&CursorKeys> {
         Some(&self.cursors)
     }

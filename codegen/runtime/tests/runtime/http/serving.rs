@@ -37,6 +37,7 @@ impl Running {
         change(&mut limits);
         Self::with(app, |server| server.with_limits(limits)).await
     }
+
     pub async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
@@ -44,9 +45,11 @@ impl Running {
         let server = change(serve(listener, app)).with_shutdown(async { _ = stopped.await });
         Self { address, stop, server: tokio::spawn(server.into_future()) }
     }
+
     pub async fn send(&self, text: &str) -> TcpStream {
         send(self.address, text).await
     }
+
     pub async fn get(&self, path: &str) -> String {
         rest(
             self.send(&format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n"))
@@ -54,6 +57,7 @@ impl Running {
         )
         .await
     }
+
     pub async fn stop(self) {
         self.stop.send(()).unwrap();
         soon(self.server).await.unwrap().unwrap();
@@ -85,6 +89,7 @@ struct Feed(mpsc::Receiver<std::io::Result<Bytes>>);
 
 impl futures_core::Stream for Feed {
     type Item = std::io::Result<Bytes>;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         self.0.poll_recv(context)
     }

@@ -20,6 +20,7 @@ use std::time::Duration;
 pub struct Iter<I>(pub I);
 impl<I: Iterator + Unpin> Stream for Iter<I> {
     type Item = I::Item;
+
     fn poll_next(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<I::Item>> {
         Poll::Ready(self.0.next())
     }
@@ -29,6 +30,7 @@ impl<I: Iterator + Unpin> Stream for Iter<I> {
 pub struct Channel<T>(pub tokio::sync::mpsc::UnboundedReceiver<T>);
 impl<T> Stream for Channel<T> {
     type Item = T;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<T>> {
         self.0.poll_recv(context)
     }
@@ -51,13 +53,16 @@ impl Shop {
     pub fn note(&self, line: impl Into<String>) {
         self.log.lock().unwrap().push(line.into());
     }
+
     fn note_caller(&self, call: &Call) {
         let scopes: Option<&&[&str]> = call.caller().get();
         self.note(format!("{} by {} {scopes:?}", call.operation(), call.caller()));
     }
+
     pub fn service(&self) -> Service {
         self.router().into_service()
     }
+
     pub fn router(&self) -> Router<Self, Self, Self, Self, Self> {
         Router {
             pets: self.clone(),
@@ -102,6 +107,7 @@ impl Gate for Shop {
             _ => Ok(()),
         }
     }
+
     async fn check_rows(
         &self,
         caller: &Caller,
@@ -120,6 +126,7 @@ impl Audit for Shop {
         let ListPetsResponse::Ok(page) = response;
         types::ListPetsAudit { item_count: i32::try_from(page.items.len()).unwrap() }
     }
+
     async fn append(&self, entry: AuditEntry) -> Result<(), Unavailable> {
         self.note(format!("{} {} {}", entry.relation, entry.caller, entry.context));
         Ok(())
@@ -130,6 +137,7 @@ impl Audit for Shop {
 struct Memory(Shop);
 impl Transaction for Memory {
     type Error = String;
+
     async fn append(
         &mut self,
         audit: Option<AuditEntry>,
@@ -168,6 +176,7 @@ impl Pets for Shop {
         };
         Ok(ListPetsResponse::Ok(types::PetPage { items, next_cursor }))
     }
+
     async fn create_pet(
         &self,
         call: Call,
@@ -181,6 +190,7 @@ impl Pets for Shop {
             .record(&mut Memory(self.clone()), response, audit, types::PetCreated { id: 8 })
             .await?)
     }
+
     async fn get_pet(
         &self,
         call: Call<Granted<gate::pet::Observe>>,
@@ -200,6 +210,7 @@ impl Pets for Shop {
             body: stored(id),
         })
     }
+
     async fn patch_pet(
         &self,
         _call: Call<Granted<gate::pet::Manage>>,
@@ -213,6 +224,7 @@ impl Pets for Shop {
         let name = format!("{:?} {age:?}", name.as_ref().map(types::PetName::as_str));
         Ok(PatchPetResponse::Ok(types::StoredPet { id, name }))
     }
+
     async fn delete_pet(
         &self,
         _call: Call,
@@ -242,6 +254,7 @@ impl More for Shop {
     ) -> Result<StylesResponse, Failure<StylesError>> {
         Ok(StylesResponse::Ok(echo(format!("{request:?}"))))
     }
+
     async fn upload(
         &self,
         call: Call,
@@ -287,6 +300,7 @@ impl More for Shop {
             _ => UploadOk::Json(echo(text)),
         }))
     }
+
     async fn stream(
         &self,
         _call: Call,
@@ -312,6 +326,7 @@ impl More for Shop {
             },
         })
     }
+
     async fn start_job(
         &self,
         call: Call,
@@ -325,6 +340,7 @@ impl More for Shop {
             _ => StartJobResponse::Accepted(types::Job { id: 3, running: true }),
         })
     }
+
     async fn get_job(
         &self,
         call: Call,
@@ -337,6 +353,7 @@ impl More for Shop {
         let polls = self.polls.fetch_add(1, Ordering::SeqCst) + 1;
         Ok(GetJobResponse::Ok(types::Job { id: request.id, running: polls < request.id }))
     }
+
     async fn odd(
         &self,
         _call: Call,
@@ -354,6 +371,7 @@ impl More for Shop {
             _ => Err(OddError::Other { status, body: head.into() }.into()),
         }
     }
+
     async fn headers(
         &self,
         _call: Call,
@@ -369,6 +387,7 @@ impl More for Shop {
             body: echo(format!("{:?}", request.length)),
         })
     }
+
     async fn fail(
         &self,
         call: Call,
@@ -400,6 +419,7 @@ async fn multipart(parts: UploadParts) -> String {
 pub struct Mapped<S, F>(pub S, pub F);
 impl<S: Stream + Unpin, T, F: FnMut(S::Item) -> T + Unpin> Stream for Mapped<S, F> {
     type Item = T;
+
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<T>> {
         let this = &mut *self;
         Pin::new(&mut this.0).poll_next(context).map(|item| item.map(&mut this.1))

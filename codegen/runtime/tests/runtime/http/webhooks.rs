@@ -52,11 +52,13 @@ impl Inbox {
         options.body_limit = 40;
         Service::new(&SURFACE, self.clone()).with_options(options)
     }
+
     fn store<Q>(&self, call: &Call, _: &Q) -> Ready<Result<Stored, Failure<Never>>> {
         let body = call.raw_body().map_or("-".into(), String::from_utf8_lossy);
         self.0.lock().unwrap().push(format!("{} {} {body}", call.operation(), call.uri()));
         ready(Ok(Stored::NoContent))
     }
+
     fn calls(&self) -> Vec<String> {
         self.0.lock().unwrap().clone()
     }

@@ -62,24 +62,30 @@ impl<K: ResourceExt> Mirror<K> {
             }
         }
     }
+
     pub(super) fn get(&self, key: &Key) -> Option<&Arc<K>> {
         self.objects.get(key)
     }
+
     /// The first object with this name, in any workspace.
     pub(super) fn named(&self, name: &str) -> Option<&Arc<K>> {
         let (key, object) =
             self.objects.range(Key { name: name.to_owned(), cluster: String::new() }..).next()?;
         (key.name == name).then_some(object)
     }
+
     pub(super) fn remove(&mut self, key: &Key) {
         self.objects.remove(key);
     }
+
     pub(super) fn retain(&mut self, is_wanted: impl Fn(&Key) -> bool) {
         self.objects.retain(|key, _| is_wanted(key));
     }
+
     pub(super) fn keys(&self) -> impl Iterator<Item = &Key> {
         self.objects.keys()
     }
+
     pub(super) fn values(&self) -> impl Iterator<Item = &Arc<K>> {
         self.objects.values()
     }

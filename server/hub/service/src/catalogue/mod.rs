@@ -62,6 +62,7 @@ impl std::fmt::Display for Loading {
         )
     }
 }
+
 impl std::error::Error for Loading {}
 
 /// A provider that has an entry in the catalogue.

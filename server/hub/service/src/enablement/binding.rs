@@ -59,13 +59,17 @@ pub(crate) trait BindingExt {
     /// Whether the binding has ever worked. It keeps the phase `Bound` while it is being deleted,
     /// and after its export is gone.
     fn was_bound(&self) -> bool;
+
     /// The message of kcp, if the binding has never worked because the workspace has other kinds
     /// with the same names.
     fn naming_conflict(&self) -> Option<&str>;
+
     /// The claims of the export; `None` while kcp may not have looked at it.
     fn exported_claims(&self) -> Option<&[ExportedClaim]>;
+
     /// The state, and what is being waited for or wrong.
     fn state(&self) -> (State, Option<&str>);
+
     /// Whether the provider and others can rely on it.
     fn is_active(&self) -> bool {
         matches!(self.state().0, State::Enabled | State::Enabling)

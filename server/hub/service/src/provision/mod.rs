@@ -242,6 +242,7 @@ impl Provisioner {
     fn objects(&self) -> Api<Provider> {
         self.plane.objects(PROVIDER_OBJECTS)
     }
+
     fn workspaces(&self) -> Api<Workspace> {
         self.plane.objects(PROVIDERS)
     }

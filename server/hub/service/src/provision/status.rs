@@ -36,14 +36,17 @@ impl Obstacle {
     pub(super) fn new(reason: Reason, message: impl Into<String>) -> Self {
         Self { reason, message: message.into() }
     }
+
     /// The control plane is working on it.
     pub(super) fn waiting(message: &str) -> Self {
         Self::new(Reason::Provisioning, message)
     }
+
     /// A step has failed.
     pub(super) fn at(reason: Reason) -> impl Fn(kube::Error) -> Self {
         move |error| Self::new(reason, error_text(&error))
     }
+
     pub(super) fn with_advice(self, advice: &str) -> Self {
         Self::new(self.reason, format!("{}; {advice}", self.message))
     }

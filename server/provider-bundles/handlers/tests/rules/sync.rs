@@ -22,9 +22,11 @@ impl Writer for RejectingGraph {
     async fn touch(&self, _: Vec<Relationship>) -> Result<(), WriteError> {
         Err(self.0.clone())
     }
+
     async fn delete(&self, _: Vec<Relationship>) -> Result<(), WriteError> {
         Err(self.0.clone())
     }
+
     async fn delete_object(&self, _: &Object) -> Result<(), WriteError> {
         Err(self.0.clone())
     }
@@ -48,9 +50,11 @@ impl Writer for GraphWithoutClouds {
         }
         self.0.touch(relationships).await
     }
+
     async fn delete(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
         self.0.delete(relationships).await
     }
+
     async fn delete_object(&self, object: &Object) -> Result<(), WriteError> {
         self.0.delete_object(object).await
     }

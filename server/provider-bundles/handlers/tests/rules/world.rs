@@ -53,10 +53,12 @@ impl Response {
     pub(crate) fn problem(&self) -> (u16, &str) {
         (self.status, self.json["code"].as_str().unwrap_or_default())
     }
+
     /// A string property of the body.
     pub(crate) fn text(&self, member: &str) -> String {
         self.json[member].as_str().unwrap_or_default().to_owned()
     }
+
     /// One property of each item in a list.
     pub(crate) fn items(&self, member: &str) -> Vec<Value> {
         let items = self.json["items"].as_array().cloned().unwrap_or_default();
@@ -148,15 +150,19 @@ impl World {
         let json = serde_json::from_str(&text).unwrap_or(Value::Null);
         Response { status: parts.status.as_u16(), headers: parts.headers, text, json }
     }
+
     pub(crate) async fn get(&self, who: &str, path: &str) -> Response {
         self.request(who, "GET", path, Value::Null).await
     }
+
     pub(crate) async fn post(&self, path: &str, body: Value) -> Response {
         self.request("ada", "POST", path, body).await
     }
+
     pub(crate) async fn patch(&self, path: &str, body: Value) -> Response {
         self.request("ada", "PATCH", path, body).await
     }
+
     pub(crate) async fn delete(&self, path: &str) -> Response {
         self.request("ada", "DELETE", path, Value::Null).await
     }
@@ -165,10 +171,12 @@ impl World {
     pub(crate) async fn bundle(&self, slug: &str) -> (String, String) {
         self.create("/v1/provider-bundles", bundle(slug)).await
     }
+
     /// Creates a Cloud that `ada` can read, and returns its path and id.
     pub(crate) async fn cloud(&self, body: Value) -> (String, String) {
         self.create("/v1/clouds", body).await
     }
+
     async fn create(&self, path: &str, body: Value) -> (String, String) {
         let response = self.post(path, body).await;
         assert_eq!(response.status, 201, "{response:?}");

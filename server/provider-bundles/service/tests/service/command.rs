@@ -21,23 +21,28 @@ impl World {
         fs::write(world.file("relationships.yaml"), relationships).unwrap();
         world
     }
+
     fn file(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
+
     fn bare(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart-server"));
         command.args(arguments).current_dir(self.0.path()).env_clear();
         command
     }
+
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = self.bare(arguments);
         command.env("COUNTERPART_DATABASE_URL", "sqlite://bundles.db");
         command.env("COUNTERPART_JWT_SECRET_FILE", "secret");
         command
     }
+
     fn run(&self, arguments: &[&str]) -> Output {
         self.command(arguments).output().unwrap()
     }
+
     fn serve(&self, log: &str) -> Serving {
         let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--log", log]);
         command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
@@ -63,6 +68,7 @@ impl Serving {
         stream.read_to_string(&mut answer).unwrap();
         answer
     }
+
     fn signal(&self, name: &str) {
         let sent = Command::new("sh")
             .args(["-c", &format!("kill -{name} {}", self.child.id())])
@@ -70,6 +76,7 @@ impl Serving {
             .unwrap();
         assert!(sent.success());
     }
+
     /// Waits for the process to end, and returns its exit status and its log.
     fn end(mut self) -> (Option<i32>, String) {
         let mut log = String::new();

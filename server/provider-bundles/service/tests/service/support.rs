@@ -26,9 +26,11 @@ impl World {
         std::fs::write(world.file("relationships.yaml"), RELATIONSHIPS).unwrap();
         world
     }
+
     pub(crate) fn file(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
+
     pub(crate) fn settings(&self) -> Settings {
         Settings {
             listen: vec![SocketAddr::from(([127, 0, 0, 1], 0))],
@@ -43,9 +45,11 @@ impl World {
             limits: Limits::default(),
         }
     }
+
     pub(crate) async fn start(&self) -> RunningServer {
         start(self.settings()).await.unwrap()
     }
+
     pub(crate) async fn start_with(&self, limits: impl FnOnce(&mut Limits)) -> RunningServer {
         let mut settings = self.settings();
         limits(&mut settings.limits);

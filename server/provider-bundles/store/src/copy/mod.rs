@@ -176,6 +176,7 @@ impl From<OpenError> for CopyError {
         Self::Open(error)
     }
 }
+
 impl From<StoreError> for CopyError {
     fn from(error: StoreError) -> Self {
         Self::Store(error)
@@ -216,4 +217,5 @@ impl fmt::Display for CopyError {
         }
     }
 }
+
 impl std::error::Error for CopyError {}

@@ -153,6 +153,7 @@ impl From<Sqlite> for Database {
         Self::Sqlite(sqlite)
     }
 }
+
 impl From<Postgres> for Database {
     fn from(postgres: Postgres) -> Self {
         Self::Postgres(postgres)

@@ -31,18 +31,22 @@ macro_rules! insert_unsealed {
          $9, $10)"
     };
 }
+
 pub(super) use insert_unsealed;
 
 impl AuditLog for Postgres {
     async fn append(&self, row: AuditRow) -> Result<(), StoreError> {
         append(&mut self.session(Purpose::Request).await?, &row).await
     }
+
     async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
         audit::rows(&mut self.sealed_session().await?, after, limit).await
     }
+
     async fn head(&self) -> Result<AuditHead, StoreError> {
         audit::head(&mut self.sealed_session().await?).await
     }
+
     async fn verify(&self) -> Result<Verdict, StoreError> {
         audit::verify(&mut self.sealed_session().await?).await
     }

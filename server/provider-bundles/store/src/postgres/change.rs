@@ -30,6 +30,7 @@ impl Change for PostgresChange {
         let now = self.now();
         bundles::insert(&mut self.session, bundle, now).await
     }
+
     async fn update_bundle(
         &mut self,
         id: ProviderBundleId,
@@ -39,6 +40,7 @@ impl Change for PostgresChange {
         let now = self.now();
         bundles::update(&mut self.session, id, revision, patch, now).await
     }
+
     async fn delete_bundle(&mut self, id: ProviderBundleId) -> Result<DeleteOutcome, StoreError> {
         // Waits for Clouds that are being added, so the next statement counts them.
         const LOCK: &str = "SELECT FROM bundles WHERE id = $1 FOR UPDATE";
@@ -56,10 +58,12 @@ impl Change for PostgresChange {
         }
         bundles::delete(&mut self.session, id, now).await
     }
+
     async fn insert_cloud(&mut self, cloud: NewCloud) -> Result<InsertOutcome<Cloud>, StoreError> {
         let now = self.now();
         clouds::insert(&mut self.session, cloud, now).await
     }
+
     async fn update_cloud(
         &mut self,
         id: CloudId,
@@ -69,10 +73,12 @@ impl Change for PostgresChange {
         let now = self.now();
         clouds::update(&mut self.session, id, revision, patch, now).await
     }
+
     async fn delete_cloud(&mut self, id: CloudId) -> Result<DeleteOutcome, StoreError> {
         let now = self.now();
         clouds::delete(&mut self.session, id, now).await
     }
+
     async fn commit(mut self) -> Result<(), StoreError> {
         self.session.commit().await
     }

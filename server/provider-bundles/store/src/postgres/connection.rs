@@ -138,21 +138,27 @@ impl Columns for PgRow {
     fn integer(&self, column: usize) -> Result<i64, StoreError> {
         get(self, column)
     }
+
     fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError> {
         get(self, column)
     }
+
     fn text(&self, column: usize) -> Result<&str, StoreError> {
         get(self, column)
     }
+
     fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError> {
         get(self, column)
     }
+
     fn bytes(&self, column: usize) -> Result<&[u8], StoreError> {
         get(self, column)
     }
+
     fn id(&self, column: usize) -> Result<Uuid, StoreError> {
         get(self, column)
     }
+
     fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError> {
         get(self, column)
     }

@@ -25,6 +25,7 @@ impl Outbox for Postgres {
         events.sort_by_key(|event| event.id);
         Ok(events)
     }
+
     async fn delivered(&self, ids: &[i64]) -> Result<(), StoreError> {
         const SQL: &str = "DELETE FROM outbox WHERE id = ANY ($1) AND leased_by = $2";
         let args = [Arg::Ints(ids), self.consumer.into()];
@@ -38,6 +39,7 @@ impl Outbox for Postgres {
         }
         Ok(())
     }
+
     async fn refused(
         &self,
         id: i64,
@@ -54,6 +56,7 @@ impl Outbox for Postgres {
         self.session(Purpose::Background).await?.execute(SQL, &args).await?;
         Ok(())
     }
+
     async fn events(
         &self,
         state: Option<EventState>,
@@ -61,10 +64,12 @@ impl Outbox for Postgres {
     ) -> Result<Vec<Event>, StoreError> {
         outbox::events(&mut self.session(Purpose::Background).await?, state, limit).await
     }
+
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
         // The time 0 has passed on every clock.
         outbox::redrive(&mut self.session(Purpose::Background).await?, id, 0).await
     }
+
     async fn lag(&self) -> Result<Lag, StoreError> {
         let mut session = self.session(Purpose::Background).await?;
         let now = session

@@ -263,6 +263,7 @@ impl Session for PooledSession {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.postgres
     }
+
     async fn rows(
         &mut self,
         sql: &'static str,
@@ -270,6 +271,7 @@ impl Session for PooledSession {
     ) -> Result<Vec<PgRow>, StatementError> {
         Ok(self.run(Command::Rows(sql, args)).await?.rows)
     }
+
     async fn execute(
         &mut self,
         sql: &'static str,

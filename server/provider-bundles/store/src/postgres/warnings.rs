@@ -62,19 +62,26 @@ impl Subscriber for Listener {
     fn enabled(&self, metadata: &Metadata<'_>) -> bool {
         metadata.target() == "sqlx::postgres::notice" && *metadata.level() == Level::WARN
     }
+
     fn max_level_hint(&self) -> Option<LevelFilter> {
         Some(LevelFilter::WARN)
     }
+
     fn event(&self, event: &Event<'_>) {
         event.record(&mut |_: &Field, message: &dyn Debug| {
             WARNING.with(|warning| warning.set(Some(format!("{message:?}"))));
         });
     }
+
     fn new_span(&self, _: &Attributes<'_>) -> Id {
         Id::from_u64(1)
     }
+
     fn record(&self, _: &Id, _: &Record<'_>) {}
+
     fn record_follows_from(&self, _: &Id, _: &Id) {}
+
     fn enter(&self, _: &Id) {}
+
     fn exit(&self, _: &Id) {}
 }

@@ -14,18 +14,22 @@ impl Clock {
     pub fn new(now: impl Fn() -> SystemTime + Send + Sync + 'static) -> Self {
         Self(Arc::new(now))
     }
+
     pub fn now(&self) -> SystemTime {
         (self.0)()
     }
+
     pub(crate) fn micros(&self) -> i64 {
         micros(self.now())
     }
 }
+
 impl Default for Clock {
     fn default() -> Self {
         Self::new(SystemTime::now)
     }
 }
+
 impl fmt::Debug for Clock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Clock({:?})", self.now())

@@ -25,12 +25,14 @@ pub(crate) trait Session: Send {
         sql: &'static str,
         args: &[Arg<'_>],
     ) -> impl Future<Output = Result<Vec<Self::Row>, StatementError>> + Send;
+
     /// Runs a statement and returns the number of affected rows.
     fn execute(
         &mut self,
         sql: &'static str,
         args: &[Arg<'_>],
     ) -> impl Future<Output = Result<u64, StatementError>> + Send;
+
     /// Runs a statement that returns at most one row.
     fn row(
         &mut self,
@@ -44,10 +46,16 @@ pub(crate) trait Session: Send {
 /// The columns of a row, by position. The variants with `_if` accept NULL.
 pub(crate) trait Columns: Send {
     fn integer(&self, column: usize) -> Result<i64, StoreError>;
+
     fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError>;
+
     fn text(&self, column: usize) -> Result<&str, StoreError>;
+
     fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError>;
+
     fn bytes(&self, column: usize) -> Result<&[u8], StoreError>;
+
     fn id(&self, column: usize) -> Result<Uuid, StoreError>;
+
     fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError>;
 }

@@ -17,6 +17,7 @@ impl From<StoreError> for StatementError {
         Self::Store(error)
     }
 }
+
 impl From<StatementError> for StoreError {
     fn from(error: StatementError) -> Self {
         match error {

@@ -14,12 +14,15 @@ impl AuditLog for Sqlite {
             None => Err(super::read_only()),
         }
     }
+
     async fn rows(&self, after: i64, limit: u32) -> Result<Vec<AuditRow>, StoreError> {
         audit::rows(&mut self.0.readers.get().await?, after, limit).await
     }
+
     async fn head(&self) -> Result<AuditHead, StoreError> {
         audit::head(&mut self.0.readers.get().await?).await
     }
+
     async fn verify(&self) -> Result<Verdict, StoreError> {
         audit::verify(&mut self.0.readers.get().await?).await
     }
@@ -29,6 +32,7 @@ impl Sqlite {
     pub(crate) async fn audit_anchor(&self) -> Result<AuditHead, StoreError> {
         anchors::newest(&mut self.0.readers.get().await?).await
     }
+
     pub(crate) async fn record_archive(
         &self,
         start: &AuditHead,
@@ -39,6 +43,7 @@ impl Sqlite {
         anchors::record(change.session()?, start, end, actor).await?;
         change.commit_change().await
     }
+
     pub(crate) async fn delete_some_archived_rows(&self) -> Result<u64, StoreError> {
         let mut change = self.change().await?;
         let deleted = anchors::delete_some_rows(change.session()?).await?;

@@ -22,6 +22,7 @@ impl SqliteChange {
     pub(super) fn session(&mut self) -> Result<&mut SqliteConnection, StoreError> {
         self.transaction.session()
     }
+
     pub(super) async fn commit_change(self) -> Result<(), StoreError> {
         self.transaction.commit().await
     }
@@ -35,6 +36,7 @@ impl Change for SqliteChange {
         let now = self.inner.clock.micros();
         bundles::insert(self.session()?, bundle, now).await
     }
+
     async fn update_bundle(
         &mut self,
         id: ProviderBundleId,
@@ -44,6 +46,7 @@ impl Change for SqliteChange {
         let now = self.inner.clock.micros();
         bundles::update(self.session()?, id, revision, patch, now).await
     }
+
     async fn delete_bundle(&mut self, id: ProviderBundleId) -> Result<DeleteOutcome, StoreError> {
         let now = self.inner.clock.micros();
         match bundles::references(self.session()?, id).await? {
@@ -56,10 +59,12 @@ impl Change for SqliteChange {
         }
         bundles::delete(self.session()?, id, now).await
     }
+
     async fn insert_cloud(&mut self, cloud: NewCloud) -> Result<InsertOutcome<Cloud>, StoreError> {
         let now = self.inner.clock.micros();
         clouds::insert(self.session()?, cloud, now).await
     }
+
     async fn update_cloud(
         &mut self,
         id: CloudId,
@@ -69,10 +74,12 @@ impl Change for SqliteChange {
         let now = self.inner.clock.micros();
         clouds::update(self.session()?, id, revision, patch, now).await
     }
+
     async fn delete_cloud(&mut self, id: CloudId) -> Result<DeleteOutcome, StoreError> {
         let now = self.inner.clock.micros();
         clouds::delete(self.session()?, id, now).await
     }
+
     async fn commit(self) -> Result<(), StoreError> {
         self.commit_change().await
     }

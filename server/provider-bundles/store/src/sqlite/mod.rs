@@ -55,9 +55,11 @@ impl Sqlite {
         let writer = self.0.writer.as_ref().ok_or_else(read_only)?;
         Ok(SqliteChange { transaction: writer.connection.begin().await?, inner: self.0.clone() })
     }
+
     pub fn path(&self) -> &Path {
         &self.0.path
     }
+
     /// Waits for running reads and changes, and closes the file. The write-ahead log is merged, so
     /// a single file remains.
     pub async fn close(&self) {

@@ -35,16 +35,19 @@ impl From<&Path> for Options {
         Self::new(path)
     }
 }
+
 impl From<&PathBuf> for Options {
     fn from(path: &PathBuf) -> Self {
         Self::new(path)
     }
 }
+
 impl From<PathBuf> for Options {
     fn from(path: PathBuf) -> Self {
         Self::new(path)
     }
 }
+
 impl From<&str> for Options {
     fn from(path: &str) -> Self {
         Self::new(path)

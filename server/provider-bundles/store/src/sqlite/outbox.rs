@@ -11,11 +11,13 @@ impl Outbox for Sqlite {
     async fn claim(&self, limit: u32) -> Result<Vec<Event>, StoreError> {
         outbox::claim(&mut self.0.readers.get().await?, limit, self.0.clock.micros()).await
     }
+
     async fn delivered(&self, ids: &[i64]) -> Result<(), StoreError> {
         let mut change = self.change().await?;
         outbox::delivered(change.session()?, ids).await?;
         change.commit_change().await
     }
+
     async fn refused(
         &self,
         id: i64,
@@ -27,6 +29,7 @@ impl Outbox for Sqlite {
         outbox::refused(change.session()?, id, reason, next).await?;
         change.commit_change().await
     }
+
     async fn events(
         &self,
         state: Option<EventState>,
@@ -34,12 +37,14 @@ impl Outbox for Sqlite {
     ) -> Result<Vec<Event>, StoreError> {
         outbox::events(&mut self.0.readers.get().await?, state, limit).await
     }
+
     async fn redrive(&self, id: Option<i64>) -> Result<u64, StoreError> {
         let mut change = self.change().await?;
         let driven = outbox::redrive(change.session()?, id, self.0.clock.micros()).await?;
         change.commit_change().await?;
         Ok(driven)
     }
+
     async fn lag(&self) -> Result<Lag, StoreError> {
         outbox::lag(&mut self.0.readers.get().await?, self.0.clock.micros()).await
     }

@@ -24,6 +24,7 @@ impl Session for Planned<'_> {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
+
     async fn rows(
         &mut self,
         sql: &'static str,
@@ -34,6 +35,7 @@ impl Session for Planned<'_> {
         self.steps.extend(rows.iter().map(|row| row.get::<String, _>("detail")));
         self.connection.rows(sql, args).await
     }
+
     async fn execute(
         &mut self,
         sql: &'static str,

@@ -80,6 +80,7 @@ impl Reader<'_> {
     pub(crate) fn connection(&mut self) -> Result<&mut SqliteConnection, StoreError> {
         self.connection.as_mut().ok_or_else(super::closed)
     }
+
     fn checked<T>(&mut self, done: Result<T, StatementError>) -> Result<T, StatementError> {
         if matches!(done, Err(StatementError::Store(_))) {
             self.connection = None;
@@ -94,6 +95,7 @@ impl Session for Reader<'_> {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
+
     async fn rows(
         &mut self,
         sql: &'static str,
@@ -102,6 +104,7 @@ impl Session for Reader<'_> {
         let done = self.connection()?.rows(sql, args).await;
         self.checked(done)
     }
+
     async fn execute(
         &mut self,
         sql: &'static str,

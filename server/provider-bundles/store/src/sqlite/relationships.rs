@@ -24,9 +24,11 @@ impl Sqlite {
         change.commit_change().await?;
         Ok(report)
     }
+
     pub(crate) async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
         relationships::absent(&mut self.0.readers.get().await?, relationships).await
     }
+
     pub(crate) async fn installation(&self) -> Result<String, StoreError> {
         relationships::installation(&mut self.0.readers.get().await?).await
     }
@@ -36,21 +38,25 @@ impl Relationships for Sqlite {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
         relationships::load(&mut self.0.readers.get().await?).await
     }
+
     async fn touch(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         let mut change = self.change().await?;
         relationships::touch(change.session()?, &relationships).await?;
         change.commit_change().await
     }
+
     async fn delete(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         let mut change = self.change().await?;
         relationships::delete(change.session()?, &relationships).await?;
         change.commit_change().await
     }
+
     async fn delete_object(&self, object: &str, id: &str) -> Result<(), StoreError> {
         let mut change = self.change().await?;
         relationships::delete_object(change.session()?, &format!("{object}:{id}")).await?;
         change.commit_change().await
     }
+
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
         relationships::revived(&mut self.0.readers.get().await?).await
     }
@@ -62,29 +68,36 @@ impl RelationshipLog for Sqlite {
         relationships::revoke(change.session()?, &relationships).await?;
         change.commit_change().await
     }
+
     async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
         let mut change = self.change().await?;
         let restored = relationships::grant(change.session()?, &relationships).await?;
         change.commit_change().await?;
         Ok(restored)
     }
+
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
         relationships::revoked(&mut self.0.readers.get().await?).await
     }
+
     async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
         relationships::changes(&mut self.0.readers.get().await?, after, limit).await
     }
+
     async fn log_state(&self) -> Result<LogState, StoreError> {
         relationships::log_state(&mut self.0.readers.get().await?).await
     }
+
     async fn announce(&self, marker: &str) -> Result<(), StoreError> {
         let mut change = self.change().await?;
         announcements::insert(change.session()?, marker).await?;
         change.commit_change().await
     }
+
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
         announcements::contains(&mut self.0.readers.get().await?, marker).await
     }
+
     async fn record_copy(
         &self,
         expected_marker: &str,

@@ -14,6 +14,7 @@ impl Session for SqliteConnection {
     fn dialect(sql: &Dialects) -> &'static str {
         sql.sqlite
     }
+
     async fn rows(
         &mut self,
         sql: &'static str,
@@ -21,6 +22,7 @@ impl Session for SqliteConnection {
     ) -> Result<Vec<SqliteRow>, StatementError> {
         query(sql, args).fetch_all(self).await.map_err(|error| classify::failure(&error))
     }
+
     async fn execute(
         &mut self,
         sql: &'static str,
@@ -48,21 +50,27 @@ impl Columns for SqliteRow {
     fn integer(&self, column: usize) -> Result<i64, StoreError> {
         get(self, column)
     }
+
     fn optional_integer(&self, column: usize) -> Result<Option<i64>, StoreError> {
         get(self, column)
     }
+
     fn text(&self, column: usize) -> Result<&str, StoreError> {
         get(self, column)
     }
+
     fn optional_text(&self, column: usize) -> Result<Option<&str>, StoreError> {
         get(self, column)
     }
+
     fn bytes(&self, column: usize) -> Result<&[u8], StoreError> {
         get(self, column)
     }
+
     fn id(&self, column: usize) -> Result<Uuid, StoreError> {
         get(self, column)
     }
+
     fn optional_id(&self, column: usize) -> Result<Option<Uuid>, StoreError> {
         get(self, column)
     }

@@ -72,6 +72,7 @@ impl WriteTransaction {
     pub(crate) fn session(&mut self) -> Result<&mut SqliteConnection, StoreError> {
         self.0.as_mut().map(|(connection, _)| connection).ok_or_else(super::closed)
     }
+
     pub(crate) async fn commit(mut self) -> Result<(), StoreError> {
         self.session()?.execute("COMMIT", &[]).await?;
         if let Some((connection, slot)) = self.0.take() {

@@ -78,13 +78,16 @@ impl TestDatabase {
     pub(crate) fn url(&self) -> String {
         self.server.tls_url_for(USER, PASSWORD, &self.name)
     }
+
     pub(crate) fn address(&self) -> Address {
         self.url().parse().expect("an address")
     }
+
     /// Opens the store as one more replica.
     pub(crate) async fn open(&self) -> Postgres {
         self.open_with(|options| options).await
     }
+
     pub(crate) async fn open_with(
         &self,
         adjust: impl FnOnce(PostgresOptions) -> PostgresOptions,
@@ -97,6 +100,7 @@ impl TestDatabase {
         let url = self.server.url_for(USER, PASSWORD, &self.name);
         self.server.query(&url, &format!("SET search_path = counterpart_bundles; {sql}"))
     }
+
     /// Runs SQL in a transaction that stays open.
     pub(crate) async fn hold(&self, sql: &str) -> PgConnection {
         let mut connection = self.address().connect().await.expect("connect");
@@ -104,6 +108,7 @@ impl TestDatabase {
         sqlx::raw_sql(AssertSqlSafe(sql)).execute(&mut connection).await.expect("run");
         connection
     }
+
     /// Waits until a query counts this many other connections to the database.
     pub(crate) async fn await_connections(&self, condition: &str, expected: i64) {
         let sql = format!(

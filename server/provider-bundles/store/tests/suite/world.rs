@@ -36,6 +36,7 @@ impl TestClock {
         let micros = self.micros.clone();
         Clock::new(move || at(micros.fetch_add(1, Ordering::SeqCst)))
     }
+
     pub(crate) fn jump(&self, seconds: i64) {
         self.micros.fetch_add(seconds * 1_000_000, Ordering::SeqCst);
         if let Some(follower) = self.follower.get() {

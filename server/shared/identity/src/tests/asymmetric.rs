@@ -13,28 +13,34 @@ const RSA: &[u8] = include_bytes!("rsa-2048.pk8");
 pub(super) fn rsa() -> RsaKeyPair {
     RsaKeyPair::from_pkcs8(RSA).unwrap()
 }
+
 fn p256() -> EcdsaKeyPair {
     let random = SystemRandom::new();
     let document = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).unwrap();
     EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, document.as_ref(), &random).unwrap()
 }
+
 pub(super) fn rsa_jwk(pair: &RsaKeyPair) -> Value {
     let public: PublicKeyComponents<Vec<u8>> = pair.public().into();
     json!({"kty": "RSA", "kid": "r", "use": "sig", "alg": "RS256", "n": encoded(public.n), "e": encoded(public.e)})
 }
+
 fn p256_jwk(pair: &EcdsaKeyPair) -> Value {
     let point = pair.public_key().as_ref();
     json!({"kty": "EC", "crv": "P-256", "kid": "e", "x": encoded(&point[1..33]), "y": encoded(&point[33..])})
 }
+
 fn open(set: &Value) -> Result<TokenVerifier, InvalidKeys> {
     let file = TestFile::new(set.to_string().as_bytes());
     TokenVerifier::open(KeySource::Jwks(file.0.clone()), expected())
 }
+
 pub(super) fn signed(header: &str, sign: impl FnOnce(&[u8]) -> Vec<u8>) -> String {
     let text = format!("{}.{}", encoded(header), encoded(claims().to_string()));
     let signature = encoded(sign(text.as_bytes()));
     format!("{text}.{signature}")
 }
+
 pub(super) fn with_rsa(pair: &RsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
     |text| {
         let mut signature = vec![0; pair.public().modulus_len()];
@@ -42,6 +48,7 @@ pub(super) fn with_rsa(pair: &RsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
         signature
     }
 }
+
 fn with_p256(pair: &EcdsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
     |text| pair.sign(&SystemRandom::new(), text).unwrap().as_ref().to_vec()
 }

@@ -22,9 +22,11 @@ const NOW: u64 = 1_800_000_000;
 fn now() -> SystemTime {
     UNIX_EPOCH + Duration::from_secs(NOW)
 }
+
 fn expected() -> ExpectedClaims {
     ExpectedClaims { issuer: "issuer".to_owned(), audience: "catalogue".to_owned() }
 }
+
 fn encoded(text: impl AsRef<[u8]>) -> String {
     URL_SAFE_NO_PAD.encode(text)
 }
@@ -41,10 +43,12 @@ impl TestFile {
         file.write(content);
         file
     }
+
     fn write(&self, content: &[u8]) {
         std::fs::write(&self.0, content).unwrap();
     }
 }
+
 impl Drop for TestFile {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
@@ -55,15 +59,18 @@ fn verifier_with_secret() -> TokenVerifier {
     let file = TestFile::new(SECRET);
     TokenVerifier::open(KeySource::Secret(file.0.clone()), expected()).unwrap()
 }
+
 /// Signs header and claims as they are, valid or not.
 fn sign_text(header: &str, claims: &str) -> String {
     let signed = format!("{}.{}", encoded(header), encoded(claims));
     let signature = encoded(Secret::parse(SECRET).unwrap().sign(signed.as_bytes()));
     format!("{signed}.{signature}")
 }
+
 fn claims() -> Value {
     json!({"iss": "issuer", "aud": "catalogue", "sub": "alice", "principal_type": "user", "exp": NOW + 60})
 }
+
 /// Valid claims with one of them replaced; `null` removes it.
 fn claims_with(name: &str, value: Value) -> Value {
     let mut claims = claims();
@@ -75,9 +82,11 @@ fn claims_with(name: &str, value: Value) -> Value {
     };
     claims
 }
+
 fn verify_claims(claims: &Value) -> Result<String, TokenError> {
     verify(&sign_text(r#"{"alg":"HS256"}"#, &claims.to_string()))
 }
+
 fn verify(token: &str) -> Result<String, TokenError> {
     verifier_with_secret().verify(token, now()).map(|caller| caller.to_string())
 }

@@ -33,6 +33,7 @@ impl Operations for Service {
         let Ok(response) = self.handle(request).await;
         response
     }
+
     fn service(&self) -> &Service {
         self
     }
@@ -55,24 +56,31 @@ impl<P: Probe, S: Operations> Site for Application<P, S> {
     fn limits(&self) -> &Limits {
         &self.limits
     }
+
     fn metrics(&self) -> &Metrics {
         &self.metrics
     }
+
     fn find_page(path: &str) -> Option<Page> {
         Page::find(path)
     }
+
     async fn page(&self, page: Page, is_draining: bool) -> Response<Body> {
         page.response(self, is_draining).await
     }
+
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send {
         self.service.handle(request)
     }
+
     fn has_own_limits(&self, request: &Request<Body>) -> bool {
         self.service.has_own_limits(request)
     }
+
     fn problem_type_base(&self) -> Option<&ProblemTypeBase> {
         self.document.problem_type_base.as_ref()
     }
+
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.service.service().error_response(error, path, detail)
     }

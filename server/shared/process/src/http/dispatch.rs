@@ -23,21 +23,28 @@ pub(super) trait Site: Send + Sync + 'static {
     type Page: Send;
 
     fn limits(&self) -> &Limits;
+
     fn metrics(&self) -> &Metrics;
+
     fn find_page(path: &str) -> Option<Self::Page>;
+
     fn page(
         &self,
         page: Self::Page,
         is_draining: bool,
     ) -> impl Future<Output = Response<Body>> + Send;
+
     /// Handles a request that is not for a page.
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
+
     fn has_own_limits(&self, _: &Request<Body>) -> bool {
         false
     }
+
     fn problem_type_base(&self) -> Option<&ProblemTypeBase> {
         None
     }
+
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
 
@@ -64,9 +71,11 @@ impl<S: Site> Dispatcher<S> {
         let operations = Semaphore::new(site.limits().requests);
         Self(Arc::new(Inner { site, operations, is_draining: AtomicBool::new(false) }))
     }
+
     fn limits(&self) -> &Limits {
         self.0.site.limits()
     }
+
     /// Makes `/readyz` report that the server is shutting down.
     pub(super) fn start_draining(&self) {
         self.0.is_draining.store(true, Ordering::Relaxed);

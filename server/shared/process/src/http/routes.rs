@@ -25,12 +25,15 @@ impl Site for Routes {
     fn limits(&self) -> &Limits {
         &self.limits
     }
+
     fn metrics(&self) -> &Metrics {
         &self.metrics
     }
+
     fn find_page(path: &str) -> Option<Health> {
         (path == "/healthz").then_some(Health)
     }
+
     async fn page(&self, _: Health, _: bool) -> Response<Body> {
         response(TEXT, "alive\n")
     }

@@ -46,6 +46,7 @@ impl SettingsCheck {
     pub fn take<T>(&mut self, parsed: Result<T, String>) -> Option<T> {
         parsed.map_err(|mistake| self.0.push(mistake)).ok()
     }
+
     /// Returns the settings if there was no mistake.
     pub fn finish<T>(self, settings: Option<T>) -> Result<T, InvalidSettings> {
         settings.filter(|_| self.0.is_empty()).ok_or(InvalidSettings(self.0))

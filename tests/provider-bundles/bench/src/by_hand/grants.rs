@@ -28,6 +28,7 @@ impl Held {
             bundle.admins.contains(user) || bundle.of_platform && self.admins.contains(user)
         })
     }
+
     fn may_observe(&self, user: &str, id: Uuid) -> bool {
         self.may_manage(user, id)
             || self.bundles.get(&id).is_some_and(|bundle| {
@@ -63,12 +64,15 @@ impl Grants {
     pub(super) fn may_create(&self, user: &str) -> bool {
         self.0.read().unwrap_or_else(PoisonError::into_inner).admins.contains(user)
     }
+
     pub(super) fn may_manage(&self, user: &str, id: Uuid) -> bool {
         self.0.read().unwrap_or_else(PoisonError::into_inner).may_manage(user, id)
     }
+
     pub(super) fn may_observe(&self, user: &str, id: Uuid) -> bool {
         self.0.read().unwrap_or_else(PoisonError::into_inner).may_observe(user, id)
     }
+
     /// Removes rows that the user may not see. Takes the lock once for the whole page.
     pub(super) fn keep_observed<T>(&self, user: &str, rows: &mut Vec<T>, id: impl Fn(&T) -> Uuid) {
         let held = self.0.read().unwrap_or_else(PoisonError::into_inner);

@@ -20,6 +20,7 @@ impl Deed {
     pub(super) fn kind(&self) -> &'static str {
         self.relation().split_once('.').unwrap().0
     }
+
     /// The relation in the audit log.
     pub(super) fn relation(&self) -> &'static str {
         match self {

@@ -25,6 +25,7 @@ impl Off {
             if seconds < 0 { SystemTime::now() - distance } else { SystemTime::now() + distance }
         })
     }
+
     fn jump(&self, seconds: i64) {
         self.0.store(seconds, Ordering::Relaxed);
     }

@@ -95,13 +95,16 @@ impl OnDisk {
         }
         disk.map(|disk| Self { world, disk })
     }
+
     fn within(&self, command: &mut Command) -> Command {
         self.disk.within(command.env("COUNTERPART_DATABASE_URL", "sqlite://disk/bundles.db"))
     }
+
     fn serve(&self) -> Server {
         let mut command = self.world.serving();
         self.world.start(self.within(&mut command))
     }
+
     fn run(&self, arguments: &[&str]) -> (Option<i32>, String) {
         run(&mut self.within(&mut self.world.command(arguments)))
     }

@@ -41,10 +41,12 @@ impl Pair {
             EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, document.as_ref(), &random);
         Self(name, pair.unwrap())
     }
+
     fn public(&self) -> Value {
         let point = self.1.public_key().as_ref();
         json!({ "kty": "EC", "crv": "P-256", "kid": self.0, "x": encoded(&point[1..33]), "y": encoded(&point[33..]) })
     }
+
     fn token(&self, subject: &str) -> String {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs();
         let claims = json!({

@@ -23,44 +23,53 @@ impl Voice for Plain {
             .await
             .map(|json| read_bundle(&json))
     }
+
     async fn bundle(&self, id: &str) -> Answered<Bundle> {
         self.ask("GET", &format!("/v1/provider-bundles/{id}"), Value::Null, 200)
             .await
             .map(|json| read_bundle(&json))
     }
+
     async fn rename(&self, id: &str, display_name: &str) -> Answered<Bundle> {
         let body = json!({ "display_name": display_name });
         self.ask("PATCH", &format!("/v1/provider-bundles/{id}"), body, 200)
             .await
             .map(|json| read_bundle(&json))
     }
+
     async fn publish(&self, id: &str, number: usize) -> Answered<Bundle> {
         let target = format!("/v1/provider-bundles/{id}");
         self.ask("PATCH", &target, content(number), 200).await.map(|json| read_bundle(&json))
     }
+
     async fn delete_bundle(&self, id: &str) -> Answered<()> {
         self.ask("DELETE", &format!("/v1/provider-bundles/{id}"), Value::Null, 204)
             .await
             .map(|_| ())
     }
+
     async fn create_cloud(&self, slug: &str, bundle: Option<&str>) -> Answered<Cloud> {
         let body = bundle.map_or_else(|| own(slug), |bundle| attached(slug, bundle));
         self.ask("POST", "/v1/clouds", body, 201).await.map(|json| read_cloud(&json))
     }
+
     async fn cloud(&self, id: &str) -> Answered<Cloud> {
         self.ask("GET", &format!("/v1/clouds/{id}"), Value::Null, 200)
             .await
             .map(|json| read_cloud(&json))
     }
+
     async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud> {
         let body = json!({ "provider_bundle_id": bundle, "provider_bundle_version": version });
         self.ask("PATCH", &format!("/v1/clouds/{id}"), body, 200)
             .await
             .map(|json| read_cloud(&json))
     }
+
     async fn delete_cloud(&self, id: &str) -> Answered<()> {
         self.ask("DELETE", &format!("/v1/clouds/{id}"), Value::Null, 204).await.map(|_| ())
     }
+
     async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page> {
         let (path, name) = match listing {
             Listing::Bundles => ("/v1/provider-bundles".to_owned(), "slug"),

@@ -29,6 +29,7 @@ impl Typed {
             known,
         }
     }
+
     fn client(&self) -> &Client {
         self.portal.client()
     }
@@ -47,12 +48,14 @@ impl Voice for Typed {
         assert!(location.as_str().ends_with(&body.id.get().to_string()));
         Ok(body.into())
     }
+
     async fn bundle(&self, id: &str) -> Answered<Bundle> {
         let request = GetProviderBundleRequest { id: typed(&json!(id)) };
         let GetProviderBundleResponse::Ok(bundle) =
             self.client().get_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
+
     async fn rename(&self, id: &str, display_name: &str) -> Answered<Bundle> {
         let body = ProviderBundlePatchRequest {
             display_name: Some(DisplayName::new(display_name).unwrap()),
@@ -64,6 +67,7 @@ impl Voice for Typed {
             self.client().patch_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
+
     async fn publish(&self, id: &str, number: usize) -> Answered<Bundle> {
         let body: ProviderBundlePatchRequest = typed(&content(number));
         let request = PatchProviderBundleRequest { id: typed(&json!(id)), body: body.into() };
@@ -71,12 +75,14 @@ impl Voice for Typed {
             self.client().patch_provider_bundle(&request).await?;
         Ok(bundle.into())
     }
+
     async fn delete_bundle(&self, id: &str) -> Answered<()> {
         let request = DeleteProviderBundleRequest { id: typed(&json!(id)) };
         let DeleteProviderBundleResponse::NoContent =
             self.client().delete_provider_bundle(&request).await?;
         Ok(())
     }
+
     async fn create_cloud(&self, slug: &str, bundle: Option<&str>) -> Answered<Cloud> {
         let body = bundle.map_or_else(|| own(slug), |bundle| attached(slug, bundle));
         let request = CreateCloudRequest { body: typed(&body) };
@@ -84,11 +90,13 @@ impl Voice for Typed {
             self.client().create_cloud(&request).await?;
         Ok(body.into())
     }
+
     async fn cloud(&self, id: &str) -> Answered<Cloud> {
         let GetCloudResponse::Ok(cloud) =
             self.client().get_cloud(&GetCloudRequest { id: typed(&json!(id)) }).await?;
         Ok(cloud.into())
     }
+
     async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud> {
         let body = json!({ "provider_bundle_id": bundle, "provider_bundle_version": version });
         let body: provider_bundles::types::CloudPatchRequest = typed(&body);
@@ -96,11 +104,13 @@ impl Voice for Typed {
         let PatchCloudResponse::Ok(cloud) = self.client().patch_cloud(&request).await?;
         Ok(cloud.into())
     }
+
     async fn delete_cloud(&self, id: &str) -> Answered<()> {
         let request = DeleteCloudRequest { id: typed(&json!(id)) };
         let DeleteCloudResponse::NoContent = self.client().delete_cloud(&request).await?;
         Ok(())
     }
+
     async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page> {
         cursor.into_iter().for_each(|cursor| self.known.secret(cursor));
         let limit = Some(limit);

@@ -60,14 +60,23 @@ pub(crate) enum Listing<'a> {
 /// A user with a client.
 pub(crate) trait Voice {
     async fn create_bundle(&self, slug: &str, content: usize) -> Answered<Bundle>;
+
     async fn bundle(&self, id: &str) -> Answered<Bundle>;
+
     async fn rename(&self, id: &str, display_name: &str) -> Answered<Bundle>;
+
     async fn publish(&self, id: &str, content: usize) -> Answered<Bundle>;
+
     async fn delete_bundle(&self, id: &str) -> Answered<()>;
+
     /// Without a bundle, the Cloud has a declaration of its own.
     async fn create_cloud(&self, slug: &str, bundle: Option<&str>) -> Answered<Cloud>;
+
     async fn cloud(&self, id: &str) -> Answered<Cloud>;
+
     async fn pin(&self, id: &str, bundle: &str, version: u64) -> Answered<Cloud>;
+
     async fn delete_cloud(&self, id: &str) -> Answered<()>;
+
     async fn page(&self, listing: Listing<'_>, limit: u32, cursor: Option<&str>) -> Answered<Page>;
 }

@@ -50,6 +50,7 @@ impl RelationshipLog for SlowLog {
         self.control.stall_if(&self.control.stall).await;
         Ok(changes)
     }
+
     async fn record_copy(
         &self,
         expected: &str,
@@ -62,24 +63,30 @@ impl RelationshipLog for SlowLog {
         }
         self.store.record_copy(expected, progress).await
     }
+
     async fn announce(&self, marker: &str) -> Result<(), StoreError> {
         if self.control.fail_announcements.load(Ordering::SeqCst) {
             return Err(StoreError::Unavailable("as the test wants".to_owned()));
         }
         self.store.announce(marker).await
     }
+
     async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
         self.store.is_announced(marker).await
     }
+
     async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.store.revoke(relationships).await
     }
+
     async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
         self.store.grant(relationships).await
     }
+
     async fn revoked(&self) -> Result<Vec<String>, StoreError> {
         self.store.revoked().await
     }
+
     async fn log_state(&self) -> Result<LogState, StoreError> {
         let state = self.store.log_state().await;
         self.control.stall_if(&self.control.stall_state).await;
@@ -91,15 +98,19 @@ impl Relationships for SlowLog {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
         Err(StoreError::Failed("a replica on SpiceDB must not load all relationships".to_owned()))
     }
+
     async fn touch(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.store.touch(relationships).await
     }
+
     async fn delete(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.store.delete(relationships).await
     }
+
     async fn delete_object(&self, object: &str, id: &str) -> Result<(), StoreError> {
         self.store.delete_object(object, id).await
     }
+
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
         self.store.revived().await
     }

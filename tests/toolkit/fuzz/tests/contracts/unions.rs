@@ -20,6 +20,7 @@ macro_rules! branches {
         }
     )* };
 }
+
 branches! {
     Row: "children" Layout, "gap" i32;
     Grid: "children" Layout, "columns" i32;
@@ -77,6 +78,7 @@ macro_rules! wide {
         }
     };
 }
+
 wide! {
     V0 "p0" V1 "p1" V2 "p2" V3 "p3" V4 "p4" V5 "p5" V6 "p6" V7 "p7" V8 "p8" V9 "p9"
     V10 "p10" V11 "p11" V12 "p12" V13 "p13" V14 "p14" V15 "p15" V16 "p16" V17 "p17" V18 "p18" V19 "p19"

@@ -73,4 +73,5 @@ macro_rules! keep_what_is_sent {
         }
     };
 }
+
 pub(crate) use keep_what_is_sent;

@@ -29,6 +29,7 @@ macro_rules! generated {
         }
     };
 }
+
 generated!(strict, "/paging/mod.rs");
 generated!(tolerant, "/paging-v3/mod.rs");
 generated!(cursors, "/numbers/mod.rs");

@@ -30,6 +30,7 @@ macro_rules! generated {
         }
     };
 }
+
 generated!(v2, "/gateway/mod.rs");
 generated!(v1, "/v1/mod.rs");
 generated!(legacy, "/legacy/mod.rs");
@@ -152,6 +153,7 @@ macro_rules! files {
         }
     };
 }
+
 files!(v2, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
 files!(v1, Failure<v1::operations::GetAssetError>, Failure<v1::operations::GetFileError>);
 files!(

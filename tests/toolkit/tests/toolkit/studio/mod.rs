@@ -20,5 +20,6 @@ macro_rules! generated {
         }
     };
 }
+
 generated!(both_sides, "/studio/mod.rs");
 generated!(tolerant, "/listener/mod.rs");

@@ -118,4 +118,5 @@ macro_rules! check {
         });
     };
 }
+
 use check;

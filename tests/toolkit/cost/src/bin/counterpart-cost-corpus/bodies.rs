@@ -29,6 +29,7 @@ macro_rules! subjects {
         }
     };
 }
+
 include!(concat!(env!("OUT_DIR"), "/subjects.rs"));
 
 #[derive(Debug, Clone, Copy)]

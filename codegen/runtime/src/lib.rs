@@ -94,124 +94,50 @@
 //! | `serde` | `Serialize` and `Deserialize` for all generated types | serde |
 //! | `via-serde` | types of yours for schemas, which are converted with serde | serde, serde_json |
 //!
-//! # Macros
+//! # Compatibility
 //!
-//! The macros of this crate are the language of generated code. A type such as
-//! `pub name: String = required "name" text(1, 64)` shows its JSON form and its constraints at a
-//! glance. Their interface may change with every version of the generator, so do not call them in
-//! other code.
+//! A crate that a release has generated compiles with every later version of 0.1. The macros and
+//! other items that it calls are hidden from this documentation; they are meant for the generator,
+//! not for your code.
 //!
 //! [axum]: https://docs.rs/axum
 
 #![warn(missing_docs)]
 
-mod array;
-mod ask;
-mod assertion;
-#[cfg(any(feature = "client", feature = "server"))]
-mod body;
-#[cfg(any(feature = "client", feature = "server"))]
-mod body_watch;
-#[cfg(feature = "serde")]
-mod bridge;
-mod budget;
+// Each part imports only from those before it, which `cargo xtask tidy` checks:
+// clock, json, types, message, propagation, server, client, webhooks, private, legacy.
 #[cfg(feature = "client")]
 pub mod client;
 mod clock;
-mod comparison;
-mod compatibility;
-mod cursor;
-mod decode;
-mod enumeration;
-mod error_text;
-mod format_types;
-#[cfg(any(feature = "client", feature = "server"))]
-mod http_macros;
 mod json;
 mod legacy;
-mod macros;
-mod map;
-mod members;
-mod merge;
 #[cfg(any(feature = "client", feature = "server"))]
 #[doc(hidden)]
 pub mod message;
-mod named_event;
-mod notes;
-mod number;
-#[doc(hidden)]
-pub mod own;
-mod pattern;
-mod pin;
 mod private;
 #[cfg(any(feature = "client", feature = "server"))]
 pub mod propagation;
-mod repair;
-mod same;
-mod scan;
 #[cfg(feature = "server")]
 pub mod server;
-mod short;
-mod stack;
-#[cfg(any(feature = "client", feature = "server"))]
-mod streams;
-mod tape;
-mod tolerance;
-#[cfg(any(feature = "client", feature = "server"))]
-mod unchecked;
-mod union;
-mod unique;
-mod value;
-mod violation;
+mod types;
 #[cfg(any(feature = "client", feature = "server"))]
 pub mod webhooks;
-mod writer;
 
-/// Used by the macros and by generated code; not covered by semantic versioning.
-#[doc(hidden)]
-pub mod __private {
-    #[cfg(feature = "serde")]
-    pub mod bridge {
-        pub use crate::bridge::*;
-    }
-    pub use crate::named_event::{EventKind, NamedEvent, decode_event, encode_event};
-    pub use crate::private::*;
-    pub use crate::tape::Tape;
-    pub use crate::union::{OpenUnion, ReadVariant, SchemaId, UnionRule, Variants};
-}
+pub use json::{
+    Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, Value, Violation,
+    ViolationKind, Writer, decode, decode_tolerantly, encode, encode_to_string,
+};
+pub use types::{Base64, Cursor, Date, DateTime, Duration, Time, Uri};
+pub use uuid::Uuid;
 
 #[cfg(any(feature = "client", feature = "server"))]
+#[doc(inline)]
 pub use {
-    body::{Body, BodyError, PassedResponse},
+    message::body::{Body, BodyError, PassedResponse},
+    message::streams::{Event, Events, Lines},
     message::{Effect, Retry, RetryWhen},
-    streams::{Event, Events, Lines},
-    unchecked::{ConstraintError, Unchecked},
-};
-
-pub use cursor::Cursor;
-pub use decode::{Decode, decode, decode_tolerantly};
-pub use format_types::{Base64, Date, DateTime, Duration, Time, Uri};
-pub use json::{Json, JsonObject};
-pub use uuid::Uuid;
-pub use value::Value;
-pub use violation::{DecodeError, Invalid, SyntaxError, Violation, ViolationKind};
-pub use writer::{Encode, Writer, encode, encode_to_string};
-
-// only generated code uses these
-#[doc(hidden)]
-pub use {
-    array::{Items, Positions, Unique},
-    assertion::{Assertion, Rules},
-    counterpart_formats::Format,
-    decode::{read, read_texts},
-    map::Names,
-    members::Members,
-    number::Number,
-    pattern::{Pattern, Text},
-    pin::Pin,
-    union::Selector,
-    value::{JsonType, Kind},
+    types::{ConstraintError, Unchecked},
 };
 
 #[doc(hidden)]
-pub use legacy::root::*;
+pub use {legacy::root::*, private::names as __private, private::root::*};

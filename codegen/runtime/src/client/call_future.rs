@@ -6,7 +6,7 @@ use super::error::CallError;
 use super::incoming::{Failure, Side};
 use super::send::{Outcome, Sending, UnsentCall, head};
 use super::verdict::{History, Idempotence};
-use crate::decode::Mode;
+use crate::json::Mode;
 use crate::message::{Read, RequestSpec};
 use http::{HeaderName, HeaderValue};
 use std::error::Error;

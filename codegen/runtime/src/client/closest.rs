@@ -4,7 +4,7 @@
 //! stays undocumented.
 
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
-use crate::decode::Mode;
+use crate::json::Mode;
 use crate::message::media::{choose_lenient, is_json};
 use crate::message::received::Received;
 use crate::message::{Format, Place, Read, Reader, Response, Statuses};

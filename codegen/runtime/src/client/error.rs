@@ -2,13 +2,11 @@
 
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
 use super::misconfiguration::misconfiguration;
-use crate::body::BodyError;
+use crate::json::{DecodeError, Tape, Value};
+use crate::message::body::BodyError;
 use crate::message::media::essence;
 use crate::message::show::{HeaderNames, Length};
 use crate::message::{ProblemStatus, plain_text};
-use crate::tape::Tape;
-use crate::value::Value;
-use crate::violation::DecodeError;
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};

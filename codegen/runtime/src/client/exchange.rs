@@ -6,10 +6,10 @@
 use super::error::TransportError;
 use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
 use super::transport::{Transport, TransportFuture};
-use crate::body::{Body, Collect, LARGE};
-use crate::body_watch::{Paced, Watch};
 use crate::clock::Sleep;
 use crate::message::Format;
+use crate::message::body::watch::{Paced, Watch};
+use crate::message::body::{Body, Collect, LARGE};
 use crate::message::received::Received;
 use http::Method;
 use pin_project_lite::pin_project;

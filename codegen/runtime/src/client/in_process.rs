@@ -1,7 +1,7 @@
 //! Using a service as a transport: calls reach it without a network, and streams work as well.
 
 use super::transport::{Transport, TransportFuture};
-use crate::body::Body;
+use crate::message::body::Body;
 use crate::server::Service;
 
 impl Transport for Service {

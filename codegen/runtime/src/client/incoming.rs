@@ -2,15 +2,13 @@
 
 use super::closest::{ResponseTypes, Unlisted};
 use super::error::{CallError, DecodeFailure, TransportError, UndocumentedResponse};
-use crate::body::{Body, BodyError};
-use crate::decode::Mode;
-use crate::error_text;
+use crate::json::{Mode, Value, error_text};
+use crate::message::body::{Body, BodyError};
 use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose_lenient, field_text, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
 use crate::message::{Read, Response, ResponseSpec, Retry, Statuses};
-use crate::value::Value;
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
@@ -284,7 +282,7 @@ pub(super) fn message(
 fn undecoded(
     head: Head,
     sentences: Vec<String>,
-    error: Option<crate::DecodeError>,
+    error: Option<crate::json::DecodeError>,
     body: Bytes,
 ) -> Failure {
     let Head { status, headers, .. } = head;

@@ -73,7 +73,7 @@ use self::incoming::ExpectedResponses;
 use self::outgoing::Outgoing;
 use self::retry::Budget;
 use self::send::UnsentCall;
-use crate::decode::Mode;
+use crate::json::Mode;
 use crate::message::{Draft, Read, Request, RequestSpec, Response, Write};
 use std::collections::BTreeMap;
 use std::fmt;

@@ -3,7 +3,7 @@
 use super::Client;
 use super::credential::{Credential, RenewableHeader, WITHOUT_SCHEME};
 use super::incoming::{ExpectedResponses, Failure};
-use crate::body::Body;
+use crate::message::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::encoded_template::{Digits, encoded};
 use crate::message::template::{fits, misread};

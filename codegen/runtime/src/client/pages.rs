@@ -3,8 +3,8 @@
 use super::Client;
 use super::call_future::CallFuture;
 use super::error::CallError;
-use crate::Cursor;
 use crate::message::{Read, Request, Response, Write};
+use crate::types::Cursor;
 use futures_core::Stream;
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};

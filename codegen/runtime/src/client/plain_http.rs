@@ -4,7 +4,7 @@
 use super::error::TransportError;
 use super::misconfiguration::invalid_base;
 use super::transport::{Transport, TransportFuture};
-use crate::body::Body;
+use crate::message::body::Body;
 use http::header::USER_AGENT;
 use http::uri::PathAndQuery;
 use http::{HeaderValue, Uri};

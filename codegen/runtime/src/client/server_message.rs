@@ -3,10 +3,9 @@
 //! Many documents describe their error responses wrongly or not at all, so the sentence is looked
 //! up in the body as it arrived, under the names that servers commonly use.
 
-use crate::decode::Mode;
+use crate::json::{Kind, Mode, Value};
 use crate::message::media::essence;
 use crate::message::plain_text;
-use crate::value::{Kind, Value};
 use http::HeaderMap;
 use http::header::CONTENT_TYPE;
 

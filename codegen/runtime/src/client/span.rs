@@ -4,8 +4,9 @@ use super::error::TransportError;
 use super::incoming::Failure;
 use super::send::{Outcome, UnsentCall, head};
 use super::verdict::History;
-use crate::body::BodyError;
-use crate::propagation::{self, CallEnd, OutgoingCall};
+use crate::message::body::BodyError;
+use crate::propagation;
+use crate::propagation::{CallEnd, OutgoingCall};
 use tracing::Span;
 
 /// Makes the server continue the trace.

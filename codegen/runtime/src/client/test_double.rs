@@ -2,8 +2,8 @@
 
 use super::error::TransportError;
 use super::transport::{Transport, TransportFuture};
-use crate::Encode;
-use crate::body::Body;
+use crate::json::Encode;
+use crate::message::body::Body;
 use crate::message::draft::{Draft, Payload};
 use crate::message::{Request, RequestSpec, Response, Write, template};
 use bytes::Bytes;
@@ -59,7 +59,7 @@ impl TestDouble {
         self.respond_with_http::<Q>(http_response(
             status,
             HeaderMap::new(),
-            crate::encode(body).into(),
+            crate::json::encode(body).into(),
         ));
     }
 

@@ -1,7 +1,7 @@
 //! The interface between clients and the network.
 
 use super::error::TransportError;
-use crate::body::Body;
+use crate::message::body::Body;
 use std::pin::Pin;
 use std::sync::Arc;
 

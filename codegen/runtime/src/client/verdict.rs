@@ -8,7 +8,7 @@ use super::error::TransportError;
 use super::incoming::{Failure, Incoming};
 use super::send::{Outcome, head};
 use super::transport::Transport;
-use crate::body::BodyError;
+use crate::message::body::BodyError;
 use crate::message::{Effect, ResponseSpec, RetryWhen};
 use http::StatusCode;
 

@@ -2,7 +2,7 @@
 
 use super::media::parameter;
 use super::percent::{self, Keep, Plus};
-use crate::error_text::parameter as parameter_text;
+use crate::json::error_text::parameter as parameter_text;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
 use std::str::Utf8Error;

@@ -3,9 +3,10 @@
 use super::kind::push_quoted;
 use super::pairs::Pair;
 use super::percent::{Plus, decode};
-use super::unstyle::Found;
+use super::read_style::Found;
 use super::{Kind, Parameter};
-use crate::error_text::{self, parameter as parameter_text};
+use crate::json::error_text;
+use crate::json::error_text::parameter as parameter_text;
 use std::collections::HashMap;
 
 /// The maximum number of bracket pairs after a name.

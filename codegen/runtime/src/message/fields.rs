@@ -3,12 +3,11 @@
 
 use super::pairs::{of_cookies, of_query};
 use super::plain::{self, ShortQuery};
-use super::unstyle::{Found, push_pairs, push_text};
+use super::read_style::{Found, push_pairs, push_text};
 use super::{Parameter, Place};
-use crate::body::Body;
-use crate::error_text;
-use crate::tape::Scanned;
-use crate::violation::{Invalid, ViolationKind};
+use crate::json::tape::Scanned;
+use crate::json::{Invalid, ViolationKind, error_text};
+use crate::message::body::Body;
 use http::header::GetAll;
 use http::{HeaderMap, HeaderName, HeaderValue};
 use std::borrow::Cow;
@@ -283,7 +282,7 @@ impl Fields {
         let standing: Vec<usize> = (0..self.states.len())
             .filter(|index| matches!(self.state(*index), State::Value | State::Opened))
             .collect();
-        let fault = |violation: &crate::Violation| {
+        let fault = |violation: &crate::json::Violation| {
             let rest = violation.pointer.strip_prefix('/')?;
             let (position, pointer) =
                 rest.find('/').map_or((rest, ""), |slash| rest.split_at(slash));

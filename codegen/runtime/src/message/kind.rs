@@ -1,7 +1,7 @@
 //! Interpreting text outside JSON (parameters, forms, XML) as JSON.
 
-use crate::scan::number_len;
-use crate::tape::Tape;
+use crate::json::Tape;
+use crate::json::scan::number_len;
 use std::fmt::Write;
 
 /// How text is interpreted before it is decoded as its type.

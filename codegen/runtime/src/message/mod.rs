@@ -1,6 +1,27 @@
-//! Messages between client and server, described as data. Both sides read and write them with the
-//! same code.
+//! HTTP messages: a generated request or response becomes parameters, header fields and a body, and
+//! back. Clients and servers use the same code, in opposite directions.
+//!
+//! Generated code describes each message as constants (`shape.rs`, `parameter.rs`). To send one, it
+//! writes its fields into a [`Draft`]; to receive one, it takes them from a [`Reader`]. Whatever
+//! arrives in another notation is first converted to JSON, so that one decoder checks all of it:
+//!
+//! ```text
+//! ?tags=a,b ── read_style.rs ──▶ ["a","b"] ── the decoder ──▶ Vec<String>
+//! ```
+//!
+//! | subject | reading | writing |
+//! |---|---|---|
+//! | a whole message | `received.rs`, `reader.rs` | `draft/` |
+//! | parameters | `fields.rs`, `read_style.rs`, `plain.rs` | `write_style.rs`, `unrepresentable.rs` |
+//! | `deepObject` | `deep.rs` | `write_style.rs` |
+//! | queries, cookies and forms | `pairs.rs`, `controls.rs`, `kind.rs` | `draft/` |
+//! | multipart | `splitter.rs`, `parts.rs`, `disposition.rs` | `parts_draft.rs` |
+//!
+//! Both directions share `body/` (bytes, whole or arriving), `streams/` (server-sent events and
+//! JSON lines), `xml/`, `media.rs` and `charset.rs` (`Content-Type`), the path templates, and
+//! `percent.rs`. `show.rs` prints a message for logs, without its secrets.
 
+pub(crate) mod body;
 mod charset;
 mod controls;
 mod deep;
@@ -16,23 +37,25 @@ pub(crate) mod parts;
 mod parts_draft;
 pub(crate) mod percent;
 mod plain;
+pub(crate) mod raw_request;
+mod read_style;
 pub(crate) mod reader;
 pub(crate) mod received;
-mod restyle;
 mod shape;
 pub(crate) mod show;
 pub(crate) mod splitter;
+pub(crate) mod streams;
 #[cfg(test)]
 mod style_tests;
 pub(crate) mod template;
 #[cfg(test)]
 mod union_tests;
-mod unsaid;
-mod unstyle;
+mod unrepresentable;
+mod write_style;
 #[cfg(feature = "xml")]
 pub mod xml;
 
-pub use crate::streams::Framing;
+pub use crate::message::streams::Framing;
 pub use draft::Draft;
 pub use kind::Kind;
 pub use media::{Format, Media};
@@ -51,16 +74,16 @@ pub use crate::legacy::message::*;
 
 /// The text of a string, number or boolean.
 #[cfg(feature = "server")]
-pub(crate) fn scalar_text(value: crate::Value<'_>) -> Option<String> {
+pub(crate) fn scalar_text(value: crate::json::Value<'_>) -> Option<String> {
     let nested = matches!(value.byte(), b'[' | b'{');
-    if nested { None } else { restyle::scalar(value).map(std::borrow::Cow::into_owned) }
+    if nested { None } else { write_style::scalar(value).map(std::borrow::Cow::into_owned) }
 }
 
 /// The JSON of a parameter's text.
 #[cfg(feature = "server")]
 pub(crate) fn json_of(parameter: &Parameter, raw: &str) -> Option<String> {
     let mut json = String::new();
-    unstyle::push_text(&mut json, parameter, raw).is_ok_and(|found| found).then_some(json)
+    read_style::push_text(&mut json, parameter, raw).is_ok_and(|found| found).then_some(json)
 }
 
 /// The value of a name that occurs exactly once in a query.
@@ -74,9 +97,9 @@ pub(crate) fn query_value(query: &str, name: &str) -> Option<String> {
 
 /// The text of a string.
 #[cfg(feature = "client")]
-pub(crate) fn plain_text(value: crate::Value<'_>) -> Option<String> {
+pub(crate) fn plain_text(value: crate::json::Value<'_>) -> Option<String> {
     if value.byte() == b'"' {
-        restyle::scalar(value).map(std::borrow::Cow::into_owned)
+        write_style::scalar(value).map(std::borrow::Cow::into_owned)
     } else {
         None
     }

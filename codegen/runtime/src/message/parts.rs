@@ -3,11 +3,12 @@
 use super::fields::Fields;
 use super::kind::is_json;
 use super::media::essence;
+use super::read_style::Found;
 use super::splitter::{Piece, Splitter};
-use super::unstyle::Found;
 use super::{Format, Kind, Parameter, charset, controls, disposition};
-use crate::body::Body;
-use crate::error_text::{self, parameter as parameter_text};
+use crate::json::error_text;
+use crate::json::error_text::parameter as parameter_text;
+use crate::message::body::Body;
 use bytes::Bytes;
 use encoding_rs::{Encoding, UTF_8};
 use std::borrow::Cow;

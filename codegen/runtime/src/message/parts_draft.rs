@@ -1,8 +1,7 @@
 //! Writing multipart bodies.
 
 use super::draft::{Direction, Draft, Payload};
-use crate::body::ByteStream;
-use crate::body::{Body, BodyError};
+use crate::message::body::{Body, BodyError, ByteStream};
 use bytes::Bytes;
 use futures_core::Stream;
 use std::collections::VecDeque;

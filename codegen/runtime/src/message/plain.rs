@@ -1,11 +1,11 @@
 //! The fast path for a parameter that is a single text without special characters, as most are.
 //!
-//! It writes the same JSON as `unstyle.rs`, in about 200 instead of 430 instructions for a short
+//! It writes the same JSON as `read_style.rs`, in about 200 instead of 430 instructions for a short
 //! text.
 
-use super::unstyle::{self, Found};
+use super::read_style::{self, Found};
 use super::{Kind, Parameter, Style};
-use crate::scan::{len_to, same_bytes};
+use crate::json::scan::{len_to, same_bytes};
 
 /// The bytes that are decoded, trimmed or escaped in some place.
 const SPECIAL: [bool; 256] = {
@@ -85,7 +85,7 @@ impl<'q> ShortQuery<'q> {
             None => Some(Ok(false)),
             Some("") => None,
             Some(raw) if push(out, parameter, raw) => Some(Ok(true)),
-            Some(raw) => Some(unstyle::push_text(out, parameter, raw)),
+            Some(raw) => Some(read_style::push_text(out, parameter, raw)),
         }
     }
 }
@@ -162,7 +162,7 @@ mod tests {
             let mut general = String::new();
             if push_text(&mut fast, &parameter, &raw) {
                 assert_eq!(
-                    unstyle::push_text(&mut general, &parameter, &raw),
+                    read_style::push_text(&mut general, &parameter, &raw),
                     Ok(true),
                     "{parameter:?} {raw}"
                 );
@@ -192,8 +192,12 @@ mod tests {
             let mut fast = String::new();
             let mut general = String::new();
             if let Some(found) = short.push(&mut fast, &parameter) {
-                let expected =
-                    unstyle::push_pairs(&mut general, &parameter, &of_query(&query), &[parameter]);
+                let expected = read_style::push_pairs(
+                    &mut general,
+                    &parameter,
+                    &of_query(&query),
+                    &[parameter],
+                );
                 assert_eq!(found, expected, "{parameter:?} {query}");
                 plain += usize::from(found == Ok(true));
             }

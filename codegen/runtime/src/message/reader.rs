@@ -3,14 +3,10 @@
 use super::Parameter;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
-use crate::body::{Body, PassedResponse};
-use crate::decode::Mode;
-use crate::error_text;
-use crate::streams::{Events, Framing, Lines};
-use crate::tape::Tape;
-use crate::tolerance::Excuse;
-use crate::value::Value;
-use crate::violation::{DecodeError, Invalid, ViolationKind};
+use crate::json::decoding::tolerance::Excuse;
+use crate::json::{DecodeError, Invalid, Mode, Tape, Value, ViolationKind, error_text};
+use crate::message::body::{Body, PassedResponse};
+use crate::message::streams::{Events, Framing, Lines};
 
 /// A message that is being read. Generated code asks for one field after the other.
 pub struct Reader<'t> {
@@ -152,7 +148,7 @@ impl<'t> Reader<'t> {
     }
 
     /// The content, decoded as a named type.
-    pub fn value<T: crate::Decode>(&mut self) -> Option<T> {
+    pub fn value<T: crate::json::Decode>(&mut self) -> Option<T> {
         T::decode(self.content()?)
     }
 
@@ -411,8 +407,8 @@ fn of_parts(
         return None;
     }
     let name = |index: usize| parts.parameters.get(index).map_or("", |part| part.name);
-    let violations = faults.into_iter().map(|fault| crate::Violation {
-        pointer: format!("{}{}", crate::violation::step(name(fault.index)), fault.pointer),
+    let violations = faults.into_iter().map(|fault| crate::json::Violation {
+        pointer: format!("{}{}", crate::json::violation::step(name(fault.index)), fault.pointer),
         message: fault.message,
         kind: fault.kind,
     });

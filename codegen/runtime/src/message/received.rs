@@ -3,11 +3,12 @@
 use super::fields::Fields;
 use super::kind::push_quoted;
 use super::pairs::{Pair, of_query};
-use super::unstyle::{push_exploded_object, push_pairs};
+use super::read_style::{push_exploded_object, push_pairs};
 use super::{Format, Kind, Media, Parameter, Style, charset, controls, parts};
-use crate::body::{Body, PassedResponse};
-use crate::error_text::parameter as parameter_text;
-use crate::violation::{DecodeError, Invalid, Violation, ViolationKind, step};
+use crate::json::error_text::parameter as parameter_text;
+use crate::json::violation::step;
+use crate::json::{DecodeError, Invalid, Violation, ViolationKind};
+use crate::message::body::{Body, PassedResponse};
 use bytes::Bytes;
 use std::borrow::Cow;
 use std::sync::{Mutex, PoisonError};

@@ -5,7 +5,7 @@
 //! names and lengths.
 
 use super::{Parameter, Place, RequestSpec, ResponseSpec, Statuses};
-use crate::body::PassedResponse;
+use crate::message::body::PassedResponse;
 use http::HeaderMap;
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! Splitting a multipart body at its boundary (RFC 2046) while it is still arriving.
 
 use super::media::parameter;
-use crate::error_text::parameter as parameter_text;
+use crate::json::error_text::parameter as parameter_text;
 use bytes::{Buf, Bytes};
 use memchr::memmem::{self, Finder};
 

@@ -1,10 +1,9 @@
 //! The examples of the OpenAPI Specification for every style, written and read back.
 
 use super::pairs::of_query;
-use super::unstyle::{push_pairs, push_text};
-use super::{Kind, Parameter, Place, restyle};
-use crate::tape::Tape;
-use crate::value::Value;
+use super::read_style::{push_pairs, push_text};
+use super::{Kind, Parameter, Place, write_style};
+use crate::json::{Tape, Value};
 
 const TEXT: &str = r#""blue""#;
 const EMPTY: &str = r#""""#;
@@ -16,10 +15,10 @@ fn written(parameter: Parameter, json: &str) -> String {
     let tape = Tape::new(json.as_bytes()).unwrap();
     match parameter.place {
         Place::Path | Place::Header => {
-            restyle::text(&parameter, Value::root(&tape)).unwrap_or_default()
+            write_style::text(&parameter, Value::root(&tape)).unwrap_or_default()
         }
         _ => {
-            let pairs = restyle::pairs(&parameter, Value::root(&tape));
+            let pairs = write_style::pairs(&parameter, Value::root(&tape));
             pairs
                 .iter()
                 .map(|(name, value)| format!("{name}={value}"))
@@ -181,7 +180,7 @@ fn the_style_cookie_neither_encodes_nor_decodes() {
     ] {
         let tape = Tape::new(json.as_bytes()).unwrap();
         assert_eq!(
-            super::unsaid::objection(&parameter, Value::root(&tape)).is_some(),
+            super::unrepresentable::objection(&parameter, Value::root(&tape)).is_some(),
             is_refused,
             "{json}"
         );

@@ -2,10 +2,9 @@
 //! client writes is rejected.
 
 use super::pairs::of_query;
-use super::unstyle::{push_pairs, push_text};
-use super::{Kind, Parameter, Place, restyle, unsaid};
-use crate::tape::Tape;
-use crate::value::Value;
+use super::read_style::{push_pairs, push_text};
+use super::{Kind, Parameter, Place, unrepresentable, write_style};
+use crate::json::{Tape, Value};
 
 const TEXTS: Kind = Kind::Array(&Kind::Text);
 const TEXT_OR_LIST: &[Kind] = &[Kind::Text, TEXTS];
@@ -22,13 +21,13 @@ const ITEMS_OR_EMPTY: &[Kind] = &[Kind::Words(&[""]), Kind::Array(&ITEM)];
 fn written(parameter: Parameter, json: &str) -> Result<String, &'static str> {
     let tape = Tape::new(json.as_bytes()).unwrap();
     let value = Value::root(&tape);
-    match (unsaid::objection(&parameter, value), parameter.place) {
+    match (unrepresentable::objection(&parameter, value), parameter.place) {
         (Some(objection), _) => Err(objection),
         (None, Place::Path | Place::Header) => {
-            Ok(restyle::text(&parameter, value).unwrap_or_default())
+            Ok(write_style::text(&parameter, value).unwrap_or_default())
         }
         (None, _) => {
-            let pairs = restyle::pairs(&parameter, value);
+            let pairs = write_style::pairs(&parameter, value);
             Ok(pairs
                 .iter()
                 .map(|(name, value)| format!("{name}={value}"))

@@ -5,10 +5,8 @@ use super::caller::Caller;
 use super::context::Context;
 use super::policy::Aggregate;
 use super::response::HandlerResponse;
+use crate::json::{Encode, Json, Tape, Value};
 use crate::message::draft::Payload;
-use crate::tape::Tape;
-use crate::value::Value;
-use crate::{Encode, Json};
 use std::pin::Pin;
 use std::time::SystemTime;
 

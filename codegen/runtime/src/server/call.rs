@@ -162,7 +162,7 @@ impl<W> Call<W> {
         audit: R::Audit,
         event: R::Event,
     ) -> Result<Recorded<R>, T::Error> {
-        let event = EventEntry::of(&self.context, &crate::encode(&event));
+        let event = EventEntry::of(&self.context, &crate::json::encode(&event));
         let entry = AuditEntry::of(
             &self.context,
             &self.caller,

@@ -1,6 +1,6 @@
 //! The values of path parameters, as ranges of the path.
 
-use crate::scan::same_bytes;
+use crate::json::scan::same_bytes;
 use std::ops::Range;
 
 /// The path parameters of a request, still percent-encoded.

@@ -10,7 +10,7 @@ use super::handler::Handler;
 use super::rejection::Rejection;
 use super::response_text;
 use super::surface::Fault;
-use crate::Encode;
+use crate::json::Encode;
 use tracing::Instrument;
 
 /// The reason why a response cannot be completed. It has already been logged.
@@ -101,18 +101,18 @@ impl Completion<'_> {
     #[cfg(feature = "cursors")]
     pub fn seal<P: Encode>(
         &self,
-        next: &mut Option<crate::Cursor<P>>,
+        next: &mut Option<crate::types::Cursor<P>>,
     ) -> Result<(), CompletionError> {
         let Some(cursor) = next else { return Ok(()) };
         let position = cursor.position().ok_or_else(|| {
             tracing::error!("the handler returned a cursor without a position");
             CompletionError(Fault::Answer)
         })?;
-        let sealed = self.sealed(&crate::encode(position)).ok_or_else(|| {
+        let sealed = self.sealed(&crate::json::encode(position)).ok_or_else(|| {
             tracing::error!("the cursor cannot be sealed");
             CompletionError(Fault::Panic)
         })?;
-        *cursor = crate::Cursor::sealed(sealed);
+        *cursor = crate::types::Cursor::sealed(sealed);
         Ok(())
     }
 

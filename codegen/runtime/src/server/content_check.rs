@@ -4,13 +4,10 @@ use super::context::Context;
 use super::phase_groups::Phase;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::{Fault, Operation, Reject};
-use crate::error_text;
+use crate::json::{DecodeError, Kind, Tape, Value, ViolationKind, error_text};
 use crate::message::Reader;
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
-use crate::tape::Tape;
-use crate::value::{Kind, Value};
-use crate::violation::{DecodeError, ViolationKind};
 
 /// Decodes a request with `read`, and returns the rejection of the first phase that fails.
 pub(super) fn check_content(

@@ -6,7 +6,7 @@ use super::refusal::{Refusal, RefusalHook};
 use super::rejection::{Rejection, RejectionKind};
 use super::response::{header, set_problem_code};
 use super::surface::{Fault, Operation, PreparedResponse, ServiceError, Surface};
-use crate::Writer;
+use crate::json::Writer;
 use axum::body::Body;
 use http::{Response, StatusCode};
 

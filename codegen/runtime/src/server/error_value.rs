@@ -3,7 +3,7 @@
 use super::error_response::ErrorContext;
 use super::rejection::{Rejection, RequestViolation};
 use super::surface::{Form, Members, Source};
-use crate::{Encode, Pin, Writer, error_text};
+use crate::json::{Encode, Pin, Writer, error_text};
 use std::collections::BTreeMap;
 
 /// The facts from which the properties of an error response are written.

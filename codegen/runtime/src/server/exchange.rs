@@ -14,7 +14,7 @@ use super::response::{HandlerFuture, HandlerResponse, write_response};
 use super::response_check::is_valid;
 use super::response_text;
 use super::surface::{Fault, decode};
-use crate::PassedResponse;
+use crate::message::body::PassedResponse;
 use crate::message::received::{Message, Received};
 use crate::message::{Read, Reader, Response, Write};
 use pin_project_lite::pin_project;

@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::Fault;
-use crate::ConstraintError;
+use crate::types::ConstraintError;
 use std::any::Any;
 use std::error::Error;
 use std::fmt;

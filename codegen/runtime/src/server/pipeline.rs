@@ -437,7 +437,7 @@ impl<'a> Pipeline<'a> {
     }
 
     /// Takes the body for reading it while it arrives.
-    fn take_stream(&mut self) -> Result<Option<crate::Body>, Rejection> {
+    fn take_stream(&mut self) -> Result<Option<crate::message::body::Body>, Rejection> {
         let body = self.take_body(receive::limit(self.context, &self.inner.options))?;
         Ok(body.map(|body| receive::streamed(body, self.context, &self.inner.options)))
     }

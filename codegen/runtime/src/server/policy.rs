@@ -1,9 +1,6 @@
 //! Policies of a contract as data: authorization, audit, events and cursors.
 
-use crate::tape::Tape;
-use crate::value::Value;
-use crate::writer::encode;
-use crate::{Decode, Encode};
+use crate::json::{Decode, Encode, Tape, Value, encode};
 
 /// The source of the id of the checked object.
 #[derive(Debug, Clone, Copy)]

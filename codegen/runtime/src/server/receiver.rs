@@ -7,7 +7,7 @@ use super::signature::{SignatureCheck, inspect, with_raw_body, wrong_signature};
 use super::surface::{Fault, Operation, ServiceError};
 use crate::message;
 use crate::message::percent::{Plus, decode};
-use crate::webhooks::RawRequest;
+use crate::message::raw_request::RawRequest;
 use axum::extract::Request;
 use axum::response::Response;
 use http::request::Parts;

@@ -1,7 +1,7 @@
 //! Responses that may only be sent after their audit entry and event are stored.
 
 use super::audit::{AuditEntry, EventEntry};
-use crate::Encode;
+use crate::json::Encode;
 use crate::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
 
 /// A response whose audit entry and event are part of the transaction of the change. It can only be
@@ -51,7 +51,7 @@ pub trait Record {
 pub struct Nothing;
 
 impl Encode for Nothing {
-    fn encode(&self, w: &mut crate::Writer) {
+    fn encode(&self, w: &mut crate::json::Writer) {
         w.begin();
         w.end();
     }

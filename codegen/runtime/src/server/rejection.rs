@@ -2,10 +2,10 @@
 
 use super::response::HandlerResponse;
 use super::surface::{Fault, Operation, PreparedResponse, ServiceError, Surface};
-use crate::error_text;
+use crate::json::violation::step;
+use crate::json::{Invalid, ViolationKind, error_text};
 use crate::message::fields::FieldFault;
 use crate::message::{Parameter, Place};
-use crate::violation::{Invalid, ViolationKind, step};
 use counterpart_formats::json_pointer;
 use http::HeaderName;
 use http::header::{ALLOW, WWW_AUTHENTICATE};

@@ -2,8 +2,8 @@
 
 use super::context::Context;
 use super::rejection::Rejection;
-use crate::PassedResponse;
 use crate::message::Write;
+use crate::message::body::PassedResponse;
 use crate::message::draft::{Draft, Payload};
 use axum::body::Body;
 use http::request::Parts;
@@ -52,12 +52,12 @@ impl HandlerResponse {
         if context.parts.method == Method::HEAD
             && http_body::Body::size_hint(response.body()).exact() == Some(0)
         {
-            *response.body_mut() = Body::from_stream(crate::Body::empty());
+            *response.body_mut() = Body::from_stream(crate::message::body::Body::empty());
         }
         Self {
             draft: Box::default(),
             is_success: true,
-            passed: Some(Box::new(response.map(crate::Body::from))),
+            passed: Some(Box::new(response.map(crate::message::body::Body::from))),
         }
     }
 

@@ -2,8 +2,8 @@
 
 use super::context::Context;
 use super::response::HandlerResponse;
-use crate::body::{Body, BodyError};
-use crate::body_watch::{Pause, Watch};
+use crate::message::body::watch::{Pause, Watch};
+use crate::message::body::{Body, BodyError};
 use crate::message::draft::Payload;
 use bytes::Bytes;
 use futures_core::Stream;

@@ -9,11 +9,11 @@
 
 use super::captures::Captures;
 use super::surface::Operation;
+use crate::json::scan::len_to;
 use crate::message::RequestSpec;
 use crate::message::encoded_template::encoded_spellings;
 use crate::message::percent::{Plus, decode};
 use crate::message::template::{Part, capture, normal, parts};
-use crate::scan::len_to;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::ops::Range;

@@ -20,7 +20,7 @@ use super::response_text;
 use super::route::{Found, Routes};
 use super::router::SkippedRouter;
 use super::surface::{Operation, ServiceError, Surface};
-use crate::decode::Mode;
+use crate::json::Mode;
 use crate::message::draft::correct_length;
 use axum::body::Body;
 use counterpart_formats::coverage;
@@ -541,7 +541,7 @@ pub(super) fn finish(
     let length = http_body::Body::size_hint(response.body()).exact();
     if parts.method == Method::HEAD {
         // axum would announce the length of an empty body as that of a stream
-        let of_unknown_length = || Body::from_stream(crate::Body::empty());
+        let of_unknown_length = || Body::from_stream(crate::message::body::Body::empty());
         *response.body_mut() = if length.is_some() { Body::empty() } else { of_unknown_length() };
         if let Some(length @ 1..) = length {
             response.headers_mut().insert(CONTENT_LENGTH, length.into());

@@ -7,7 +7,7 @@ use super::rejection::{Rejection, RejectionKind};
 use super::service::{Service, finish};
 use super::surface::{Fault, Operation, ServiceError};
 use super::{receive, request_id, response_text};
-use crate::webhooks::RawRequest;
+use crate::message::raw_request::RawRequest;
 use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};

@@ -1,7 +1,8 @@
 //! Describes the span of an operation to the propagator.
 
 use super::context::{Context, sent_uri};
-use crate::propagation::{self, IncomingRequest};
+use crate::propagation;
+use crate::propagation::IncomingRequest;
 use http::StatusCode;
 use std::net::SocketAddr;
 use tracing::Span;

@@ -1,7 +1,7 @@
 //! A temporary file for the large parts of a request. It has no name, so it vanishes with its last
 //! reader, or with the process.
 
-use crate::body::Body;
+use crate::message::body::Body;
 use bytes::Bytes;
 use futures_core::Stream;
 use std::fs::File;

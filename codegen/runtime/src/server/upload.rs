@@ -7,7 +7,7 @@ use super::context::Context;
 use super::receive;
 use super::rejection::Rejection;
 use super::spool::{BLOCK, Spool};
-use crate::body::Body;
+use crate::message::body::Body;
 use crate::message::parts::{Raw, fields_of, part, rule_of};
 use crate::message::received::Received;
 use crate::message::splitter::{Piece, Splitter};

@@ -1,10 +1,10 @@
 //! The transport of webhooks: to a whole URL, with a signature.
 
 use super::RawRequest;
-use crate::body::Body;
 #[cfg(feature = "reqwest-no-tls")]
 use crate::client::{ReqwestTransport, build_client};
 use crate::client::{Transport, TransportError, TransportFuture};
+use crate::message::body::Body;
 use crate::message::draft::correct_length;
 use http::{HeaderMap, HeaderName, HeaderValue, Request, Uri};
 use std::fmt;

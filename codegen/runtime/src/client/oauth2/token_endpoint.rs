@@ -2,9 +2,9 @@
 
 use super::OAuth2;
 use super::error::{Cause, OAuth2Error};
-use crate::body::Body;
 use crate::client::transport::Destination;
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
+use crate::message::body::Body;
 use ::oauth2::basic::{BasicErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType};
 use ::oauth2::url::{Position, Url};
 use ::oauth2::{

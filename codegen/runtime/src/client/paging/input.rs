@@ -77,7 +77,7 @@ fn encoded(text: &str) -> String {
 
 fn body(draft: &Draft) -> Option<Json> {
     let Payload::Whole(bytes) = &draft.payload else { return None };
-    crate::decode::decode(bytes).ok()
+    crate::json::decode(bytes).ok()
 }
 
 /// Sets a nested property, and creates the objects around it that are missing.

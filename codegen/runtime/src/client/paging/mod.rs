@@ -23,8 +23,8 @@ pub use stream::{Page, PageStream, Pager};
 
 use self::progress::Progress;
 use super::Client;
+use crate::json::Value;
 use crate::message::{Draft, Read, Request, Response, Write};
-use crate::value::Value;
 
 impl Client {
     /// Creates a pager that starts with the page that `request` asks for. `read` decodes one item.

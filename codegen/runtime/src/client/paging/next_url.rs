@@ -5,8 +5,8 @@
 //! same one.
 
 use super::input::{name_of, pairs};
+use crate::json::violation::echo;
 use crate::message::percent::{Keep, Plus, decode, push};
-use crate::violation::echo;
 use http::Uri;
 
 /// The facts against which a URL is resolved.

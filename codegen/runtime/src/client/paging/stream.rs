@@ -3,8 +3,8 @@
 use super::error::{PageError, PagingError};
 use super::progress::{Next, Progress, RawPage};
 use crate::client::{CallFuture, Client, DetailedFuture, Reply};
+use crate::json::Value;
 use crate::message::{Draft, Read, Response};
-use crate::value::Value;
 use futures_core::Stream;
 use http::{HeaderMap, StatusCode};
 use std::fmt;

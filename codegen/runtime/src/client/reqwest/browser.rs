@@ -2,8 +2,8 @@
 //! and compression.
 
 use super::with_body;
-use crate::body::Body;
 use crate::client::{TransportError, TransportFuture};
+use crate::message::body::Body;
 use ::reqwest::{ClientBuilder, Url};
 use http::header::{CONTENT_ENCODING, CONTENT_LENGTH};
 use http::request::Parts;

@@ -3,7 +3,7 @@
 //! The feature `gzip` of reqwest would also change every other client of the program, such as that
 //! of a proxy.
 
-use crate::body::{Body, BodyError};
+use crate::message::body::{Body, BodyError};
 use bytes::{Buf, Bytes};
 use flate2::write::MultiGzDecoder;
 use futures_core::Stream;

@@ -1,9 +1,9 @@
 //! The transport over reqwest-middleware.
 
 use super::{ReqwestTransport, build_client, invalid_base, platform};
-use crate::body::Body;
 use crate::client::transport::Destination;
 use crate::client::{Transport, TransportError, TransportFuture};
+use crate::message::body::Body;
 use reqwest_middleware::{ClientBuilder, ClientWithMiddleware, RequestBuilder};
 use std::fmt;
 

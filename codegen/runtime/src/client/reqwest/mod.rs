@@ -20,7 +20,7 @@ pub(crate) use platform::{build_client, is_not_sent};
 use super::error::TransportError;
 use super::misconfiguration::invalid_base;
 use super::transport::{Destination, Transport, TransportFuture};
-use crate::body::Body;
+use crate::message::body::Body;
 use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
 use base64::Engine;

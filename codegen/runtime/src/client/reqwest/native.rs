@@ -1,8 +1,8 @@
 //! reqwest outside a browser, where it opens the connections itself.
 
 use super::{gzip, with_body};
-use crate::body::{Body, LARGE};
 use crate::client::{TransportError, TransportFuture};
+use crate::message::body::{Body, LARGE};
 use crate::message::draft::has_any;
 use ::reqwest::{ClientBuilder, Url};
 use http::HeaderValue;

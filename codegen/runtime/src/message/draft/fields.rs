@@ -1,14 +1,12 @@
 //! Writing the parameters and header fields of a message.
 
 use super::{Draft, add};
-use crate::error_text;
+use crate::json::encoding::written_into;
+use crate::json::{Encode, Kind, Tape, Value, error_text};
 use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, is_plain, push};
-use crate::message::restyle::{pairs, scalar, text};
-use crate::message::unsaid::objection;
+use crate::message::unrepresentable::objection;
+use crate::message::write_style::{pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
-use crate::tape::Tape;
-use crate::value::{Kind, Value};
-use crate::writer::{Encode, written_into};
 use http::{HeaderName, HeaderValue};
 
 /// Most queries have fewer bytes, and so are never reallocated.

@@ -3,16 +3,14 @@
 mod fields;
 
 use super::media::{essence, parameter};
-use super::restyle::{exploded, members, pairs, scalar};
 use super::show::{HeaderNames, Length};
-use super::unsaid::objection;
+use super::unrepresentable::objection;
+use super::write_style::{exploded, members, pairs, scalar};
 use super::{Format, Media, Parameter, Statuses, charset};
-use crate::body::Body;
-use crate::error_text;
-use crate::streams::{Events, Framing, Lines};
-use crate::tape::Tape;
-use crate::value::{Kind, Value};
-use crate::writer::{Encode, Writer, written_into};
+use crate::json::encoding::written_into;
+use crate::json::{Encode, Kind, Tape, Value, Writer, error_text};
+use crate::message::body::Body;
+use crate::message::streams::{Events, Framing, Lines};
 use bytes::Bytes;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE, COOKIE, TRANSFER_ENCODING};
 use http::{HeaderMap, HeaderName, HeaderValue};

@@ -2,7 +2,7 @@
 
 use super::super::charset::{decode_as, named};
 use super::super::media::parameter;
-use crate::error_text::xml as error_text;
+use crate::json::error_text::xml as error_text;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use quick_xml::Reader;
 use quick_xml::events::Event;

@@ -2,7 +2,7 @@
 
 use super::names::{is_held, split};
 use super::{INSTANCE, MAX_DEPTH, Name};
-use crate::error_text::xml as error_text;
+use crate::json::error_text::xml as error_text;
 use quick_xml::events::{BytesRef, BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 

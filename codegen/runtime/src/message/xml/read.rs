@@ -3,7 +3,7 @@
 use super::super::kind::push_quoted;
 use super::events::{Attribute, Events, Step, Tag, Why};
 use super::{Document, Form, Kind, Member, Name, Others, Place};
-use crate::error_text::xml as error_text;
+use crate::json::error_text::xml as error_text;
 use std::collections::HashSet;
 
 /// The JSON of an XML text, or the reason why it cannot be read.

@@ -1,11 +1,9 @@
 //! Converting JSON to XML.
 
-use super::super::restyle::scalar;
+use super::super::write_style::scalar;
 use super::names::{Within, is_name, push_text};
 use super::{Document, Form, INSTANCE, Member, Name, Others, Place};
-use crate::error_text;
-use crate::tape::Tape;
-use crate::value::{Kind as JsonKind, Value};
+use crate::json::{Kind as JsonKind, Tape, Value, error_text};
 
 /// The reason why a value cannot be sent.
 type Why = &'static str;

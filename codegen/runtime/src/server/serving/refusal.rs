@@ -1,10 +1,10 @@
 //! Responses to requests that do not reach the application.
 
 use super::acceptor::Overloaded;
-use crate::Writer;
+use crate::json::Writer;
 use crate::server::rejection::Rejection;
-use crate::server::request_id::{self, RequestId};
-use crate::server::{Service, ServiceError, response_text};
+use crate::server::request_id::RequestId;
+use crate::server::{Service, ServiceError, request_id, response_text};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::{CONNECTION, CONTENT_TYPE, RETRY_AFTER};

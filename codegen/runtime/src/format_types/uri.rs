@@ -1,9 +1,0 @@
-//! `format: uri`.
-
-use counterpart_formats::{Format, uri::is_uri};
-
-super::validated_string! {
-    /// A URI with a scheme, such as `https://example.com/a?b#c`. From a tolerant client, it can be
-    /// any text.
-    pub struct Uri: Format::Uri, is_uri, super::any_text;
-}

@@ -1,0 +1,156 @@
+//! Decoding: building a Rust value from a JSON value, and finding all violations on the way.
+//!
+//! Generated code calls one method of [`Value`] for each part of a schema. A method that finds a
+//! violation records it in the tape (`notes.rs`) and returns `None`, and its caller goes on, so
+//! that one response can name all violations.
+//!
+//! `value.rs` has the scalars; `array.rs`, `map.rs`, `object/`, `enumeration.rs` and `union/` have
+//! the other kinds of schema. [`Mode`] selects how closely a value has to follow its schema, with
+//! the allowances of `tolerance.rs` and `repair.rs`. `limits.rs` and `stack.rs` bound the work that
+//! one text can cause.
+//!
+//! This file has the entry points for a whole text, and `Decode` for types without constraints.
+
+pub(crate) mod array;
+pub(crate) mod enumeration;
+pub(crate) mod limits;
+pub(crate) mod map;
+pub(crate) mod notes;
+pub(crate) mod object;
+mod repair;
+mod stack;
+pub(crate) mod tolerance;
+pub(crate) mod union;
+pub(crate) mod value;
+
+use crate::json::tape::Scanned;
+use crate::json::{DecodeError, Invalid, SyntaxError, Tape, Value, error_text};
+use std::collections::BTreeMap;
+
+/// A type that can be decoded from JSON.
+pub trait Decode: Sized {
+    /// Decodes the value; `None` if a violation was recorded.
+    fn decode(value: Value<'_>) -> Option<Self>;
+}
+
+/// Decodes a JSON text. The error lists everything that is wrong with it.
+pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
+    read(bytes, T::decode)
+}
+
+/// Decodes a JSON text as a tolerant client does: formats and constraints are not enforced, as far
+/// as the type can hold the value. Use it to read again what such a client has received.
+///
+/// ```
+/// let local: counterpart::DateTime = counterpart::decode_tolerantly(br#""2026-02-28 12:30:00""#)?;
+/// assert!(!local.has_offset());
+/// # Ok::<(), counterpart::DecodeError>(())
+/// ```
+pub fn decode_tolerantly<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
+    Mode::Tolerant.read(bytes, T::decode)
+}
+
+/// Decodes a JSON text with a function.
+pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
+    Mode::Strict.read_as_sent(bytes, read)
+}
+
+/// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and
+/// forms.
+pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
+    let tape = Tape::of_texts(text).map_err(DecodeError::Syntax)?;
+    tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
+}
+
+/// How closely a value has to follow its schema.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mode {
+    /// Exactly, as in requests.
+    Strict,
+    /// Of several matching schemas of `oneOf`, the one that declares most of the value is used.
+    /// Clients read responses this way, since a server cannot help it if a value happens to match
+    /// two schemas.
+    ///
+    /// Values that an open enumeration or union does not list are accepted, too.
+    Lenient,
+    /// Like `Lenient`, and with [tolerance](crate::json::decoding::tolerance).
+    Tolerant,
+    /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its
+    /// enumerations would be open, so closed ones yield a substitute, and the result must be
+    /// discarded.
+    Trial,
+}
+
+impl Mode {
+    #[inline]
+    pub(crate) fn is_tolerant(self) -> bool {
+        matches!(self, Self::Tolerant | Self::Trial)
+    }
+
+    pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
+        self.scan(bytes).map(|scanned| scanned.into_tape(self))
+    }
+
+    pub(crate) fn scan(self, bytes: &[u8]) -> Result<Scanned<'_>, SyntaxError> {
+        let unmarked =
+            if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
+        Scanned::new(unmarked.unwrap_or(bytes))
+    }
+
+    pub(crate) fn read<T>(
+        self,
+        bytes: &[u8],
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Result<T, DecodeError> {
+        if !self.is_tolerant() {
+            return self.read_as_sent(bytes, read);
+        }
+        self.read_as_sent(bytes, read)
+            .or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read))
+    }
+
+    fn read_as_sent<T>(
+        self,
+        bytes: &[u8],
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Result<T, DecodeError> {
+        let tape = self.tape(bytes).map_err(DecodeError::Syntax)?;
+        tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
+    }
+}
+
+impl Tape<'_> {
+    /// Returns the decoded value unless a violation was recorded.
+    pub fn finish<T>(&self, read: Option<T>) -> Result<T, Invalid> {
+        match read {
+            Some(value) if self.is_clean() => Ok(value),
+            _ => Err(self.invalid()),
+        }
+    }
+}
+
+macro_rules! decode {
+    ($($type:ty, [$($g:ident)?], $value:ident => $body:expr;)*) => { $(
+        impl$(<$g: Decode>)? Decode for $type {
+            fn decode($value: Value<'_>) -> Option<Self> {
+                $body
+            }
+        }
+    )* };
+}
+
+decode! {
+    String, [], v => v.string();
+    i32, [], v => v.i32(i32::MIN, i32::MAX);
+    i64, [], v => v.i64(i64::MIN, i64::MAX);
+    u32, [], v => v.u32(0, u32::MAX);
+    u64, [], v => v.u64(0, u64::MAX);
+    f64, [], v => v.f64_where(&crate::json::Number::ANY);
+    f32, [], v => v.f32_where(&crate::json::Number::ANY);
+    bool, [], v => v.boolean();
+    (), [], v => if v.is_null() { Some(()) } else { v.shape(&error_text::NULL) };
+    Box<T>, [T], v => T::decode(v).map(Box::new);
+    Vec<T>, [T], v => v.items(0, usize::MAX);
+    BTreeMap<String, T>, [T], v => v.map();
+    Option<T>, [T], v => v.nullable(T::decode);
+}

@@ -1,0 +1,228 @@
+//! Choosing the variants of a union by trying them.
+
+use super::dropped::Dropped;
+use super::probe::Probe;
+use super::slots::{Outline, Rule, Union};
+use crate::json::decoding::enumeration::Listing;
+use crate::json::{Mode, Value};
+use std::rc::Rc;
+
+/// The variants that hold a value, with all that is needed to decode it again without another
+/// search.
+#[derive(Clone)]
+pub(super) struct Choice {
+    first: Match,
+    /// The variants that keep properties which the first one drops.
+    further: Option<Rc<[Match]>>,
+    /// The mode in which the variants matched.
+    mode: Mode,
+    /// Whether they matched with listed values only.
+    is_listed: bool,
+}
+
+/// A variant that accepts a value.
+#[derive(Clone)]
+struct Match {
+    variant: usize,
+    /// The number of nodes that the variant does not declare.
+    undeclared: u32,
+    dropped: Dropped,
+}
+
+/// Why a union does not accept a value.
+#[derive(Clone, Copy)]
+pub(super) enum Mismatch {
+    NoVariant,
+    TwoVariants {
+        first: usize,
+        second: usize,
+    },
+    /// Only a limit of the decoder rules out this variant, and the others declare less of the
+    /// value.
+    BeyondLimit {
+        variant: usize,
+    },
+}
+
+impl Choice {
+    /// Whether the value of the first variant lacks declared properties.
+    pub(super) fn has_several(&self) -> bool {
+        self.further.is_some()
+    }
+}
+
+/// One pass over the variants of a union.
+#[derive(Clone, Copy)]
+struct Search<'u, 't> {
+    union: &'u dyn Union<'t>,
+    outline: Outline,
+    /// A second look must not replace the result of the first.
+    is_second_look: bool,
+}
+
+impl Search<'_, '_> {
+    fn keep(&self) {
+        if !self.is_second_look {
+            self.union.keep();
+        }
+    }
+}
+
+impl<'t> Value<'t> {
+    /// Returns the choice, and makes its first variant the result of the union.
+    #[inline]
+    pub(super) fn choose(self, union: &dyn Union<'t>) -> Result<Choice, Mismatch> {
+        let chosen =
+            self.search(&Search { union, outline: union.outline(), is_second_look: false })?;
+        if self.tape.probes.has_met_limit.get()
+            && let Some(variant) = self.variant_beyond_limit(&chosen, union)
+        {
+            return Err(Mismatch::BeyondLimit { variant });
+        }
+        Ok(chosen)
+    }
+
+    #[inline]
+    fn search(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let rule = search.outline.rule;
+        if rule == Rule::OneOf && self.tape.mode.get() == Mode::Strict {
+            return self.only_match(search);
+        }
+        let best = || self.best_match(search);
+        self.tracking_for(rule, || self.listed_first(|| self.exact_first(best)))
+            .ok_or(Mismatch::NoVariant)
+    }
+
+    /// A variant that would keep more of the value than the chosen ones, if the decoder had no
+    /// limits.
+    #[cold]
+    fn variant_beyond_limit(self, chosen: &Choice, union: &dyn Union<'t>) -> Option<usize> {
+        if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
+            return None;
+        }
+        let mut outline = union.outline();
+        if outline.rule == Rule::OneOf {
+            outline.rule = Rule::AnyOf;
+        }
+        let search = Search { union, outline, is_second_look: true };
+        let unlimited = self.probe(Probe::WithoutLimits, || self.search(&search)).ok()?;
+        if unlimited.first.undeclared >= chosen.first.undeclared {
+            return None;
+        }
+        let matches = std::iter::once(&unlimited.first)
+            .chain(unlimited.further.as_deref().unwrap_or_default());
+        matches.map(|found| found.variant).find(|variant| !self.is_variant(union, *variant))
+    }
+
+    fn only_match(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let mut only: Option<Match> = None;
+        for variant in 0..search.outline.variants {
+            let Some(found) = self.try_variant(search.union, variant) else { continue };
+            if let Some(first) = only {
+                return Err(Mismatch::TwoVariants { first: first.variant, second: variant });
+            }
+            search.keep();
+            only = Some(found);
+        }
+        only.map(|first| self.choice_of(first)).ok_or(Mismatch::NoVariant)
+    }
+
+    /// The first of the matching variants that declare most of the value.
+    fn best_match(self, search: &Search<'_, 't>) -> Option<Choice> {
+        let mut best: Option<Match> = None;
+        let mut partial = Vec::new();
+        for variant in 0..search.outline.variants {
+            let Some(found) = self.try_variant(search.union, variant) else { continue };
+            if found.undeclared == 0 {
+                search.keep();
+                return Some(self.choice_of(found));
+            }
+            if search.outline.rule == Rule::Several {
+                partial.push(found.clone());
+            }
+            if best.as_ref().is_none_or(|best| found.undeclared < best.undeclared) {
+                search.keep();
+                best = Some(found);
+            }
+        }
+        best.map(|first| self.completed(first, partial))
+    }
+
+    /// Returns true if the variant accepts the value. It leaves no trace.
+    pub(super) fn is_variant(self, union: &dyn Union<'t>, variant: usize) -> bool {
+        self.try_variant(union, variant).is_some()
+    }
+
+    #[inline]
+    fn try_variant(self, union: &dyn Union<'t>, variant: usize) -> Option<Match> {
+        let tally = self.begin_tally();
+        let read = self.quietly(|value| union.read(variant, value));
+        let (undeclared, dropped) = self.end_tally(tally);
+        read.map(|()| Match { variant, undeclared, dropped })
+    }
+
+    #[inline]
+    fn choice_of(self, first: Match) -> Choice {
+        let is_listed = self.tape.listing.get() != Listing::Optional;
+        Choice { first, further: None, mode: self.tape.mode.get(), is_listed }
+    }
+
+    /// The best match, together with those of the matches that add something to it.
+    fn completed(self, mut first: Match, mut matches: Vec<Match>) -> Choice {
+        // A free-form variant keeps everything, but declares nothing.
+        let declares_something = |other: &Match| (other.undeclared as usize) < self.nodes() - 1;
+        matches.retain(|other| other.variant != first.variant && declares_something(other));
+        matches.sort_by_key(|other| other.undeclared);
+        matches.retain(|other| {
+            let by_both = first.dropped.common(&other.dropped, self);
+            let added = first.dropped.nodes().saturating_sub(by_both.nodes());
+            if added > 0 {
+                (first.dropped, first.undeclared) =
+                    (by_both, first.undeclared.saturating_sub(added));
+            }
+            added > 0
+        });
+        Choice { further: (!matches.is_empty()).then(|| matches.into()), ..self.choice_of(first) }
+    }
+
+    /// Lets the enclosing unions know what the choice does not declare.
+    #[inline]
+    pub(super) fn count_choice(self, choice: &Choice) {
+        self.tape.notes.count_undeclared(choice.first.undeclared);
+        self.note_dropped(&choice.first.dropped);
+    }
+
+    /// Decodes the chosen variants, under the conditions in which they matched.
+    #[inline(never)]
+    pub(super) fn build(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        union.clear();
+        let tape = self.tape;
+        let listing = tape.listing.replace(if choice.is_listed {
+            Listing::Required
+        } else {
+            Listing::Optional
+        });
+        let mode = tape.mode.replace(choice.mode);
+        let tally = self.begin_tally();
+        let built = self.tracking_for(union.outline().rule, || self.read_chosen(choice, union));
+        self.end_tally(tally);
+        tape.mode.set(mode);
+        tape.listing.set(listing);
+        built
+    }
+
+    fn read_chosen(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        union.read(choice.first.variant, self)?;
+        let Some(further) = &choice.further else {
+            union.keep();
+            return Some(());
+        };
+        union.keep_several(further.len(), &|position| {
+            let other = further.get(position)?;
+            self.spend_on_copying(
+                self.tape.raw_len(self.node).saturating_sub(other.dropped.bytes()),
+            )?;
+            union.read(other.variant, self)
+        })
+    }
+}

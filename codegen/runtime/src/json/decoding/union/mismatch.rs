@@ -1,0 +1,79 @@
+//! The violations of a value that a union does not accept.
+
+use super::choice::Mismatch;
+use super::slots::Union;
+use crate::json::decoding::notes::List;
+use crate::json::{Value, Violation, ViolationKind, error_text};
+
+/// The maximum depth of unions whose variants are explained.
+const MAX_NESTING: u32 = 16;
+
+impl<'t> Value<'t> {
+    #[cold]
+    #[inline(never)]
+    pub(super) fn refuse(self, mismatch: Mismatch, union: &dyn Union<'t>) -> Option<()> {
+        union.clear();
+        if matches!(mismatch, Mismatch::NoVariant)
+            && union.outline().is_open
+            && self.is_of_new_variant(union)
+        {
+            return self.unrecognized().map(|json| union.keep_unrecognized(json));
+        }
+        let notes = &self.tape.notes;
+        match mismatch {
+            Mismatch::TwoVariants { first, second } => {
+                return self.constraint(&error_text::several_alternatives(first + 1, second + 1));
+            }
+            _ if notes.is_quiet() => notes.count_fault(),
+            Mismatch::NoVariant => self.matches_none(union),
+            Mismatch::BeyondLimit { variant } => notes.adopt(self.violations_of(variant, union)),
+        }
+        None
+    }
+
+    fn violations_of(self, variant: usize, union: &dyn Union<'t>) -> List {
+        self.tape.notes.reasons(|| self.trial(|| _ = union.read(variant, self)).0)
+    }
+
+    /// Records why no variant matches: the violations of the only variant with the right JSON type,
+    /// or a bounded summary of all.
+    fn matches_none(self, union: &dyn Union<'t>) {
+        let count = union.outline().variants;
+        let notes = &self.tape.notes;
+        let reason = |index| (index, self.violations_of(index, union));
+        // The outermost union is explained only once, so it needs no limit.
+        let is_explained = notes.reasons_depth() == 0
+            || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
+        let mut reasons: Vec<(usize, List)> =
+            if is_explained { (0..count).map(reason).collect() } else { Vec::new() };
+        let shaped = reasons.iter().any(|(_, list)| list.shape == 0);
+        let only = |meant: &dyn Fn(&List) -> bool| {
+            let mut those = reasons.iter().enumerate().filter(|(_, (_, list))| meant(list));
+            those.next().filter(|_| those.next().is_none()).map(|(at, _)| at)
+        };
+        let meant =
+            only(&|list| list.shape == 0).or_else(|| only(&|list| !list.has_shape_at(self.node)));
+        if let Some(at) = meant {
+            return notes.adopt(reasons.swap_remove(at).1);
+        }
+        let kind = if shaped { ViolationKind::Constraint } else { ViolationKind::Shape };
+        let text = error_text::no_alternative(count);
+        let summary = self.summary(reasons);
+        self.note(kind, None, &format_args!("{text}{summary}"));
+    }
+
+    /// A short summary of the violations of all variants.
+    fn summary(self, reasons: Vec<(usize, List)>) -> String {
+        const MAX_VARIANTS: usize = 4;
+        const MAX_CHARACTERS: usize = 512;
+        let mut summary = String::new();
+        for (index, list) in reasons.into_iter().take(MAX_VARIANTS) {
+            let Some(note) = list.notes.into_iter().min_by_key(|note| note.node) else { continue };
+            let pointer = self.tape.pointer_within(self.node, note.node, note.member.as_deref());
+            let violation = Violation { pointer, message: note.message, kind: note.kind };
+            let separator = if summary.is_empty() { ": " } else { "; " };
+            summary = format!("{summary}{separator}{}: {violation}", index + 1);
+        }
+        summary.chars().take(MAX_CHARACTERS).collect()
+    }
+}

@@ -1,0 +1,287 @@
+//! Decoding unions, by a discriminator or by trying their variants.
+
+mod choice;
+mod dropped;
+mod memory;
+mod mismatch;
+mod open;
+mod probe;
+mod slots;
+mod untagged;
+mod visit;
+
+pub(crate) use dropped::Tracker;
+pub(crate) use memory::Memory;
+pub use open::OpenUnion;
+pub(crate) use probe::Probes;
+pub use untagged::{UnionRule, Variants};
+pub use visit::SchemaId;
+pub(crate) use visit::Visits;
+
+use crate::json::{Encode, Value, error_text};
+use slots::Slots;
+use std::borrow::Cow;
+
+/// Decodes one variant of a union.
+pub type ReadVariant<'t, T> = fn(Value<'t>) -> Option<T>;
+
+/// A property of the variants of a union whose value selects one of them.
+#[derive(Debug, Clone, Copy)]
+pub struct Selector {
+    property: &'static str,
+    /// For each variant: the content of strings, and the JSON text of other values.
+    values: &'static [&'static [&'static str]],
+    is_closed: bool,
+}
+
+impl Selector {
+    /// Other values are invalid.
+    pub const fn closed(
+        property: &'static str,
+        values: &'static [&'static [&'static str]],
+    ) -> Self {
+        Self { property, values, is_closed: true }
+    }
+
+    /// With another value, the variants are tried.
+    pub const fn open(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
+        Self { property, values, is_closed: false }
+    }
+}
+
+/// What a [`Selector`] tells about a value.
+#[derive(Clone, Copy)]
+enum Selection {
+    Variant(usize),
+    /// The property has a value that no variant allows.
+    Unknown,
+    Undecided,
+}
+
+impl<'t> Value<'t> {
+    /// Decodes the variant that a property selects. If it selects none, `otherwise` decides.
+    pub fn selected<T>(
+        self,
+        selector: Selector,
+        otherwise: fn(Self, &[ReadVariant<'t, T>]) -> Option<T>,
+        variants: &[ReadVariant<'t, T>],
+    ) -> Option<T> {
+        self.selected_or(selector, variants, || otherwise(self, variants))
+    }
+
+    /// Like [`selected`](Self::selected), for any kind of variants.
+    #[doc(hidden)]
+    pub fn selected_or<T, V: Variants<'t, T> + ?Sized>(
+        self,
+        selector: Selector,
+        variants: &V,
+        otherwise: impl FnOnce() -> Option<T>,
+    ) -> Option<T> {
+        match self.selection(selector, variants.count()) {
+            Selection::Variant(index) => {
+                self.descend().and_then(|_level| variants.read(index, self))
+            }
+            Selection::Unknown => self.unknown_tag(selector.property, &selector.values.concat()),
+            Selection::Undecided => otherwise(),
+        }
+    }
+
+    #[inline]
+    fn selection(self, selector: Selector, variants: usize) -> Selection {
+        let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
+        let Some(found) = found.filter(|found| !found.is_null()) else {
+            return Selection::Undecided;
+        };
+        let is_found = |text: &&str| {
+            if found.byte() == b'"' {
+                self.tape.str(found.node) == *text
+            } else {
+                found.is_text(text)
+            }
+        };
+        match selector.values.iter().take(variants).position(|values| values.iter().any(is_found)) {
+            Some(index) => Selection::Variant(index),
+            None if selector.is_closed => Selection::Unknown,
+            None => Selection::Undecided,
+        }
+    }
+
+    /// Decodes a value as an attempt: violations are not recorded.
+    pub fn attempt<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
+        let _level = self.descend()?;
+        self.spend_on_repeating(self.nodes())?;
+        self.quietly(read)
+    }
+
+    /// An attempt whose caller bounds the recursion and the work.
+    #[inline]
+    pub(crate) fn quietly<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
+        self.tape.notes.attempt(|| read(self))
+    }
+
+    /// Decodes the only variant that matches. In responses, several may match.
+    pub fn one_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+        self.anonymous_union(UnionRule::OneOf, variants)
+    }
+
+    /// Decodes the matching variant that declares most of the value, and the first of those.
+    pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+        self.anonymous_union(UnionRule::AnyOf, variants)
+    }
+
+    /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the
+    /// value, `several` receives them as well.
+    pub fn any_of_or<T: Encode>(
+        self,
+        several: fn(Vec<T>) -> T,
+        variants: &[ReadVariant<'t, T>],
+    ) -> Option<T> {
+        self.anonymous_union(UnionRule::Several(several), variants)
+    }
+
+    /// A union without a [`SchemaId`], whose verdicts cannot be remembered.
+    fn anonymous_union<T>(self, rule: UnionRule<T>, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+        let _level = self.descend()?;
+        self.spend_on_repeating(self.nodes())?;
+        let slots = Slots::new(rule, variants);
+        match self.choose(&slots) {
+            Ok(choice) => {
+                self.count_choice(&choice);
+                if choice.has_several() {
+                    self.build(&choice, &slots)?;
+                }
+            }
+            Err(mismatch) => self.refuse(mismatch, &slots)?,
+        }
+        slots.take_result()
+    }
+
+    /// The discriminator of a union.
+    pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {
+        self.plain_tag(name).or_else(|| self.unusual_tag(name))
+    }
+
+    /// Like [`tag`](Self::tag), but an object may lack the property.
+    #[doc(hidden)]
+    pub fn tag_if(self, name: &'static str) -> Option<Option<Cow<'t, str>>> {
+        match self.plain_tag(name) {
+            Some(tag) => Some(Some(tag)),
+            None if self.byte() == b'{' && self.get(name).is_none() => Some(None),
+            None => self.unusual_tag(name).map(Some),
+        }
+    }
+
+    /// Decodes an object without a discriminator as the variant that accepts it. Otherwise the
+    /// property is required.
+    #[doc(hidden)]
+    #[cold]
+    pub fn lacking_tag<T, V>(self, name: &'static str, schema: SchemaId, variants: &V) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let read = self.quietly(|value| value.untagged(schema, UnionRule::OneOf, variants));
+        read.or_else(|| self.unusual_tag(name).and(None))
+    }
+
+    #[inline]
+    fn plain_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
+        let found = if self.tag_set_aside().is_none() { self.get(name) } else { None };
+        found.and_then(Self::plain).map(Cow::Borrowed)
+    }
+
+    #[cold]
+    fn unusual_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
+        self.object().require(name)?.str()
+    }
+
+    /// The name of the discriminator, if a union has read it and now decodes this value as a
+    /// variant without it.
+    #[inline]
+    pub(crate) fn tag_set_aside(self) -> Option<&'static str> {
+        self.tape.set_aside.get().filter(|(node, _)| *node == self.node).map(|(_, name)| name)
+    }
+
+    /// Records that no variant has this discriminator value.
+    #[cold]
+    pub fn unknown_tag<T>(self, name: &str, known: &[&str]) -> Option<T> {
+        let place = self.get(name).unwrap_or(self);
+        place.constraint(&error_text::enumeration(known.iter().copied()))
+    }
+
+    /// Decodes a variant that does not declare the discriminator.
+    pub fn without_tag<T>(self, name: &'static str, read: fn(Self) -> Option<T>) -> Option<T> {
+        let outer = self.tape.set_aside.replace(Some((self.node, name)));
+        let value = read(self);
+        self.tape.set_aside.set(outer);
+        value
+    }
+}
+
+#[cfg(test)]
+#[allow(unreachable_pub, reason = "the macros declare public types")]
+mod tests {
+    use crate::json::{Decode, Mode};
+
+    crate::object! {
+        pub struct Failed, open {
+            pub error: String = required "error" string,
+        }
+    }
+    crate::object! {
+        pub struct Finished, open {
+            pub size: Option<i64> = optional "size" i64_if(0, 9),
+            pub parts: Option<i64> = optional "parts" i64_if(0, 9),
+        }
+    }
+    crate::untagged_union! {
+        pub enum Job one_of {
+            Failed(Failed) = value,
+            Finished(Finished) = value,
+            Other(crate::json::JsonObject) = value,
+        }
+    }
+    crate::object! {
+        pub struct Holder, open {
+            pub job: Option<Job> = optional "job" value_if,
+        }
+    }
+    crate::untagged_union! {
+        pub enum Nested any_of {
+            Failed(Failed) = value,
+            Holder(Holder) = value,
+        }
+    }
+
+    fn variant(mode: Mode, text: &str) -> &'static str {
+        match mode.read(text.as_bytes(), Job::decode) {
+            Ok(Job::Failed(_)) => "failed",
+            Ok(Job::Finished(_)) => "finished",
+            Ok(Job::Other(_)) => "other",
+            Err(_) => "invalid",
+        }
+    }
+
+    #[test]
+    fn responses_may_match_several_variants() {
+        for (text, lenient) in [
+            (r#"{"error":"a"}"#, "failed"),
+            (r#"{"size":1}"#, "finished"),
+            (r#"{"error":"a","size":1}"#, "failed"),
+            (r#"{"error":"a","size":1,"parts":1}"#, "finished"),
+            (r#"{"new":1}"#, "finished"),
+            (r#"{"size":"a"}"#, "other"),
+            ("[]", "invalid"),
+        ] {
+            assert_eq!(variant(Mode::Lenient, text), lenient, "{text}");
+        }
+        assert_eq!(variant(Mode::Strict, r#"{"error":"a"}"#), "invalid");
+    }
+
+    #[test]
+    fn properties_of_nested_objects_count() {
+        let text = r#"{"error":"a","job":{"size":1,"new":{"a":[1,2]}}}"#;
+        let read = Mode::Lenient.read(text.as_bytes(), Nested::decode);
+        assert!(matches!(read, Ok(Nested::Holder(_))), "{read:?}");
+    }
+}

@@ -1,0 +1,143 @@
+//! The schemas that can be applied to a value many times: unions without a discriminator, and
+//! asserted types.
+
+use super::ReadVariant;
+use super::choice::Choice;
+use super::memory::{Purpose, Verdict};
+use super::slots::{Slots, Union, UnionWithStandIns};
+use super::visit::SchemaId;
+use crate::json::{Json, Value, error_text};
+
+/// Which of the matching variants hold a value.
+#[derive(Debug)]
+pub enum UnionRule<T> {
+    /// The only one. In responses, like `AnyOf`.
+    OneOf,
+    /// The one that declares most of the value, and the first of those.
+    AnyOf,
+    /// Like `AnyOf`. If others declare further properties of the value, the function combines them
+    /// with it.
+    Several(fn(Vec<T>) -> T),
+}
+
+// The derives would demand the same of `T`.
+impl<T> Copy for UnionRule<T> {}
+impl<T> Clone for UnionRule<T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+/// The variants of a union.
+pub trait Variants<'t, T> {
+    /// The number of variants.
+    fn count(&self) -> usize;
+
+    /// Decodes a value as the variant with this index.
+    fn read(&self, index: usize, value: Value<'t>) -> Option<T>;
+
+    /// The variant of an open union for values that are none of the others.
+    fn unrecognized(&self) -> Option<fn(Json) -> T> {
+        None
+    }
+}
+
+impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {
+    #[inline]
+    fn count(&self) -> usize {
+        self.len()
+    }
+
+    #[inline]
+    fn read(&self, index: usize, value: Value<'t>) -> Option<T> {
+        self.get(index)?(value)
+    }
+}
+
+impl<'t> Value<'t> {
+    /// Decodes a union by trying its variants. Whether one matches must not depend on the values
+    /// that it decodes, since those of nested unions can be stand-ins.
+    #[doc(hidden)]
+    pub fn untagged<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let slots = Slots::new(rule, variants);
+        self.try_variants(schema, &slots)?;
+        slots.take_result()
+    }
+
+    fn try_variants(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+        let visit = self.visit(schema)?;
+        if self.needs_memory(&visit) {
+            return self.remembered(schema, union);
+        }
+        match self.trial(|| self.choose(union)) {
+            (Ok(choice), true) if !choice.has_several() => {
+                self.count_choice(&choice);
+                Some(())
+            }
+            (Ok(choice), _) => self.settle(&choice, union),
+            (Err(mismatch), _) => self.refuse(mismatch, union),
+        }
+    }
+
+    #[inline(never)]
+    fn remembered(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+        let mut is_tried = false;
+        let verdict = self.verdict(schema, &mut || {
+            is_tried = true;
+            let (outcome, _) = self.trial(|| self.choose(union));
+            Verdict::Union(outcome.inspect(|_| self.offer_stand_in(schema, union)))
+        });
+        let choice = match verdict? {
+            Verdict::Union(Ok(choice)) => choice,
+            Verdict::Union(Err(mismatch)) => return self.refuse(mismatch, union),
+            Verdict::Type(_) => return self.give_up(),
+        };
+        if is_tried || self.use_stand_in(schema, union).is_some() {
+            return self.settle(&choice, union);
+        }
+        self.count_choice(&choice);
+        self.build(&choice, union)
+    }
+
+    /// Decodes the chosen variants to replace the placeholder result. A trial keeps the
+    /// placeholder.
+    #[inline(never)]
+    fn settle(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        self.count_choice(choice);
+        let purpose = &self.tape.memory.purpose;
+        if purpose.get() != Purpose::Result {
+            purpose.set(Purpose::Verdict);
+            return Some(());
+        }
+        self.build(choice, union)
+    }
+
+    /// Evaluates the assertion that `reads` accepts the value.
+    pub(crate) fn has_type(self, schema: SchemaId, reads: fn(Value<'_>) -> bool) -> bool {
+        let Some(visit) = self.visit(schema) else { return false };
+        let notes = &self.tape.notes;
+        let evaluate = || {
+            // The decoded value is discarded, so what its type does not declare is no loss.
+            let faults = notes.faults();
+            let tally = self.begin_tally();
+            let (holds, _) = self.trial(|| reads(self));
+            self.end_tally(tally);
+            holds && notes.faults() == faults
+        };
+        if !self.needs_memory(&visit) {
+            return evaluate();
+        }
+        let verdict = self.verdict(schema, &mut || {
+            Verdict::Type(notes.attempt(|| evaluate().then_some(())).is_some())
+        });
+        match verdict {
+            Some(Verdict::Type(true)) => true,
+            _ if !notes.is_quiet() && self.can_explain(1) => evaluate(),
+            _ => self.constraint::<()>(&error_text::NOT_ALLOWED).is_some(),
+        }
+    }
+}

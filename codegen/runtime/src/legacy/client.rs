@@ -1,0 +1,65 @@
+//! Earlier names of the client, and waiting with the interface `legacy`.
+
+use crate::client;
+use crate::client::{WaitError, WaitFuture, WaitOutcome};
+use std::pin::Pin;
+use std::task::{Context, Poll};
+
+#[doc(hidden)]
+#[deprecated = "use `CallFuture`"]
+pub type Pending<'c, R, E> = client::CallFuture<'c, R, E>;
+#[doc(hidden)]
+#[deprecated = "use `TransportFuture`"]
+pub type Sending<'t> = client::TransportFuture<'t>;
+#[doc(hidden)]
+#[deprecated = "use `UndocumentedResponse`"]
+pub type Undocumented = client::UndocumentedResponse;
+#[cfg(feature = "reqwest-no-tls")]
+#[doc(hidden)]
+#[deprecated = "use `ReqwestTransport`"]
+pub type Reqwest = client::ReqwestTransport;
+
+#[cfg(feature = "reqwest-no-tls")]
+impl client::ReqwestTransport {
+    #[doc(hidden)]
+    #[deprecated = "use `with_client`"]
+    pub fn with(client: reqwest::Client, base: impl Into<String>) -> Self {
+        Self::with_client(client, base)
+    }
+}
+
+// Not an alias, because a variant with a value cannot have a second name.
+#[doc(hidden)]
+#[deprecated = "use `WaitOutcome`"]
+#[derive(Debug)]
+pub enum Waited<R, S> {
+    Answered(R),
+    Finished(S),
+}
+
+// Not deprecated, because generated code names it.
+#[doc(hidden)]
+#[derive(Debug)]
+#[must_use = "a call is sent when it is awaited"]
+pub struct Waiting<'c, R, E, Q, S, P>(WaitFuture<'c, R, E, Q, S, P>);
+
+impl<'c, R, E, Q, S, P> WaitFuture<'c, R, E, Q, S, P> {
+    #[doc(hidden)]
+    pub fn into_legacy(self) -> Waiting<'c, R, E, Q, S, P> {
+        Waiting(self)
+    }
+}
+
+impl<'c, R, E, Q, S, P> Future for Waiting<'c, R, E, Q, S, P>
+where
+    WaitFuture<'c, R, E, Q, S, P>: Future<Output = Result<WaitOutcome<R, S>, WaitError<E, P>>>,
+{
+    type Output = Result<Waited<R, S>, WaitError<E, P>>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        Pin::new(&mut self.0).poll(context).map_ok(|outcome| match outcome {
+            WaitOutcome::Immediate(response) => Waited::Answered(response),
+            WaitOutcome::Finished(response) => Waited::Finished(response),
+        })
+    }
+}

@@ -1,0 +1,108 @@
+//! The progress of a body: what happens to it while other code reads it, and how long it may pause.
+
+use crate::clock::{Instant, Sleep, sleep};
+use crate::message::body::{BodyError, ByteStream};
+use bytes::Bytes;
+use futures_core::Stream;
+use std::pin::Pin;
+use std::sync::{Mutex, PoisonError};
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+/// Lets a client see that its upload advances, and a server that the body of a request has failed
+/// in a handler.
+#[derive(Debug, Default)]
+pub(crate) struct Watch {
+    last_chunk: Mutex<Option<Instant>>,
+    first_error: Mutex<Option<BodyError>>,
+}
+
+impl Watch {
+    pub(crate) fn note_chunk(&self) {
+        *self.last_chunk.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    }
+
+    #[cfg(feature = "client")]
+    pub(crate) fn last_chunk(&self) -> Option<Instant> {
+        *self.last_chunk.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Records an error for which the sender of the body is responsible.
+    pub(crate) fn note_error(&self, error: &BodyError) {
+        self.first_error.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_with(|| {
+            match error {
+                BodyError::TooLarge(limit) => BodyError::TooLarge(*limit),
+                BodyError::TimedOut => BodyError::TimedOut,
+                BodyError::Sent => BodyError::Sent,
+                BodyError::Decode(error) => BodyError::Decode(error.clone()),
+                BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
+                BodyError::Failed(error) => BodyError::Failed(error.to_string().into()),
+            }
+        });
+    }
+
+    #[cfg(feature = "server")]
+    pub(crate) fn take_error(&self) -> Option<BodyError> {
+        self.first_error.lock().unwrap_or_else(PoisonError::into_inner).take()
+    }
+}
+
+/// Measures how long a reader has been waiting for a stream. Time that the reader spends otherwise
+/// does not count.
+pub(crate) struct Pause {
+    longest: Duration,
+    timer: Option<Pin<Box<Sleep>>>,
+}
+
+impl Pause {
+    pub(crate) fn new(longest: Duration) -> Self {
+        Self { longest, timer: None }
+    }
+
+    /// Passes on what the stream has returned; `None` each time that it has been pending for too
+    /// long.
+    pub(crate) fn limit<T>(
+        &mut self,
+        polled: Poll<T>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<T>> {
+        let item = if let Poll::Ready(item) = polled {
+            Some(item)
+        } else {
+            ready!(
+                self.timer
+                    .get_or_insert_with(|| Box::pin(sleep(self.longest)))
+                    .as_mut()
+                    .poll(context)
+            );
+            None
+        };
+        self.timer = None;
+        Poll::Ready(item)
+    }
+}
+
+/// A stream that ends with [`BodyError::TimedOut`] after a long pause.
+pub(crate) struct Paced {
+    stream: Option<ByteStream>,
+    pause: Pause,
+}
+
+impl Paced {
+    pub(crate) fn new(stream: ByteStream, longest: Duration) -> Self {
+        Self { stream: Some(stream), pause: Pause::new(longest) }
+    }
+}
+
+impl Stream for Paced {
+    type Item = Result<Bytes, BodyError>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        let Some(stream) = &mut self.stream else { return Poll::Ready(None) };
+        let polled = stream.as_mut().poll_next(context);
+        Poll::Ready(ready!(self.pause.limit(polled, context)).unwrap_or_else(|| {
+            self.stream = None;
+            Some(Err(BodyError::TimedOut))
+        }))
+    }
+}

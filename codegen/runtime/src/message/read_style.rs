@@ -1,0 +1,270 @@
+//! Parsing the text of a parameter into JSON, according to its style.
+
+use super::kind::{is_json, push_quoted};
+use super::pairs::{Pair, grouped};
+use super::percent::{Plus, decode};
+use super::{Kind, Parameter, Place, Style};
+use crate::json::error_text;
+use crate::json::error_text::parameter as parameter_text;
+use std::borrow::Cow;
+
+/// Whether the parameter was present, or the reason why its text is malformed.
+pub(crate) type Found = Result<bool, &'static str>;
+
+/// Writes the JSON of a path parameter, a header field, or a single pair.
+pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
+    let kind = parameter.kind;
+    if parameter.style == Style::Json {
+        let text = text_of(parameter, raw)?;
+        out.push_str(&text);
+        return if is_json(&text) { Ok(true) } else { Err(parameter_text::JSON) };
+    }
+    let (raw, separator) = match parameter.style {
+        Style::Label => (
+            raw.strip_prefix('.').ok_or(parameter_text::LABEL)?,
+            if parameter.explode { "." } else { "," },
+        ),
+        Style::Matrix => return push_matrix(out, parameter, raw),
+        Style::Spaces => (raw, " "),
+        Style::Pipes => (raw, "|"),
+        _ if parameter.place == Place::Query && is_apart_where_encoded(kind, raw) => (raw, "%2C"),
+        _ => (raw, ","),
+    };
+    if kind.is_scalar() {
+        kind.push(out, &text_of(parameter, raw)?);
+        return Ok(true);
+    }
+    push_one_or_several(out, parameter, &split(raw, separator))
+}
+
+/// Whether percent-encoded commas separate items, as some browsers send them. That is unambiguous
+/// only for numbers and objects.
+fn is_apart_where_encoded(kind: Kind, raw: &str) -> bool {
+    match kind {
+        Kind::Array(Kind::Whole | Kind::Bare) => true,
+        Kind::Object(..) => !raw.contains(','),
+        _ => false,
+    }
+}
+
+/// Interprets a single text as a plain value if possible, and several as an array or object.
+fn push_one_or_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Found {
+    if let [] | [_] = texts {
+        let text = text_of(parameter, texts.first().copied().unwrap_or_default())?;
+        if parameter.kind.takes(&text) {
+            parameter.kind.push(out, &text);
+            return Ok(true);
+        }
+    }
+    push_several(out, parameter, texts)
+}
+
+/// Parses the `matrix` style: `;name=value`, `;name=a,b`, `;name=a;name=b`, `;a=1;b=2`.
+fn push_matrix(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
+    let raw = raw.strip_prefix(';').ok_or(parameter_text::MATRIX)?;
+    let own = |text| match str::strip_prefix(text, parameter.name) {
+        Some("") => Ok(""),
+        Some(rest) => rest.strip_prefix('=').ok_or(parameter_text::MATRIX),
+        None => Err(parameter_text::MATRIX),
+    };
+    let kind = parameter.kind;
+    if kind.is_scalar() {
+        kind.push(out, &text_of(parameter, own(raw)?)?);
+        return Ok(true);
+    }
+    match (kind.items(), parameter.explode) {
+        (None, true) => push_several(out, parameter, &split(raw, ";")),
+        (Some(_), true) => push_one_or_several(
+            out,
+            parameter,
+            &raw.split(';').map(own).collect::<Result<Vec<_>, _>>()?,
+        ),
+        (_, false) => push_one_or_several(out, parameter, &split(own(raw)?, ",")),
+    }
+}
+
+/// Splits a text. An empty text is an empty list, not a list with one empty item.
+fn split<'r>(raw: &'r str, separator: &str) -> Vec<&'r str> {
+    if raw.is_empty() {
+        return Vec::new();
+    }
+    match separator {
+        " " => raw.split("%20").flat_map(|part| part.split(['+', ' '])).collect(),
+        "%2C" => raw
+            .split("%2C")
+            .flat_map(|part| part.split("%2c"))
+            .flat_map(|part| part.split(','))
+            .collect(),
+        "|" => raw
+            .split("%7C")
+            .flat_map(|part| part.split("%7c"))
+            .flat_map(|part| part.split('|'))
+            .collect(),
+        separator => raw.split(separator).collect(),
+    }
+}
+
+/// Writes an array or an object whose texts are already separated.
+fn push_several(out: &mut String, parameter: &Parameter, texts: &[&str]) -> Found {
+    if parameter.kind.items().is_some() {
+        let texts =
+            texts.iter().map(|text| text_of(parameter, text)).collect::<Result<Vec<_>, _>>()?;
+        let item = parameter
+            .kind
+            .items_of(&texts.iter().map(|text| &**text))
+            .ok_or(parameter_text::PAIRS)?;
+        out.push('[');
+        for (index, text) in texts.iter().enumerate() {
+            comma(out, index);
+            item.push(out, text);
+        }
+        out.push(']');
+        return Ok(true);
+    }
+    let exploded = parameter.explode && !matches!(parameter.style, Style::Spaces | Style::Pipes);
+    let split = |text: &&'_ str| {
+        text.split_once('=')
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .ok_or(parameter_text::PAIRS)
+    };
+    let pairs: Vec<(String, String)> = if exploded {
+        texts.iter().map(split).collect::<Result<_, _>>()?
+    } else {
+        let (pairs, odd) = texts.as_chunks::<2>();
+        if !odd.is_empty() {
+            return Err(parameter_text::PAIRS);
+        }
+        pairs.iter().map(|[name, value]| ((*name).to_owned(), (*value).to_owned())).collect()
+    };
+    out.push('{');
+    for (index, (name, value)) in pairs.iter().enumerate() {
+        comma(out, index);
+        push_member(out, parameter, &text_of(parameter, name)?, value)?;
+    }
+    out.push('}');
+    Ok(true)
+}
+
+fn push_member(
+    out: &mut String,
+    parameter: &Parameter,
+    name: &str,
+    raw: &str,
+) -> Result<(), &'static str> {
+    push_quoted(out, name);
+    out.push(':');
+    parameter.kind.member(name).push(out, &text_of(parameter, raw)?);
+    Ok(())
+}
+
+fn comma(out: &mut String, index: usize) {
+    if index > 0 {
+        out.push(',');
+    }
+}
+
+/// Decodes the text.
+fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'static str> {
+    match parameter.place {
+        Place::Header | Place::Part | Place::Body | Place::Status => {
+            Ok(Cow::Borrowed(raw.trim_matches([' ', '\t'])))
+        }
+        Place::Query | Place::Field => {
+            decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)
+        }
+        Place::Path => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
+        Place::Cookie if parameter.is_verbatim => Ok(Cow::Borrowed(raw)),
+        // cookies may contain `%`, and need not be encoded
+        Place::Cookie => Ok(decode(raw, Plus::Itself).unwrap_or(Cow::Borrowed(raw))),
+    }
+}
+
+/// Writes the JSON of a parameter in a query, cookie or form. `others` are the parameters that
+/// pairs may belong to as well.
+pub(crate) fn push_pairs(
+    out: &mut String,
+    parameter: &Parameter,
+    pairs: &[Pair<'_>],
+    others: &[Parameter],
+) -> Found {
+    if parameter.style == Style::Deep {
+        return super::deep::push(out, parameter, pairs);
+    }
+    match (parameter.kind.object(), parameter.style) {
+        (Some((_, rest)), Style::Form) if parameter.explode => {
+            let other = |name: &str| {
+                others.iter().any(|other| other.place == parameter.place && other.owns(name))
+            };
+            let own = |name: &str| parameter.kind.names(name) || (rest.is_some() && !other(name));
+            let members = pairs.iter().filter(|pair| own(&pair.name));
+            // alternatives other than the object use the name of the parameter itself
+            match (push_exploded_object(out, parameter, members)?, parameter.kind) {
+                (found, Kind::Object(..)) => Ok(found),
+                (true, _) if pairs.iter().any(|pair| pair.name == parameter.name) => {
+                    Err(parameter_text::MIXED)
+                }
+                (true, _) => Ok(true),
+                (false, _) => push_named(out, parameter, pairs),
+            }
+        }
+        _ => push_named(out, parameter, pairs),
+    }
+}
+
+/// Writes the values that use the name of the parameter.
+fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Found {
+    let mut named = pairs.iter().filter(|pair| pair.name == parameter.name).map(|pair| pair.value);
+    let Some(first) = named.next() else { return Ok(false) };
+    if parameter.explode && parameter.kind.items().is_some() {
+        let mut texts: Vec<_> = std::iter::once(first).chain(named).collect();
+        if let (Place::Field, Kind::Array(item)) = (parameter.place, parameter.kind) {
+            texts =
+                texts.into_iter().filter_map(|text| super::controls::value(*item, text)).collect();
+        }
+        return push_one_or_several(out, parameter, if texts == [""] { &[] } else { &texts });
+    }
+    // Browsers repeat a cookie that is set for several paths or domains.
+    if named.any(|other| parameter.place != Place::Cookie || other != first) {
+        return Err(error_text::REPEATED);
+    }
+    if parameter.is_absent(first) {
+        return Ok(false);
+    }
+    if parameter.explode && !parameter.kind.is_scalar() {
+        // an alternative to an object, whose properties are sent under their own names
+        parameter.kind.push(out, &text_of(parameter, first)?);
+        return Ok(true);
+    }
+    push_text(out, parameter, first)
+}
+
+pub(super) fn push_exploded_object<'p, 'q: 'p>(
+    out: &mut String,
+    parameter: &Parameter,
+    pairs: impl Iterator<Item = &'p Pair<'q>>,
+) -> Found {
+    let members = grouped(pairs);
+    if members.is_empty() {
+        return Ok(false);
+    }
+    out.push('{');
+    for (index, (name, mut values)) in members.into_iter().enumerate() {
+        comma(out, index);
+        if parameter.kind.member(name).items().is_some() {
+            push_quoted(out, name);
+            out.push(':');
+            push_one_or_several(out, &parameter.kind(parameter.kind.member(name)), &values)?;
+            continue;
+        }
+        if parameter.place == Place::Cookie {
+            values.dedup();
+        }
+        // the type rejects duplicate properties, as in JSON
+        for (again, value) in values.into_iter().enumerate() {
+            comma(out, again);
+            push_member(out, parameter, name, value)?;
+        }
+    }
+    out.push('}');
+    Ok(true)
+}

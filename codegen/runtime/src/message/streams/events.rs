@@ -1,0 +1,346 @@
+//! Server-sent events (WHATWG HTML, section 9.2).
+
+use super::buffer::{LineEnds, LineReader, MAX_LINE};
+use super::framing::{DONE, Fields, Framing};
+use super::{Fine, Inner, Once, ReadItem, WithEnd, body, is_final};
+use crate::json::Encode;
+use crate::message::body::{Body, BodyError};
+use crate::message::draft::Direction;
+use futures_core::Stream;
+use std::pin::Pin;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+/// A server-sent event.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Event<T> {
+    /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received
+    /// without one has the last id before it.
+    pub id: Option<String>,
+    /// The name. Without one, clients call it `message`. If `T` has a variant for each name, that
+    /// of the variant is sent.
+    pub name: Option<String>,
+    /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it
+    /// applies until it is replaced.
+    pub retry: Option<u64>,
+    /// The data.
+    pub data: T,
+}
+
+impl<T> From<T> for Event<T> {
+    fn from(data: T) -> Self {
+        Self { id: None, name: None, retry: None, data }
+    }
+}
+
+/// A stream of server-sent events, to be read or to be sent.
+///
+/// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
+/// Every other error ends the stream, and so does the data `[DONE]` if JSON is expected.
+#[derive(Debug)]
+pub struct Events<T> {
+    items: Once<Event<T>>,
+    position: SharedPosition,
+    ending: Ending,
+}
+
+/// Decides whether `[DONE]` is sent after the last event.
+#[derive(Debug, Clone, Copy)]
+enum Ending {
+    /// It is sent if the contract lists it.
+    AsListed,
+    /// It is sent if the contract lists it and it was received. A stream that broke off must not
+    /// look complete.
+    AsReceived,
+    Done,
+}
+
+/// The progress of a stream that is read. A client resumes it with `id` and `retry`.
+#[derive(Debug, Default)]
+struct Position {
+    id: Option<String>,
+    retry: Option<u64>,
+    is_done: bool,
+}
+
+#[derive(Debug, Default, Clone)]
+struct SharedPosition(Arc<Mutex<Position>>);
+
+impl SharedPosition {
+    fn lock(&self) -> MutexGuard<'_, Position> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Takes over the fields that a complete block sets, and gives it the others. An empty id
+    /// clears the id.
+    fn advance(&self, block: &mut Block) {
+        let mut position = self.lock();
+        if let Some(id) = block.id.take() {
+            position.id = Some(id).filter(|id| !id.is_empty());
+        }
+        position.retry = block.retry.or(position.retry);
+        (block.id, block.retry) = (position.id.clone(), position.retry);
+    }
+}
+
+impl<T> Events<T> {
+    /// The last id that was received, also without an event or with an invalid one. To resume the
+    /// stream, pass it to `with_last_event_id` of the next call.
+    pub fn last_event_id(&self) -> Option<String> {
+        self.position.lock().id.clone()
+    }
+
+    /// The time that the server has asked clients to wait before they reconnect.
+    pub fn retry_delay(&self) -> Option<Duration> {
+        self.position.lock().retry.map(Duration::from_millis)
+    }
+
+    /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as
+    /// complete.
+    pub fn is_done(&self) -> bool {
+        self.position.lock().is_done
+    }
+
+    /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless
+    /// the stream fails.
+    ///
+    /// With the interface `v3`, a stream whose schema lists `[DONE]` ends with it anyway.
+    #[must_use]
+    pub fn with_done(self) -> Self {
+        Self { ending: Ending::Done, ..self }
+    }
+}
+
+impl<T: Send + 'static> Events<T> {
+    /// Sends the events of a stream.
+    pub fn new(events: impl Stream<Item = Event<T>> + Send + 'static) -> Self {
+        Self::try_new(Fine(Box::pin(events)))
+    }
+
+    /// Sends the events of a stream. An error is logged, and closes the connection.
+    pub fn try_new(
+        events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static,
+    ) -> Self {
+        Self {
+            items: Once::new(events),
+            position: SharedPosition::default(),
+            ending: Ending::AsListed,
+        }
+    }
+}
+
+impl<T: 'static> Events<T> {
+    pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
+        let lines = LineReader::new(body, LineEnds::Events);
+        let block = Block::default();
+        let position = SharedPosition::default();
+        let reading = Reading {
+            lines,
+            framing,
+            read,
+            first: true,
+            ended: false,
+            block,
+            position: position.clone(),
+        };
+        Self { items: Once::new(reading), position, ending: Ending::AsReceived }
+    }
+}
+
+impl<T: Encode + 'static> Events<T> {
+    pub(crate) fn to_body(&self, framing: Framing<T>, direction: Direction) -> Body {
+        let ending = self.ending;
+        let is_listed = framing.ends_with_done;
+        let position = self.position.clone();
+        let write_event =
+            move |Event { id, name, retry, data }: Event<T>| -> Result<String, BodyError> {
+                let Fields { name, data } = framing.write(name, &data, direction)?;
+                Ok(write(&Event { id, name, retry, data: () }, &data))
+            };
+        if !is_listed && !matches!(ending, Ending::Done) {
+            return body(self.items.take(), write_event);
+        }
+        let with_end = |events: Inner<Event<T>>| -> Inner<Option<Event<T>>> {
+            Box::pin(WithEnd(Some(events)))
+        };
+        body(self.items.take().map(with_end), move |event: Option<Event<T>>| {
+            match (event, ending) {
+                (Some(event), _) => write_event(event),
+                (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
+                (None, _) => Ok(write(&Event::from(()), DONE)),
+            }
+        })
+    }
+}
+
+impl<T> Stream for Events<T> {
+    type Item = Result<Event<T>, BodyError>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        Pin::new(&mut self.items).poll_next(context)
+    }
+}
+
+fn write<T>(event: &Event<T>, data: &str) -> String {
+    let mut out = String::new();
+    let mut field = |name: &str, value: &str| {
+        for line in value.split(['\n', '\r']) {
+            out.push_str(name);
+            out.push_str(": ");
+            out.push_str(line);
+            out.push('\n');
+        }
+    };
+    // ids and names are single lines, so they are cut at a line break
+    let one = |text: &str| text.split(['\n', '\r', '\0']).next().unwrap_or_default().to_owned();
+    if let Some(id) = &event.id {
+        field("id", &one(id));
+    }
+    if let Some(retry) = event.retry {
+        field("retry", &retry.to_string());
+    }
+    if let Some(name) = &event.name {
+        field("event", &one(name));
+    }
+    field("data", &data.replace("\r\n", "\n"));
+    out.push('\n');
+    out
+}
+
+/// The fields of an event that is not complete yet.
+#[derive(Default)]
+struct Block {
+    id: Option<String>,
+    name: Option<String>,
+    retry: Option<u64>,
+    data: Option<String>,
+}
+
+impl Block {
+    fn field(&mut self, line: &str) {
+        let (name, value) = line.split_once(':').unwrap_or((line, ""));
+        let value = value.strip_prefix(' ').unwrap_or(value);
+        match name {
+            "data" => {
+                let data = self.data.get_or_insert_default();
+                data.push_str(value);
+                data.push('\n');
+            }
+            "id" if !value.contains('\0') => self.id = Some(value.to_owned()),
+            "event" => self.name = Some(value.to_owned()),
+            // the standard ignores values that are not numbers
+            "retry" if value.bytes().all(|byte| byte.is_ascii_digit()) => {
+                self.retry = value.parse().ok().or(self.retry);
+            }
+            _ => {}
+        }
+    }
+}
+
+struct Reading<T> {
+    lines: LineReader,
+    framing: Framing<T>,
+    read: ReadItem<T>,
+    first: bool,
+    ended: bool,
+    block: Block,
+    position: SharedPosition,
+}
+
+impl<T> Reading<T> {
+    /// Adds a line; returns the event if the line completes it.
+    fn line(&mut self, line: &[u8]) -> Result<Option<Block>, BodyError> {
+        // The standard replaces bytes that are not UTF-8.
+        let line = &*String::from_utf8_lossy(line);
+        let line = if std::mem::take(&mut self.first) {
+            line.strip_prefix('\u{feff}').unwrap_or(line)
+        } else {
+            line
+        };
+        if line.is_empty() {
+            self.position.advance(&mut self.block);
+            return Ok(Some(std::mem::take(&mut self.block)));
+        }
+        self.block.field(line);
+        if self.block.data.as_ref().is_some_and(|data| data.len() > MAX_LINE) {
+            return Err(BodyError::Malformed("an event is too long"));
+        }
+        Ok(None)
+    }
+
+    fn event(&self, block: Block) -> Option<Result<Event<T>, BodyError>> {
+        let data = block.data?;
+        let data = data.strip_suffix('\n').unwrap_or(&data);
+        let Some(read) = self.framing.read(block.name.as_deref(), data, self.read) else {
+            self.position.lock().is_done = true;
+            return None;
+        };
+        let Block { id, name, retry, .. } = block;
+        Some(read.map(|data| Event { id, name, retry, data }))
+    }
+}
+
+impl<T> Stream for Reading<T> {
+    type Item = Result<Event<T>, BodyError>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        while !self.ended {
+            // the standard discards incomplete events
+            let Some(line) = ready!(self.lines.poll_line(context)) else { break };
+            let block = match line.and_then(|line| self.line(&line)) {
+                Ok(None) => continue,
+                Ok(Some(block)) => block,
+                Err(error) => {
+                    self.ended = true;
+                    return Poll::Ready(Some(Err(self.lines.blame(error))));
+                }
+            };
+            let has_data = block.data.is_some();
+            match self.event(block) {
+                Some(event) => {
+                    self.ended = event.as_ref().is_err_and(|error| is_final(error, self.read.1));
+                    return Poll::Ready(Some(event.map_err(|error| self.lines.blame(error))));
+                }
+                None => self.ended = has_data,
+            }
+        }
+        self.ended = true;
+        Poll::Ready(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn events_start_with_their_id_and_name() {
+        let id = Some("7".to_owned());
+        let name = Some("tick".to_owned());
+        let retry = Some(1000);
+        let written = write(&Event { id, name, retry, data: () }, "a\nb");
+        assert_eq!(written, "id: 7\nretry: 1000\nevent: tick\ndata: a\ndata: b\n\n");
+    }
+
+    #[test]
+    fn invalid_bytes_are_replaced() {
+        let body = Body::from(b": K\xf6ln\r\ndata: K\xf6ln\r\r".to_vec());
+        let read: fn(crate::json::Value<'_>) -> Option<String> =
+            <String as crate::json::Decode>::decode;
+        let mut events =
+            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Lenient));
+        let polled =
+            Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
+        assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));
+    }
+
+    #[test]
+    fn malformed_numbers() {
+        let mut block = Block::default();
+        for line in ["retry: 1000", "retry: +5", "retry: soon", "retry"] {
+            block.field(line);
+        }
+        assert_eq!(block.retry, Some(1000));
+    }
+}

@@ -1,0 +1,145 @@
+//! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record
+//! separator.
+
+use super::buffer::RECORD_SEPARATOR;
+use super::texts::TextReader;
+use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
+use crate::json::Encode;
+use crate::message::body::{Body, BodyError};
+use crate::message::draft::Direction;
+use futures_core::Stream;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+/// A stream of values with one JSON text on each line, to be read or to be sent.
+///
+/// A line that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
+/// Every other error ends the stream.
+#[derive(Debug)]
+pub struct Lines<T>(Once<T>);
+
+impl<T: Send + 'static> Lines<T> {
+    /// Sends the values of a stream.
+    pub fn new(values: impl Stream<Item = T> + Send + 'static) -> Self {
+        Self(Once::new(Fine(Box::pin(values))))
+    }
+
+    /// Sends the values of a stream. An error closes the connection.
+    pub fn try_new(values: impl Stream<Item = Result<T, BodyError>> + Send + 'static) -> Self {
+        Self(Once::new(values))
+    }
+}
+
+impl<T: 'static> Lines<T> {
+    pub(crate) fn read(body: Body, read: ReadItem<T>) -> Self {
+        Self(Once::new(Reading { texts: TextReader::new(body), read, ended: false }))
+    }
+}
+
+impl<T: Encode + 'static> Lines<T> {
+    pub(crate) fn to_body(&self, sequence: bool, direction: Direction) -> Body {
+        body(self.0.take(), move |value| {
+            let mut line = json(&value, direction)? + "\n";
+            if sequence {
+                line.insert(0, char::from(RECORD_SEPARATOR));
+            }
+            Ok(line)
+        })
+    }
+}
+
+impl<T> Stream for Lines<T> {
+    type Item = Result<T, BodyError>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        Pin::new(&mut self.0).poll_next(context)
+    }
+}
+
+struct Reading<T> {
+    texts: TextReader,
+    read: ReadItem<T>,
+    ended: bool,
+}
+
+impl<T> Stream for Reading<T> {
+    type Item = Result<T, BodyError>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        while !self.ended {
+            let Some(text) = ready!(self.texts.poll_text(context)) else { break };
+            match text {
+                Ok(text) if text.trim_ascii().is_empty() => {}
+                text => {
+                    let value = text.and_then(|text| read_item(text.trim_ascii(), self.read));
+                    self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.1));
+                    return Poll::Ready(Some(value.map_err(|error| self.texts.lines.blame(error))));
+                }
+            }
+        }
+        self.ended = true;
+        Poll::Ready(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::json::Mode;
+    use bytes::Bytes;
+    use std::task::Waker;
+
+    /// Yields one byte at a time. At `~`, it waits for ever.
+    struct Trickle(Bytes);
+
+    impl Stream for Trickle {
+        type Item = Result<Bytes, BodyError>;
+
+        fn poll_next(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+            match self.0.first() {
+                None => Poll::Ready(None),
+                Some(b'~') => Poll::Pending,
+                Some(_) => Poll::Ready(Some(Ok(self.0.split_to(1)))),
+            }
+        }
+    }
+
+    /// The items that a client gets without waiting.
+    fn items(body: Body) -> Vec<String> {
+        let read: fn(crate::json::Value<'_>) -> Option<crate::json::Json> =
+            <crate::json::Json as crate::json::Decode>::decode;
+        let mut lines = Lines::read(body, (read, Mode::Lenient));
+        let mut items = Vec::new();
+        while let Poll::Ready(Some(item)) =
+            Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop()))
+        {
+            items.push(
+                item.map_or("error".to_owned(), |json| {
+                    json.as_raw().replace([' ', '\r', '\n'], "")
+                }),
+            );
+        }
+        items
+    }
+
+    #[test]
+    fn records_may_span_lines() {
+        for (text, expected) in [
+            ("\x1e{\n \"a\": [\r\n1]\n}\n\x1e2\n", r#"{"a":[1]} 2"#),
+            ("\x1e[\n\"\\\"]\",\n\"[\"]\n~", r#"["\"]","["]"#),
+            ("\x1e\x1e\n[\n1]\n\x1e[2]\x1e[3]", "[1] [2] [3]"),
+            ("\x1e{\"a\":\n\x1e2\n\x1e[1", "error 2 error"),
+            ("\x1e12", "error"),
+            ("[\r\n\n1\r\n2", "error 1 2"),
+        ] {
+            let body = Body::of(Box::pin(Trickle(Bytes::from_static(text.as_bytes()))));
+            assert_eq!(items(body).join(" "), expected, "{text:?}");
+        }
+    }
+
+    #[test]
+    fn a_record_is_limited_like_a_line() {
+        let line = " ".repeat(1 << 20) + "\n";
+        assert_eq!(items(format!("\x1e[{}]\n", line.repeat(16)).into()), ["error"]);
+    }
+}

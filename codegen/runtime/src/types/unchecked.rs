@@ -1,0 +1,77 @@
+//! Values whose constraints are checked later.
+
+use crate::json::{Decode, Encode, Invalid, Value, Violation, Writer};
+use std::fmt;
+
+/// A value that has the right JSON types but may violate constraints. [`check`](Self::check)
+/// returns it or the violations.
+#[derive(Clone, PartialEq)]
+pub struct Unchecked<T>(Result<T, ConstraintError>);
+
+/// The constraints that a value violates.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ConstraintError(Invalid);
+
+impl<T> Unchecked<T> {
+    /// The value, if its constraints hold.
+    pub fn check(self) -> Result<T, ConstraintError> {
+        self.0
+    }
+}
+
+impl ConstraintError {
+    #[cfg(feature = "server")]
+    pub(crate) fn into_invalid(self) -> Invalid {
+        self.0
+    }
+
+    /// A sentence for each violation, and the number of those that are not listed.
+    pub fn sentences(&self) -> Vec<String> {
+        self.0.sentences()
+    }
+
+    /// The violations, at most 100.
+    pub fn objects(&self) -> &[Violation] {
+        self.0.violations()
+    }
+}
+
+impl<T> From<T> for Unchecked<T> {
+    fn from(value: T) -> Self {
+        Self(Ok(value))
+    }
+}
+
+impl<T: Decode> Decode for Unchecked<T> {
+    fn decode(value: Value<'_>) -> Option<Self> {
+        let read = T::decode(value);
+        match value.tape.set_constraints_aside() {
+            Some(invalid) => Some(Self(Err(ConstraintError(invalid)))),
+            None => read.map(|value| Self(Ok(value))),
+        }
+    }
+}
+
+impl<T: Encode> Encode for Unchecked<T> {
+    fn encode(&self, w: &mut Writer) {
+        match &self.0 {
+            Ok(value) => value.encode(w),
+            Err(_) => w.raw("null"),
+        }
+    }
+}
+
+impl<T: fmt::Debug> fmt::Debug for Unchecked<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            Ok(value) => f.debug_tuple("Unchecked").field(value).finish(),
+            Err(violated) => f.debug_tuple("Unchecked").field(violated).finish(),
+        }
+    }
+}
+
+impl fmt::Display for ConstraintError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}

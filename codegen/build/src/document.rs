@@ -9,7 +9,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::Interface;
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Difference};
 use counterpart_openapi::{Lowered, Options, Settings};
 use counterpart_proto::openapi::{Forms, MARKER};
 
@@ -138,14 +138,20 @@ impl LoadedDocument {
     }
 }
 
+/// Earlier interfaces omit some valid values and operations, so that their code stays the same.
+/// Tools that generate no code need all of them.
+pub(crate) const WITHOUT_CODE: [Difference; 2] =
+    [Difference::AllValidValues, Difference::CookieStyle];
+
 /// The options with which the document of a build is lowered.
 pub(crate) fn lowering_options(build: &Build) -> Options {
     let mut options = Options::default();
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
-    options.knows_frameworks = build.interface >= Interface::V2 && !build.is_for_progenitor();
-    options.has_webhooks = options.knows_frameworks;
-    options.is_v3 = build.interface >= Interface::V3 && !build.is_for_progenitor();
+    // The clients of progenitor have its shapes and names, whichever interface is set.
+    let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
+    options.differences = interface.differences().collect();
+    options.has_webhooks = interface.has(Difference::Webhooks);
     options
 }
 
@@ -154,7 +160,7 @@ fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diag
     let mut options = lowering_options(&build);
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.has_webhooks = false;
-    options.holds_all_values = true;
+    options.differences.extend(WITHOUT_CODE);
     counterpart_openapi::lower_with_options(
         resolver,
         &Settings { name: build.contract_name(), version: None },

@@ -7,6 +7,7 @@ use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::Interface;
+use counterpart_model::Difference;
 
 use crate::build::Build;
 use crate::language::Language;
@@ -113,7 +114,9 @@ impl Build {
 
         // A script that names no interface gets `v1`, and its author may not know that there is
         // another one.
-        if self.interface < Interface::V2 && !self.is_for_progenitor() {
+        let is_complete = self.interface.has(Difference::RequiredScopes)
+            && self.interface.has(Difference::Webhooks);
+        if !is_complete && !self.is_for_progenitor() {
             for code in [
                 codes::lint::UNCHECKED_SCOPES,
                 codes::operation::WEBHOOKS,

@@ -1,7 +1,7 @@
 //! SDKs: crates with a client that can be published.
 
 use counterpart_emit::{Interface, Layout, Membership, Sides};
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Difference};
 
 use crate::build::Build;
 use crate::language::Language;
@@ -57,7 +57,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         "generates Counterpart's own client, not that of progenitor; remove `--client`".to_owned()
     } else if build.sides != Sides::Client {
         "generates a client and no server; remove `--only`".to_owned()
-    } else if build.interface < Interface::V3 {
+    } else if !build.interface.has(Difference::OpenUnions) {
         "needs the interface `v3`; set `interface = \"v3\"`, or remove `--interface`".to_owned()
     } else {
         return Ok(());

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::{File, Interface, Layout, Manifest, Options, Package, header};
+use counterpart_model::Difference;
 
 use crate::definition::{Definition, KindVersion};
 use crate::{KubernetesVersion, Model, v1, v2};
@@ -52,7 +53,7 @@ pub fn emit_for_version(
     let package = if let Layout::Crate(package) = &options.layout { Some(package) } else { None };
     let header = header(&options.command, &options.source);
     let copies = copies(model, options);
-    let has_v1 = package.is_some() && matches!(interface, Interface::Legacy | Interface::V1);
+    let has_v1 = package.is_some() && !interface.has(Difference::WholeResources);
     let earlier = if has_v1 { v1::kinds(&copies, diagnostics) } else { Vec::new() };
     let mut resources: Vec<Resource<'_>> = copies.iter().flat_map(resources).collect();
     resources.retain(|resource| {

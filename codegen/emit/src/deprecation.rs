@@ -4,9 +4,9 @@
 //! fields in crates without a server. Types are not marked, since the operations and fields that
 //! use them decide.
 
-use counterpart_model::{Contract, Operation, Shape};
+use counterpart_model::{Contract, Difference, Operation, Shape};
 
-use crate::options::Interface;
+use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::scope::Scope;
 
@@ -16,14 +16,14 @@ pub(crate) const ALLOWANCE: &str =
 
 /// Marks a method of the client if the operation that it calls is deprecated.
 pub(crate) fn print_for_method(operation: &Operation, scope: &Scope<'_>, sheet: &mut Sheet) {
-    if operation.deprecated && scope.interface >= Interface::V3 {
+    if operation.deprecated && scope.interface.has(Difference::Deprecations) {
         sheet.line("#[deprecated]");
     }
 }
 
 /// Returns true if deprecated properties and parameters are marked.
 pub(crate) fn marks_fields(scope: &Scope<'_>) -> bool {
-    scope.interface >= Interface::V3 && !scope.sides.server()
+    scope.interface.has(Difference::Deprecations) && !scope.sides.server()
 }
 
 /// Returns true if generated modules need the [`ALLOWANCE`].
@@ -32,7 +32,7 @@ pub(crate) fn needs_allowance(contract: &Contract, interface: Interface) -> bool
         operation.deprecated || operation.parameters.iter().any(|one| one.deprecated)
     };
     let in_shape = |shape: &Shape| matches!(shape, Shape::Object(object) if object.members.iter().any(|one| one.deprecated));
-    interface >= Interface::V3
+    interface.has(Difference::Deprecations)
         && (contract.all_operations().any(in_operation)
             || contract.types.iter().any(|(_, one)| in_shape(&one.shape)))
 }

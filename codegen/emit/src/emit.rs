@@ -3,8 +3,9 @@
 use counterpart_model::Contract;
 
 use crate::arrange::arrange_for;
+use crate::interface::Interface;
 use crate::layout::{self, Modules};
-use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Settings, Sides};
+use crate::options::{Enums, Evolution, File, Layout, Options, Settings, Sides};
 use crate::own::shared;
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};

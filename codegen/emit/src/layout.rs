@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation, Service};
 
-use crate::options::{File, Interface, Layout, Options, Sides};
+use crate::interface::Interface;
+use crate::options::{File, Layout, Options, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 

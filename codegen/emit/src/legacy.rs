@@ -1,47 +1,44 @@
-//! The differences of [`Interface::Legacy`].
+//! The differences of [`Interface::Legacy`](crate::Interface::Legacy).
 //!
 //! Its handlers return their error enum without `Failure`. For `?` to work, that enum has to
 //! convert from internal errors and from violated constraints, into the variants that the contract
 //! specifies for these faults.
 
 use counterpart_model::{
-    Contract, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer, Presence,
-    Problem, Shape, Status, Type, TypeId, ViolationForm,
+    Contract, Difference, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer,
+    Presence, Problem, Shape, Status, Type, TypeId, ViolationForm,
 };
 
 use crate::operations::problem::{detail_member, fields_of};
-use crate::options::Interface;
 use crate::scope::Scope;
 use crate::types::typed_value;
 
 /// The error type in the signature of a handler or an authenticator.
 pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {
-    match scope.interface {
-        Interface::Legacy => error.to_owned(),
-        Interface::V1 | Interface::V2 | Interface::V3 => {
-            format!("{}<{error}>", scope.import("counterpart::server::Failure"))
-        }
+    if scope.interface.has(Difference::HandlerFailures) {
+        format!("{}<{error}>", scope.import("counterpart::server::Failure"))
+    } else {
+        error.to_owned()
     }
 }
 
 /// Makes the call of a handler or an authenticator a future whose error is a `Failure`.
 pub(crate) fn handler_call(call: String, scope: &mut Scope<'_>) -> String {
-    match scope.interface {
-        Interface::Legacy => {
-            format!("{}({call})", scope.import("counterpart::server::with_failure"))
-        }
-        Interface::V1 | Interface::V2 | Interface::V3 => call,
+    if scope.interface.has(Difference::HandlerFailures) {
+        call
+    } else {
+        format!("{}({call})", scope.import("counterpart::server::with_failure"))
     }
 }
 
 /// The last clause of `problem!`, and of a `problems!` without conversions.
 pub(crate) fn problem_clause(scope: &Scope<'_>) -> Option<String> {
-    (scope.interface == Interface::Legacy).then(|| "legacy {}".to_owned())
+    (!scope.interface.has(Difference::HandlerFailures)).then(|| "legacy {}".to_owned())
 }
 
 /// The last clause of `problems!`: `legacy { internal => Self::InternalServerError; }`.
 pub(crate) fn errors_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
-    if scope.interface != Interface::Legacy {
+    if scope.interface.has(Difference::HandlerFailures) {
         return None;
     }
     let mut conversions = String::new();

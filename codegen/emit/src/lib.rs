@@ -34,6 +34,7 @@ mod deprecation;
 mod emit;
 mod example;
 mod gate;
+mod interface;
 mod layout;
 mod legacy;
 mod manifest;
@@ -62,10 +63,11 @@ mod webhooks;
 pub use client::unknown_idempotent_operations;
 pub use emit::{emit, emit_types, emit_with_settings};
 pub use example::example_request;
+pub use interface::Interface;
 pub use manifest::Manifest;
 pub use options::{
-    Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options,
-    Package, Runtime, Settings, Sides, header,
+    Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
+    Runtime, Settings, Sides, header,
 };
 pub use own::{SchemaCrate, SharedTypes, refused_choices, shared_types};
 pub use page::page;

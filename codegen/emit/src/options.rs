@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::evolution::{Versioned, evolution};
-use counterpart_model::{OwnType, Version};
+use counterpart_model::{Difference, OwnType, Version};
+
+use crate::interface::Interface;
 
 use crate::own::SharedTypes;
 
@@ -90,31 +92,6 @@ pub enum Enums {
     Open,
 }
 
-/// The shapes and names of generated code. Programs that are written for an interface keep
-/// compiling with it.
-///
-/// Later interfaces compare as greater.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-#[non_exhaustive]
-pub enum Interface {
-    /// For programs of the first release. Handlers return their error enum without `Failure`, and
-    /// handlers and clients name a version of the contract even if none is published.
-    Legacy,
-    /// Handlers return `Failure`. This stays the default when newer interfaces are added.
-    #[default]
-    V1,
-    /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI,
-    /// `anyOf` keeps the properties of all matching schemas, and optional parameters and parts have
-    /// no `Option` for `null`. What FastAPI, ASP.NET and NSwag write is read as it is meant, types
-    /// have more traits, webhooks are generated, and a caller whose scopes the authenticator does
-    /// not report has none. For protos it equals `V1`.
-    V2,
-    /// For clients of other people's APIs. With open enumerations, unions keep unknown variants.
-    /// Events are typed, types are plainer, and deprecated operations have `#[deprecated]`. For
-    /// protos and CustomResourceDefinitions it equals `V2`.
-    V3,
-}
-
 /// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct
 /// can gain fields.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -158,7 +135,7 @@ pub struct Options {
 impl Options {
     /// The legacy interface has the module `version` even if no version is published.
     pub(crate) fn for_interface(&self, interface: Interface) -> Self {
-        let unpublished = (interface == Interface::Legacy).then(Evolution::default);
+        let unpublished = (!interface.has(Difference::OptionalVersions)).then(Evolution::default);
         Self { evolution: self.evolution.clone().or(unpublished), ..self.clone() }
     }
 

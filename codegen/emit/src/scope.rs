@@ -8,7 +8,8 @@ use counterpart_model::{
     Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId,
 };
 
-use crate::options::{Interface, Sides};
+use crate::interface::Interface;
+use crate::options::Sides;
 use crate::own::Own;
 use crate::patterns::Patterns;
 use crate::print::Sheet;

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
+use counterpart_model::{Contract, Difference, Operation, SchemeId, Webhooks};
 
 use crate::client::print_configuration_methods;
 use crate::layout::Modules;
-use crate::options::{Enums, File, Interface, Layout, Options};
+use crate::options::{Enums, File, Layout, Options};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -48,11 +48,13 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
 
 /// A receiver belongs to a caller of the API, so it accepts what the client of the same crate does.
 fn leniency(api: &Modules<'_>, enums: Enums) -> &'static str {
-    let is_v3 = api.interface >= Interface::V3;
+    if !api.interface.has(Difference::TolerantReceivers) {
+        return "";
+    }
     match enums {
-        _ if is_v3 && api.is_tolerant => ".read_as_tolerant_client()",
-        Enums::Open if is_v3 => ".read_as_client()",
-        Enums::Open | Enums::Closed => "",
+        _ if api.is_tolerant => ".read_as_tolerant_client()",
+        Enums::Open => ".read_as_client()",
+        Enums::Closed => "",
     }
 }
 

@@ -34,6 +34,7 @@ mod aliases;
 mod assertion;
 mod contract;
 mod definition;
+mod difference;
 mod fault;
 mod forms;
 mod literal;
@@ -67,6 +68,7 @@ pub use definition::{
     Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence,
     Selector, Shape, TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
+pub use difference::Difference;
 pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, ViolationForm};
 pub use literal::Literal;
 pub use name::{Docs, Name, Origin};

@@ -29,6 +29,7 @@
 
 mod expand;
 pub mod identifiers;
+mod legacy;
 pub mod lower;
 mod remainder;
 
@@ -41,6 +42,5 @@ pub use lower::{
 };
 pub use remainder::remainder;
 
-// These modules were a part of this crate. See `docs/upgrading.md`.
 #[doc(hidden)]
-pub use counterpart_document::{load, resolve};
+pub use legacy::{load, resolve};

@@ -10,7 +10,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{File, Interface, Layout, Options, Sides};
-use counterpart_model::{Contract, Method, Remainder};
+use counterpart_model::{Contract, Difference, Method, Remainder};
 use counterpart_openapi::PageReport;
 
 use crate::build::Build;
@@ -112,11 +112,11 @@ impl Stages for OpenApi {
         if build.sides != Sides::Client {
             diagnostics.extend(lint::undocumented_refusals(&self.model.contract));
         }
-        if build.interface < Interface::V2 {
+        if !build.interface.has(Difference::OverlappingVariants) {
             diagnostics.extend(lint::lossy_unions(&self.model.contract));
-            if build.sides != Sides::Client {
-                diagnostics.extend(lint::unchecked_scopes(&self.model.contract));
-            }
+        }
+        if !build.interface.has(Difference::RequiredScopes) && build.sides != Sides::Client {
+            diagnostics.extend(lint::unchecked_scopes(&self.model.contract));
         }
         diagnostics
     }
@@ -216,9 +216,11 @@ fn lower(
     let mut options = crate::document::lowering_options(build);
     options.only_schemas = build.only_types;
     options.schema_files = shared_types::schema_files(build, &workspace);
-    // Webhooks matter to callers even if the interface has no code for them.
-    options.has_webhooks |= subject == Subject::Compared;
-    options.holds_all_values = subject == Subject::Compared;
+    if subject == Subject::Compared {
+        // Webhooks matter to callers even if the interface has no code for them.
+        options.has_webhooks = true;
+        options.differences.extend(crate::document::WITHOUT_CODE);
+    }
     // Servers have no pagers, so nothing is suggested for them.
     if subject == Subject::Present && build.sides != Sides::Server {
         options.pages.clone_from(&build.pages);

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use counterpart_model::references::{in_definition, in_media, in_type};
 use counterpart_model::{
-    Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape,
-    TypeId, Types,
+    Additional, Assertion, Contract, Definition, Difference, Direction, Member, OneWay, Presence,
+    Shape, TypeId, Types,
 };
 
-use crate::options::Interface;
+use crate::interface::Interface;
 
 const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
@@ -29,10 +29,11 @@ pub(super) fn split(contract: &mut Contract, interface: Interface) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
-    // In the released interfaces, a type that only requests have contains the response types of its
+    // Without this difference, a type that only requests have contains the response types of its
     // parts.
-    let is_replaced =
-        |id: &TypeId| interface >= Interface::V3 || contract.types.get(*id).choices.is_shared;
+    let is_replaced = |id: &TypeId| {
+        interface.has(Difference::NestedRequestTypes) || contract.types.get(*id).choices.is_shared
+    };
     let parts: BTreeMap<TypeId, TypeId> = requests
         .iter()
         .filter(|(id, _)| is_replaced(id))

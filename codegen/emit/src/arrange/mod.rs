@@ -22,13 +22,13 @@ mod tests;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
 pub(crate) use listed_strings::lists_strings;
 
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Difference};
 
-use crate::options::Interface;
+use crate::interface::Interface;
 
 /// Returns the contract with the types that generated code of an interface has.
 pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract {
-    if interface == Interface::Legacy {
+    if !interface.has(Difference::RequestTypes) {
         return arrange_legacy(contract);
     }
     let mut contract = contract.clone();
@@ -36,13 +36,13 @@ pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract
     if discriminators::remove(&mut contract) || is_split {
         contract.prune();
     }
-    // There is no `Option` for a `null` that cannot be sent.
-    if interface >= Interface::V2 {
+    if interface.has(Difference::ParametersWithoutNull) {
         nulls::remove(&mut contract);
     }
-    // There are no enums in an enum of strings, and responses have one `Option` where it is enough.
-    if interface >= Interface::V3 {
+    if interface.has(Difference::ListedStrings) {
         listed_strings::flatten(&mut contract);
+    }
+    if interface.has(Difference::ResponsesWithoutNull) {
         response_nulls::read_as_absent(&mut contract);
     }
     contract

@@ -5,7 +5,8 @@ use counterpart_model::{
     UnionVariant,
 };
 
-use crate::options::{Enums, Interface};
+use crate::interface::Interface;
+use crate::options::Enums;
 use crate::testing::{contract, define, described, integer, object, optional, required, string};
 
 /// The generated module `types`, with the definitions that `fill` adds.

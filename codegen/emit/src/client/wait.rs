@@ -1,10 +1,9 @@
 //! Methods for operations whose work continues after the response: they poll until it has ended.
 
 use counterpart_model::{
-    Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
+    Content, Difference, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
 };
 
-use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
@@ -22,11 +21,10 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     };
     let Some((state, running)) = running(poll, rule, scope) else { return };
     let names = &operation.names;
-    let (future, conversion) = match scope.interface {
-        Interface::Legacy => (scope.import("counterpart::client::Waiting"), ".into_legacy()"),
-        Interface::V1 | Interface::V2 | Interface::V3 => {
-            (scope.import("counterpart::client::WaitFuture"), "")
-        }
+    let (future, conversion) = if scope.interface.has(Difference::WaitOutcomes) {
+        (scope.import("counterpart::client::WaitFuture"), "")
+    } else {
+        (scope.import("counterpart::client::Waiting"), ".into_legacy()")
     };
     let polling = scope.import("counterpart::client::Polling");
     let request = &names.request;

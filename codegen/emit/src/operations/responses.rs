@@ -1,9 +1,8 @@
 //! Responses.
 
-use counterpart_model::{Docs, HeaderField, Media, Operation, Response, Status};
+use counterpart_model::{Difference, Docs, HeaderField, Media, Operation, Response, Status};
 
 use super::{content, parameter, traits};
-use crate::options::Interface;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -49,8 +48,12 @@ fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> 
     let (first, others) = operation.responses.split_first()?;
     // A crate that includes generated modules may have written the method itself where its
     // interface lacked it.
-    let earliest = if others.is_empty() { Interface::V2 } else { Interface::V3 };
-    if scope.interface < earliest {
+    let difference = if others.is_empty() {
+        Difference::BodyOfOneSuccess
+    } else {
+        Difference::BodyOfSeveralSuccesses
+    };
+    if !scope.interface.has(difference) {
         return None;
     }
     let mut body_type = |response: &Response| {

@@ -1,8 +1,7 @@
 //! The usual traits of requests, responses and errors.
 
-use counterpart_model::{Content, Media, Part};
+use counterpart_model::{Content, Difference, Media, Part};
 
-use crate::options::Interface;
 use crate::scope::Scope;
 
 /// The attributes of a type with these bodies. Files and streams can be read only once, so they
@@ -15,7 +14,7 @@ pub(super) fn derives<'m>(
     media: impl IntoIterator<Item = &'m Media>,
     scope: &Scope<'_>,
 ) -> Vec<String> {
-    let has_them = scope.interface >= Interface::V2
+    let has_them = scope.interface.has(Difference::StandardTraits)
         && media.into_iter().all(|media| is_in_memory(&media.content));
     has_them.then(|| format!("#[derive({traits})]")).into_iter().collect()
 }

@@ -13,9 +13,12 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::in_definition;
-use counterpart_model::{Contract, Definition, Direction, Import, OneWay, Presence, Shape, TypeId};
+use counterpart_model::{
+    Contract, Definition, Difference, Direction, Import, OneWay, Presence, Shape, TypeId,
+};
 
-use crate::options::{Enums, File, Interface, Settings};
+use crate::interface::Interface;
+use crate::options::{Enums, File, Settings};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
@@ -143,8 +146,9 @@ impl<'c> Fingerprints<'c> {
     pub(super) fn of(&mut self, definition: &Definition) -> Option<u32> {
         self.scope.name_patterns_after(&definition.name.rust);
         let declaration = declare(definition, self.enums, &mut self.scope)?;
-        // From `v2` on, a type needs `Eq` and `Hash` of its parts.
-        let traits = if self.scope.interface >= Interface::V2 { "Eq, Hash" } else { "" };
+        // A type with these traits needs them of its parts too.
+        let traits =
+            if self.scope.interface.has(Difference::StandardTraits) { "Eq, Hash" } else { "" };
         let entries = declaration.entries.iter().flatten();
         // The names of patterns depend on the other types of the file, so the checks of values are
         // not a part of it.

@@ -36,7 +36,8 @@ use prost::Message;
 use prost_types::FileDescriptorSet;
 
 use self::folder::ServiceFolder;
-use crate::options::{Evolution, File, Interface, Options};
+use crate::interface::Interface;
+use crate::options::{Evolution, File, Options};
 use crate::version::{self, Versioned};
 
 pub use page::page;

@@ -1,10 +1,12 @@
 //! The root module, which declares the others.
 
+use counterpart_model::Difference;
 use counterpart_model::rpc::Service;
 
 use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};
 use super::{Input, descriptors, redacted};
-use crate::options::{File, Interface, Layout};
+use crate::interface::Interface;
+use crate::options::{File, Layout};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::version::runtime_check;
@@ -86,7 +88,7 @@ fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
         export("The types that handlers and callers need.", "counterpart_grpc::standard as grpc");
     }
     export("The runtime, whose types handlers and callers need too.", "counterpart_grpc");
-    if interface == Interface::Legacy {
+    if !interface.has(Difference::GrpcRuntime) {
         sheet.line("#[doc(hidden)]");
         sheet.line("pub mod counterpart { pub use counterpart_grpc::legacy as rpc; }");
     }

@@ -1,11 +1,10 @@
 //! Authentication: the credentials of the contract's security schemes, and the trait that checks
 //! them.
 
-use counterpart_model::{Contract, Scheme, SchemeKind};
+use counterpart_model::{Contract, Difference, Scheme, SchemeKind};
 
 use super::own_name;
 use crate::legacy;
-use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -51,7 +50,7 @@ fn print_authenticator(
     ));
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = if scope.interface >= Interface::V2 {
+    let scopes = if scope.interface.has(Difference::RequiredScopes) {
         "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the \
          response is 403."
     } else {

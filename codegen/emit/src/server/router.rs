@@ -1,11 +1,10 @@
 //! The router: a struct with everything that serves the contract.
 
-use counterpart_model::{Contract, Service};
+use counterpart_model::{Contract, Difference, Service};
 
 use super::dispatch::{self, Targets, has_audit_context};
 use super::{Needs, credentials, own_name, service};
 use crate::layout::Modules;
-use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -58,8 +57,11 @@ pub(super) fn print_router(
     sheet.open(format!("pub fn into_service(self) -> {service} {{"));
     // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes =
-        if has_scopes && modules.interface >= Interface::V2 { ".require_scopes()" } else { "" };
+    let scopes = if has_scopes && modules.interface.has(Difference::RequiredScopes) {
+        ".require_scopes()"
+    } else {
+        ""
+    };
     sheet.line(format!("{service}::new(&SURFACE, self){scopes}{leniency}"));
     sheet.close("}");
     sheet.close("}");

@@ -18,7 +18,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
 
 use crate::arrange::lists_strings;
-use crate::options::{Enums, File, Interface, Sides};
+use crate::interface::Interface;
+use crate::options::{Enums, File, Sides};
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;

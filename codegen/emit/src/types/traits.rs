@@ -3,9 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::{Contract, Definition, Shape, Type, Types};
+use counterpart_model::{Contract, Definition, Difference, Shape, Type, Types};
 
-use crate::options::Interface;
 use crate::own::Own;
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
@@ -34,8 +33,11 @@ impl<'a> Implementations<'a> {
     ) {
         let name = definition.name.rust.as_str();
         let leaf = leaf(&scope.contract.types, definition);
-        let usual =
-            if scope.interface >= Interface::V2 { usual(declaration.keyword, leaf) } else { &[] };
+        let usual = if scope.interface.has(Difference::StandardTraits) {
+            usual(declaration.keyword, leaf)
+        } else {
+            &[]
+        };
         let chosen = definition.choices.derives.iter().map(|path| short_name(path));
         let mut derives: Vec<&str> = Vec::new();
         for wanted in

@@ -1,13 +1,14 @@
 //! Unions, with or without a discriminator.
 
 use counterpart_model::{
-    Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
+    Definition, Difference, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
 };
 
 use super::{assertion, definition_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::decoding::decode_value;
-use crate::options::{Enums, Interface};
+use crate::interface::Interface;
+use crate::options::Enums;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -59,7 +60,7 @@ pub(crate) fn declare_untagged_union(
     };
     let clause = match &union.selector {
         Some(selector) => format!(" by({})", selector_literal(selector, union)),
-        None if scope.interface >= Interface::V2
+        None if scope.interface.has(Difference::OverlappingVariants)
             && scope.contract.types.has_overlapping_variants(union) =>
         {
             format!(" or {}", free_name("Several", "Schemas", &union.variants))
@@ -97,8 +98,9 @@ fn open_clause(
     enums: Enums,
     interface: Interface,
 ) -> String {
-    let is_open =
-        interface >= Interface::V3 && enums == Enums::Open && definition.direction.response;
+    let is_open = interface.has(Difference::OpenUnions)
+        && enums == Enums::Open
+        && definition.direction.response;
     if is_open {
         format!(" else {}", free_name("Unrecognized", "Value", variants))
     } else {

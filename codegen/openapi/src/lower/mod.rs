@@ -31,7 +31,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
-    Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
+    Contract, Difference, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
@@ -60,20 +60,13 @@ pub struct Settings {
 pub struct Options {
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
-    /// True if the conventions of frameworks such as FastAPI and ASP.NET are recognized. This
-    /// changes names and types.
-    pub knows_frameworks: bool,
+    /// The differences of the interface that the model is for.
+    pub differences: std::collections::BTreeSet<Difference>,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
     /// True if webhooks and callbacks are lowered, which adds types and can change others.
     /// Otherwise they are reported.
     pub has_webhooks: bool,
-    /// True if the model has the shapes and names of the interface `v3`.
-    pub is_v3: bool,
-    /// True if types also hold the valid values that those of earlier interfaces lack, as they do
-    /// with `is_v3`. It is for tools that generate no code, which also get the operations with
-    /// `style: cookie`.
-    pub holds_all_values: bool,
     /// The rules that give operations a pager.
     pub pages: PageOptions,
     /// True if only the schemas of the root document are lowered. It need not be an OpenAPI
@@ -82,6 +75,19 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
+    // `legacy.rs` translates these three into differences.
+    #[doc(hidden)]
+    pub knows_frameworks: bool,
+    #[doc(hidden)]
+    pub is_v3: bool,
+    #[doc(hidden)]
+    pub holds_all_values: bool,
+}
+
+impl Options {
+    fn has(&self, difference: Difference) -> bool {
+        self.differences.contains(&difference)
+    }
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
@@ -119,7 +125,8 @@ pub fn lower_with_options<'w>(
     settings: &Settings,
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()), settings)
+    let options = crate::legacy::with_differences(options);
+    lower_document(Lowering::new(resolver, Patterns::new(&options), options), settings)
 }
 
 /// Like [`lower`], for a document whose patterns have another syntax than ECMA-262.

@@ -13,7 +13,8 @@ use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardServ
 pub(super) use self::problem::problem_file;
 use super::folder::{feature_gate, file, file_stem, sheet};
 use super::{Input, rust_type};
-use crate::options::{File, Interface};
+use crate::interface::Interface;
+use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;

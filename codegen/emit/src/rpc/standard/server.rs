@@ -1,9 +1,10 @@
 //! The traits of a service, and the routes that call them.
 
+use counterpart_model::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
-use crate::options::Interface;
+use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -35,7 +36,7 @@ pub(super) fn server_sheet(
     print_forwarding(input, "grpc::SharedHandlers<H>", "&*self.0", &handlers, &mut sheet);
     // A released program may have this implementation itself, or call its own method of the same
     // name through an `Arc`.
-    if interface >= Interface::V3 {
+    if interface.has(Difference::HandlersInArc) {
         print_forwarding(input, "::std::sync::Arc<H>", "&**self", &handlers, &mut sheet);
     }
     print_routes(input, service, &mut sheet);

@@ -17,7 +17,7 @@ use super::super::schema::{Hint, literal};
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Direction, Text, Type, UnionVariant};
+use counterpart_model::{Difference, Direction, Text, Type, UnionVariant};
 use std::collections::HashSet;
 
 /// The fields of an event.
@@ -37,7 +37,7 @@ pub(super) fn data<'a>(
     if describes_data(lowering, &kinds, event) {
         return described_data(lowering, medium, event);
     }
-    if lowering.options.is_v3 {
+    if lowering.options.has(Difference::NamedEvents) {
         if let Some(named) = named_kinds(lowering, event) {
             return union_by_name(lowering, medium, &named, event);
         }
@@ -77,7 +77,10 @@ pub(super) fn described_data<'a>(
     medium: &Medium<'_, 'a>,
     schema: Node<'a>,
 ) -> Type {
-    match variants_of_v3(lowering, schema).into_iter().find(|variant| is_done(lowering, *variant)) {
+    match candidates_for_done(lowering, schema)
+        .into_iter()
+        .find(|variant| is_done(lowering, *variant))
+    {
         Some(done) => {
             lowering.schemas.lower_without_variant(schema, done, medium.hint, medium.direction)
         }
@@ -89,7 +92,7 @@ pub(super) fn described_data<'a>(
 pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -> bool {
     let event = media.get("itemSchema");
     let Some(schema) = event.or_else(|| media.get("schema")) else { return false };
-    variants_of_v3(lowering, schema).into_iter().any(|variant| match event {
+    candidates_for_done(lowering, schema).into_iter().any(|variant| match event {
         Some(event) => is_last_event(lowering, variant, event),
         None => is_done(lowering, variant),
     })
@@ -97,8 +100,9 @@ pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -
 
 /// The variants among which `[DONE]` is looked for. With earlier interfaces, it is a value like any
 /// other.
-fn variants_of_v3<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
-    let union = if lowering.options.is_v3 { union(lowering, schema) } else { None };
+fn candidates_for_done<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Vec<Node<'a>> {
+    let union =
+        if lowering.options.has(Difference::NamedEvents) { union(lowering, schema) } else { None };
     union.into_iter().flat_map(Node::items).collect()
 }
 

@@ -8,7 +8,7 @@ use super::super::schema::Hint;
 use super::{events, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::{Member, Node};
-use counterpart_model::{Content, Direction, Media, Text, Type};
+use counterpart_model::{Content, Difference, Direction, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
 
@@ -29,7 +29,7 @@ pub(in super::super) fn lower<'a>(
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
     let mut members = listed(lowering, content, direction);
-    if lowering.options.is_v3 {
+    if lowering.options.has(Difference::PreferredJson) {
         synonyms::remove_other_notations(lowering, &mut members);
     }
     lower_each(lowering, &members, hint, direction)
@@ -54,7 +54,7 @@ fn listed<'a>(
 ) -> Vec<Member<'a>> {
     let mut members: Vec<_> =
         lowering.object(content).into_iter().flat_map(Node::members).collect();
-    if lowering.options.knows_frameworks {
+    if lowering.options.has(Difference::FrameworkConventions) {
         synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
     }
     members
@@ -109,8 +109,9 @@ fn content_of<'a>(
             .at(medium.node.place(), "skipped"),
         ));
     };
-    // Earlier interfaces have bytes for this name.
-    let family = if lowering.options.is_v3 && essence == "application/x-jsonl" {
+    let family = if lowering.options.has(Difference::UnofficialJsonLines)
+        && essence == "application/x-jsonl"
+    {
         Family::JsonLines
     } else {
         family(essence)

@@ -6,7 +6,7 @@ use super::super::names::{Claim, Scope, pascal};
 use super::site::Found;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Method, OperationNames};
+use counterpart_model::{Difference, Method, OperationNames};
 use std::collections::BTreeMap;
 
 /// The names of all operations, in the same order.
@@ -27,7 +27,7 @@ pub(super) fn identifiers(
     mut stems: Scope,
 ) -> Vec<OperationNames> {
     let options = &lowering.options;
-    let words = if options.knows_frameworks {
+    let words = if options.has(Difference::FrameworkConventions) {
         shortened(wires, operations, options)
     } else {
         wires.to_vec()
@@ -60,8 +60,10 @@ fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> 
     let short = |(wire, found): (&String, &&Found<'_>)| {
         let written = found.path.key().unwrap_or_default();
         // A query such as `?beta=true` is added to the document later, and is not in the name.
-        let without_query =
-            written.split_once(['?', '#']).filter(|_| options.is_v3).map(|(path, _)| path);
+        let without_query = written
+            .split_once(['?', '#'])
+            .filter(|_| options.has(Difference::NamesWithoutQuery))
+            .map(|(path, _)| path);
         let method = found.method.as_str().to_ascii_lowercase();
         let suffix =
             |path: &str| format!("{}_{method}", path.replace(|c: char| !c.is_alphanumeric(), "_"));

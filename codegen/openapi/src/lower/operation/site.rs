@@ -10,7 +10,7 @@ use super::webhook::Webhook;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
-use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Server};
+use counterpart_model::{Difference, Method, OperationNames, Origin, PathTemplate, Served, Server};
 
 /// An operation of the document, with its names.
 #[derive(Debug, Clone)]
@@ -195,7 +195,7 @@ pub(super) fn path_item<'a>(
     for item in items {
         newer(lowering, *item);
         lowering.known(*item, "a path item", PATH_ITEM);
-        if !lowering.options.is_v3 {
+        if !lowering.options.has(Difference::OperationServers) {
             report_servers(lowering, *item);
         }
     }
@@ -232,7 +232,7 @@ fn newer<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
 
 /// The `servers` of an operation, or else of its path.
 pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Vec<Server> {
-    if !lowering.options.is_v3 {
+    if !lowering.options.has(Difference::OperationServers) {
         report_servers(lowering, site.operation);
         return Vec::new();
     }

@@ -15,7 +15,8 @@ use super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text, Type,
+    Difference, Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence,
+    Text, Type,
 };
 
 const PARAMETER: &[&str] = &[
@@ -275,8 +276,7 @@ fn schema_form<'a>(
     // An operation that appears would break the handlers that were written for an earlier
     // interface.
     if matches!(style, ParameterStyle::Cookie { .. })
-        && !lowering.options.is_v3
-        && !lowering.options.holds_all_values
+        && !lowering.options.has(Difference::CookieStyle)
     {
         return Err(lowering.report(
             Diagnostic::skipped(

@@ -20,7 +20,7 @@ pub(super) use failure::Failure;
 
 use super::Options;
 use counterpart_formats::MAX_PATTERN_BYTES;
-use counterpart_model::{Assertion, Pattern};
+use counterpart_model::{Assertion, Difference, Pattern};
 use guards::{Guard, Piece, Split};
 use regex::{Regex, RegexBuilder};
 use std::collections::HashMap;
@@ -74,7 +74,11 @@ pub type Dialect = fn(&str) -> Result<String, String>;
 
 impl Patterns {
     pub(super) fn new(options: &Options) -> Self {
-        let large = if options.is_v3 { LargePatterns::Enforced } else { LargePatterns::Reported };
+        let large = if options.has(Difference::LargePatterns) {
+            LargePatterns::Enforced
+        } else {
+            LargePatterns::Reported
+        };
         Self { large, ..Self::default() }
     }
 

@@ -9,7 +9,7 @@ use crate::lower::names::{Claim, Scope};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Additional, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
+    Additional, Difference, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
 };
 use std::collections::HashSet;
 
@@ -128,7 +128,7 @@ impl<'a> SchemaReader<'a> {
             |part: &ObjectPart<'a>| part.covers.iter().any(|cover| cover.get(name).is_some());
         // NSwag closes a base class and the classes that extend it, and means that they are closed
         // together.
-        let is_inherited = self.knows_frameworks
+        let is_inherited = self.has(Difference::FrameworkConventions)
             && facts.object.parts.iter().any(|part| is_closed(part) && declares(part));
         for part in &facts.object.parts {
             let (own, covered) = self.of_part(part, name);

@@ -92,8 +92,8 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
-    Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
-    Types,
+    Assertion, Definition, Difference, Direction, Docs, Literal, Object, Origin, Presence, Shape,
+    Type, TypeId, Types,
 };
 use facts::All;
 use naming::TypeNames;
@@ -184,7 +184,7 @@ impl<'a> Schemas<'a> {
             schemas.reader.report_schemas_reference(reference);
             // Earlier interfaces keep the type `Ref`. Without it, a type `Ref2` would change its
             // name.
-            if schemas.reader.is_v3 {
+            if schemas.reader.has(Difference::IgnoredSchemasReference) {
                 components.retain(|(name, _)| *name != "$ref");
             }
         }

@@ -3,7 +3,7 @@
 use super::SchemaReader;
 use super::facts::{Facts, Union};
 use super::type_set::TypeSet;
-use counterpart_model::{Literal, UnionRule};
+use counterpart_model::{Difference, Literal, UnionRule};
 
 impl<'a> SchemaReader<'a> {
     /// Returns `true` if the type needs an `Option` for `null`. Schemas that accept any JSON value
@@ -45,10 +45,11 @@ impl<'a> SchemaReader<'a> {
         if !needs_option || is_variant || !silent.iter().all(|union| self.lets_null_pass(union)) {
             return false;
         }
-        if !self.holds_all_values {
+        let holds_null = self.has(Difference::AllValidValues);
+        if !holds_null {
             self.report_lost_value(first.variants, &Literal::Null);
         }
-        self.holds_all_values
+        holds_null
     }
 
     fn lets_null_pass(&mut self, union: &Union<'a>) -> bool {

@@ -7,7 +7,7 @@ use super::keywords::{Keyword, extension};
 use super::literal::{key, literal};
 use super::type_set::TypeSet;
 use counterpart_document::load::{Kind, Node, Version};
-use counterpart_model::Literal;
+use counterpart_model::{Difference, Literal};
 use std::collections::HashSet;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -62,7 +62,9 @@ impl<'a> SchemaReader<'a> {
             match Keyword::named(member.name) {
                 Some(Keyword::Nullable) => nullable = member.value.as_bool().unwrap_or_default(),
                 Some(Keyword::Type) => types = Some(member.value),
-                Some(Keyword::Enum) if self.is_v3 => values = Some(member.value),
+                Some(Keyword::Enum) if self.has(Difference::EnumNextToReference) => {
+                    values = Some(member.value)
+                }
                 Some(
                     keyword @ (Keyword::Ref
                     | Keyword::DynamicRef

@@ -9,8 +9,8 @@ use crate::lower::pattern::Patterns;
 use crate::lower::schema_file::listed_schemas;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::OwnType;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use counterpart_model::{Difference, OwnType};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are
@@ -23,12 +23,7 @@ pub(super) struct SchemaReader<'a> {
     pub(super) components: Vec<(&'a str, Node<'a>)>,
     /// The named schemas of [`Options::schema_files`](crate::Options::schema_files).
     pub(super) shared: Vec<(&'a str, Node<'a>)>,
-    /// See [`Options::knows_frameworks`](crate::Options::knows_frameworks).
-    pub(super) knows_frameworks: bool,
-    /// See [`Options::is_v3`](crate::Options::is_v3).
-    pub(super) is_v3: bool,
-    /// See [`Options::holds_all_values`](crate::Options::holds_all_values).
-    pub(super) holds_all_values: bool,
+    pub(super) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(super) format_types: BTreeMap<String, OwnType>,
     pub(super) report: Report,
@@ -74,9 +69,7 @@ impl<'a> SchemaReader<'a> {
             root,
             components,
             shared: files.flat_map(|file| listed_schemas(file.root())).collect(),
-            knows_frameworks: options.knows_frameworks,
-            is_v3: options.is_v3,
-            holds_all_values: options.holds_all_values || options.is_v3,
+            differences: options.differences.clone(),
             format_types: options.format_types.clone(),
             report: Report::default(),
             patterns: Patterns::new(options),
@@ -90,5 +83,9 @@ impl<'a> SchemaReader<'a> {
             listed: HashMap::new(),
             checks_left: MOST_CHECKED,
         }
+    }
+
+    pub(super) fn has(&self, difference: Difference) -> bool {
+        self.differences.contains(&difference)
     }
 }

@@ -8,7 +8,8 @@ use super::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion,
+    Assertion, Difference, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant,
+    UntaggedUnion,
 };
 
 /// Maximum depth of inline schemas.
@@ -173,7 +174,12 @@ impl<'a> Schemas<'a> {
             ["$", r"(?:\.\d+)?$", r"(?:\.\d+)?(?:[eE][+-]?\d+)?$"].contains(&after_digits);
         let kind = types.without(TypeSet::STRING);
         let mut lowered = match kind {
-            _ if !self.reader.knows_frameworks || !is_number || kind == types => return None,
+            _ if !self.reader.has(Difference::FrameworkConventions)
+                || !is_number
+                || kind == types =>
+            {
+                return None;
+            }
             TypeSet::INTEGER => self.reader.integer(&facts.of_kind(kind)),
             TypeSet::NUMBER => self.reader.number(&facts.of_kind(kind)),
             _ => return None,

@@ -7,7 +7,7 @@ use super::literal::{key, literal};
 use super::type_set::TypeSet;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::{Kind, Node};
-use counterpart_model::Literal;
+use counterpart_model::{Difference, Literal};
 use std::collections::HashMap;
 
 impl<'a> SchemaReader<'a> {
@@ -38,7 +38,7 @@ impl<'a> SchemaReader<'a> {
     /// Some generators repeat the `enum` of the items next to `type: array`, where no array would
     /// satisfy it.
     pub(super) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
-        if !self.is_v3
+        if !self.has(Difference::EnumNextToArray)
             || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY
             || node.get("const").is_some()
         {

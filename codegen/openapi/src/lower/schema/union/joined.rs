@@ -11,7 +11,8 @@ use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
 use counterpart_model::{
-    Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule,
+    Assertion, Difference, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type,
+    UnionRule,
 };
 use std::collections::{HashMap, HashSet};
 
@@ -135,7 +136,7 @@ impl<'a> SchemaReader<'a> {
             }
         }
         let valid = matching(union.rule, fitting);
-        if self.holds_all_values {
+        if self.has(Difference::AllValidValues) {
             return Some(enum_or_never(&valid));
         }
         Some(self.released_enum(&matching(union.rule, lists.concat()), &valid))

@@ -1,0 +1,80 @@
+//! The ways in which generated code differs between interfaces.
+
+/// One way in which an interface differs from the one before it.
+///
+/// A stage asks for a difference, never for the version of the interface. The table in
+/// `interface.rs` of `counterpart-emit` says which interface has which, and
+/// `docs/reference/interfaces.md` repeats it for users.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Difference {
+    /// Handlers and authenticators return `Failure`, and not their error alone.
+    HandlerFailures,
+    /// Handlers and clients name a version of the contract only if one is published.
+    OptionalVersions,
+    /// Waiting for long-running work gives a `WaitOutcome`.
+    WaitOutcomes,
+    /// A schema with `readOnly` properties has a type for requests, and variants have no field for
+    /// the discriminator.
+    RequestTypes,
+    /// Crates from protos export their runtime only as `counterpart_grpc`.
+    GrpcRuntime,
+    /// Types from CRDs read every object, and keep all of it.
+    WholeResources,
+    /// A caller for which the authenticator states no scopes has none.
+    RequiredScopes,
+    /// An `anyOf` of objects has the variant `Several`, which keeps the properties of all matching
+    /// schemas.
+    OverlappingVariants,
+    /// An optional parameter, header field or text part has no `Option` for `null`, which it cannot
+    /// send.
+    ParametersWithoutNull,
+    /// What FastAPI, ASP.NET and NSwag write is read as it is meant.
+    FrameworkConventions,
+    /// Types, requests and responses have `Clone`, `Eq`, `Hash` and `Ord` where they can.
+    StandardTraits,
+    /// The response of an operation with one success has `into_inner()`.
+    BodyOfOneSuccess,
+    /// Webhooks and callbacks are generated.
+    Webhooks,
+    /// A schema that only requests use contains `UserRequest`. Before, it contains `User`, which
+    /// loses `writeOnly` properties.
+    NestedRequestTypes,
+    /// Types hold valid values that earlier ones lack, such as a `null` that a union lets pass.
+    AllValidValues,
+    /// With open enumerations, a union in a response has the variant `Unrecognized`.
+    OpenUnions,
+    /// A receiver of webhooks accepts what the client of the same crate does.
+    TolerantReceivers,
+    /// Server-sent events are an enum over their names, and a listed `[DONE]` ends the stream.
+    NamedEvents,
+    /// `application/x-jsonl` is `Lines<T>`, and not bytes.
+    UnofficialJsonLines,
+    /// An optional and nullable property that only responses have is one `Option`.
+    ResponsesWithoutNull,
+    /// An `anyOf` of a string and listed strings is one enum.
+    ListedStrings,
+    /// An `enum` that repeats the values of a reference next to it gets no type of its own.
+    EnumNextToReference,
+    /// An `enum` of items next to `type: array` is ignored, since no array would satisfy it.
+    EnumNextToArray,
+    /// Media types that repeat the schema of JSON in another notation get no variant.
+    PreferredJson,
+    /// FastAPI's `operationId` is also shortened at a path with a query.
+    NamesWithoutQuery,
+    /// A `$ref` in place of all of `components.schemas` gives no type `Ref`.
+    IgnoredSchemasReference,
+    /// `into_inner()` also exists for several successes with one type of body.
+    BodyOfSeveralSuccesses,
+    /// A client can use the `servers` of a path or operation.
+    OperationServers,
+    /// Operations with `style: cookie` are generated.
+    CookieStyle,
+    /// Patterns with many repetitions of a large class are enforced.
+    LargePatterns,
+    /// Methods of the client have `#[deprecated]`. In a crate without a server, so do properties
+    /// and parameters that no request requires.
+    Deprecations,
+    /// The handlers of a gRPC service can be in an `Arc`.
+    HandlersInArc,
+}

@@ -1,0 +1,38 @@
+//! Earlier paths and options. See `docs/upgrading.md`.
+
+use counterpart_model::Difference;
+
+use crate::Options;
+
+// These modules were a part of this crate.
+pub use counterpart_document::{load, resolve};
+
+/// What `Options::is_v3` selects.
+const V3: [Difference; 11] = [
+    Difference::AllValidValues,
+    Difference::CookieStyle,
+    Difference::EnumNextToArray,
+    Difference::EnumNextToReference,
+    Difference::IgnoredSchemasReference,
+    Difference::LargePatterns,
+    Difference::NamedEvents,
+    Difference::NamesWithoutQuery,
+    Difference::OperationServers,
+    Difference::PreferredJson,
+    Difference::UnofficialJsonLines,
+];
+
+/// Adds the differences that the hidden flags of the options select.
+pub(crate) fn with_differences(options: &Options) -> Options {
+    let mut options = options.clone();
+    if options.knows_frameworks {
+        options.differences.insert(Difference::FrameworkConventions);
+    }
+    if options.is_v3 {
+        options.differences.extend(V3);
+    }
+    if options.holds_all_values {
+        options.differences.extend([Difference::AllValidValues, Difference::CookieStyle]);
+    }
+    options
+}

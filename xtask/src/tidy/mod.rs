@@ -2,6 +2,7 @@
 
 mod edges;
 mod files;
+mod layers;
 mod matches;
 mod packages;
 
@@ -13,6 +14,7 @@ pub(crate) fn run() -> Outcome {
     let mut findings = edges::check(&packages);
     findings.extend(packages::check_counts(packages.iter().map(|package| package.folder.as_str())));
     findings.extend(files::check());
+    findings.extend(layers::check());
     findings.extend(matches::check());
     if findings.is_empty() {
         println!("tidy: no findings");

@@ -1,0 +1,117 @@
+//! Each part of the runtime imports only from the parts below it.
+
+use std::path::Path;
+
+use proc_macro2::{TokenStream, TokenTree};
+
+use crate::workspace;
+
+const SOURCES: &str = "codegen/runtime/src";
+
+/// The entries of [`SOURCES`] besides `lib.rs`, the lowest first.
+const PARTS: [&str; 10] = [
+    "clock",
+    "json",
+    "types",
+    "message",
+    "propagation",
+    "server",
+    "client",
+    "webhooks",
+    "private",
+    "legacy",
+];
+
+/// A sentence for each file outside the parts, and for each path that leads upwards.
+pub(super) fn check() -> Vec<String> {
+    let sources = workspace::root().join(SOURCES);
+    let mut findings = Vec::new();
+    for path in workspace::files(&sources, "rs") {
+        let file = path.strip_prefix(&sources).unwrap_or(&path);
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let shown = |finding| format!("{SOURCES}/{}: {finding}", file.display());
+        findings.extend(check_file(file, &text).into_iter().map(shown));
+    }
+    findings
+}
+
+fn check_file(file: &Path, text: &str) -> Vec<String> {
+    let name = file.to_string_lossy();
+    // Tests may use the whole crate.
+    if name == "lib.rs" || name.ends_with("tests.rs") {
+        return Vec::new();
+    }
+    let part = name.split(['/', '\\', '.']).next().unwrap_or_default();
+    let Some(level) = PARTS.iter().position(|known| *known == part) else {
+        return vec![format!("`{part}` is none of the parts {}", PARTS.join(", "))];
+    };
+    let tokens = match text.parse() {
+        Ok(tokens) => tokens,
+        Err(error) => return vec![format!("{error}")],
+    };
+
+    // A name at the root, such as `crate::Json`, would hide which part it comes from.
+    let is_allowed = |name: &str| PARTS[..=level].contains(&name);
+    first_segments(tokens)
+        .into_iter()
+        .filter(|(_, name)| !is_allowed(name))
+        .map(|(line, name)| {
+            format!("{line}: `crate::{name}` is neither in `{part}` nor in a part below it")
+        })
+        .collect()
+}
+
+/// What follows each `crate::`, with its line.
+///
+/// Three kinds of path are no imports of this code: `$crate::…` is in generated code once a macro
+/// is expanded, `pub use crate::legacy::…` only keeps earlier paths, and `mod tests` is not linked.
+fn first_segments(tokens: TokenStream) -> Vec<(usize, String)> {
+    let tokens = Vec::from_iter(tokens);
+    let is = |token: &TokenTree, text: &str| {
+        !matches!(token, TokenTree::Group(_)) && token.to_string() == text
+    };
+    let follows = |at: usize, texts: &[&str]| {
+        let before = at.checked_sub(texts.len()).map(|start| &tokens[start..at]);
+        before.is_some_and(|before| before.iter().zip(texts).all(|(token, text)| is(token, text)))
+    };
+
+    let mut found = Vec::new();
+    for (at, token) in tokens.iter().enumerate() {
+        if follows(at, &["crate", ":", ":"]) {
+            let in_macro = follows(at, &["$", "crate", ":", ":"]);
+            let keeps_paths =
+                is(token, "legacy") && follows(at, &["pub", "use", "crate", ":", ":"]);
+            if !in_macro && !keeps_paths {
+                found.push((token.span().start().line, token.to_string()));
+            }
+        } else if let TokenTree::Group(group) = token
+            && !follows(at, &["mod", "tests"])
+        {
+            found.extend(first_segments(group.stream()));
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_paths_that_lead_upwards_are_findings() {
+        let cases = [
+            ("message/a.rs", "use crate::json::Tape; use crate::message::Draft;", 0),
+            ("message/a.rs", "pub use crate::legacy::message::*;", 0),
+            ("message/a.rs", "macro_rules! m { () => { $crate::server::Call } }", 0),
+            ("message/a.rs", "mod tests { use crate::server::Call; }", 0),
+            ("message/a.rs", "use crate::legacy::message::Asked;", 1),
+            ("message/a.rs", "fn f() { crate::server::serve(); }", 1),
+            ("message/a.rs", "use crate::Json; use crate::{json, server};", 2),
+            ("propagation.rs", "use crate::client::Client;", 1),
+            ("helpers.rs", "", 1),
+        ];
+        for (file, text, count) in cases {
+            assert_eq!(check_file(file.as_ref(), text).len(), count, "{file}: {text}");
+        }
+    }
+}

@@ -64,6 +64,7 @@ pub(super) async fn accept_until<R, F>(
     F: Future<Output = Reply> + Send + 'static,
 {
     limits.warn_of_zeros();
+
     let spare = Mutex::new(respond.clone());
     let server = Arc::new(Shared {
         limits,
@@ -76,9 +77,10 @@ pub(super) async fn accept_until<R, F>(
         ticker: Ticker::start(),
         is_leaving: AtomicBool::new(false),
     });
+
     // Everything that a shutdown waits for holds a receiver.
     let phase = watch::Sender::new(Phase::Running);
-    let seats = Seats::new(&limits);
+    let permits = Permits::new(&limits);
     let mut closing = pin!(async {
         shutdown.await;
         if !limits.shutdown_delay.is_zero() {
@@ -86,18 +88,21 @@ pub(super) async fn accept_until<R, F>(
             sleep(limits.shutdown_delay).await;
         }
     });
+
     loop {
         let accepted = tokio::select! {
             biased;
             () = &mut closing => break,
-            accepted = seats.accept(&listener) => accepted,
+            accepted = permits.accept(&listener) => accepted,
         };
-        if let Some(Accepted { stream, peer, seat }) = accepted {
+        if let Some(Accepted { stream, peer, permit }) = accepted {
             let connection =
-                Connection::new(server.clone(), peer, seat, Shutdown(phase.subscribe()));
+                Connection::new(server.clone(), peer, permit, Shutdown(phase.subscribe()));
             tokio::spawn(connection.serve(stream, respond.clone()));
         }
     }
+
+    // Running requests get the `shutdown_timeout`, and are then cancelled.
     drop(listener);
     phase.send_replace(Phase::Closing);
     if timeout(limits.shutdown_timeout, phase.closed()).await.is_err() {
@@ -115,7 +120,8 @@ pub(super) struct Shared {
     /// The largest header section that hyper reads.
     pub(super) header_limit: HeaderLimit,
     pub(super) budget: Arc<Budget>,
-    /// It takes a lock, so each connection has its own copy for ordinary requests.
+    /// Asks the application for a refusal. It takes a lock, so ordinary requests use the copy that
+    /// their connection has.
     pub(super) respond: Box<Respond>,
     pub(super) ticker: Ticker,
     is_leaving: AtomicBool,
@@ -150,26 +156,30 @@ impl Shutdown {
 }
 
 /// Counts a connection until it and its handlers have ended.
-pub(super) struct Seat {
+pub(super) struct Permit {
     pub(super) is_overload: bool,
-    _permit: OwnedSemaphorePermit,
+    _held: OwnedSemaphorePermit,
 }
 
 struct Accepted {
     stream: TcpStream,
     peer: SocketAddr,
-    seat: Seat,
+    permit: Permit,
 }
 
-struct Seats {
+/// Connections up to the limit are served. A few more are accepted only to get a 503.
+struct Permits {
     served: Arc<Semaphore>,
     overload: Arc<Semaphore>,
 }
 
-impl Seats {
+impl Permits {
     fn new(limits: &ConnectionLimits) -> Self {
-        let permits = |count: usize| Arc::new(Semaphore::new(count.min(Semaphore::MAX_PERMITS)));
-        Self { served: permits(limits.connections), overload: permits(limits.overload_connections) }
+        let semaphore = |count: usize| Arc::new(Semaphore::new(count.min(Semaphore::MAX_PERMITS)));
+        Self {
+            served: semaphore(limits.connections),
+            overload: semaphore(limits.overload_connections),
+        }
     }
 
     /// Waits until another connection is allowed, and then for the connection. Until then, new
@@ -183,7 +193,7 @@ impl Seats {
         // is decided then.
         drop(free.ok()?);
         match listener.accept().await {
-            Ok((stream, peer)) => Some(Accepted { stream, peer, seat: self.take()? }),
+            Ok((stream, peer)) => Some(Accepted { stream, peer, permit: self.take()? }),
             Err(error) => {
                 tracing::warn!(%error, "cannot accept a connection");
                 sleep(ACCEPT_PAUSE).await;
@@ -192,11 +202,10 @@ impl Seats {
         }
     }
 
-    fn take(&self) -> Option<Seat> {
-        let take = |permits: &Arc<Semaphore>| permits.clone().try_acquire_owned().ok();
-        let served = take(&self.served).map(|permit| Seat { is_overload: false, _permit: permit });
-        served.or_else(|| {
-            take(&self.overload).map(|permit| Seat { is_overload: true, _permit: permit })
-        })
+    fn take(&self) -> Option<Permit> {
+        let take = |semaphore: &Arc<Semaphore>| semaphore.clone().try_acquire_owned().ok();
+        let served = take(&self.served).map(|held| Permit { is_overload: false, _held: held });
+        served
+            .or_else(|| take(&self.overload).map(|held| Permit { is_overload: true, _held: held }))
     }
 }

@@ -1,17 +1,17 @@
 //! One connection: HTTP/1.1 or HTTP/2, and the time for which it may make no progress.
 //!
-//! Requests only increase counters. A watch looks at them at intervals, so a request needs no
+//! Requests only increase counters. A watchdog checks them at intervals, so a request needs no
 //! clock, timer or lock.
 
 use super::Boxed;
-use super::acceptor::{Phase, Seat, Shared, Shutdown};
+use super::acceptor::{Permit, Phase, Shared, Shutdown};
 use super::head::{self, HeaderLimit};
-use super::outbox::{Outbox, Sending, StreamExecutor};
 use super::refusal::{self, Refused};
 use super::reply::Reply;
 use super::rerun::rerun_when_woken;
 use super::socket::{Socket, SocketState};
-use super::standstill::Standstill;
+use super::stall_timer::StallTimer;
+use super::unsent::{Sending, StreamExecutor, UnsentFrames};
 use super::work::{Summary, Work};
 use crate::server::budget::{ALLOWANCE, Account, Share};
 use crate::server::request_id::RequestId;
@@ -53,8 +53,8 @@ const OVERLOAD_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time for a connection without requests to end in order. hyper would wait forever for the rest of
 /// a header section.
 const GRACE: Duration = Duration::from_secs(1);
-/// The watch looks this often within its shortest timeout.
-const LOOKS: u32 = 8;
+/// How often the watchdog checks a connection within the shortest of its timeouts.
+const CHECKS_PER_TIMEOUT: u32 = 8;
 const LONGEST_INTERVAL: Duration = Duration::from_secs(4);
 
 pub(super) struct Connection {
@@ -62,9 +62,9 @@ pub(super) struct Connection {
     pub(super) shutdown: Shutdown,
     pub(super) socket: Arc<SocketState>,
     pub(super) account: Arc<Account>,
-    pub(super) outbox: Outbox,
+    pub(super) unsent: UnsentFrames,
     peer: SocketAddr,
-    seat: Seat,
+    permit: Permit,
     started_requests: AtomicUsize,
     ended_requests: AtomicUsize,
 }
@@ -76,9 +76,9 @@ enum Ending {
     Abrupt,
 }
 
-/// The time in which a request must arrive.
+/// The time in which the header section of a request must arrive, while the connection is idle.
 #[derive(Clone, Copy)]
-struct Patience {
+struct IdleTimeouts {
     first: Duration,
     further: Duration,
 }
@@ -87,7 +87,7 @@ impl Connection {
     pub(super) fn new(
         server: Arc<Shared>,
         peer: SocketAddr,
-        seat: Seat,
+        permit: Permit,
         shutdown: Shutdown,
     ) -> Arc<Self> {
         Arc::new(Self {
@@ -95,9 +95,9 @@ impl Connection {
             server,
             shutdown,
             socket: Arc::default(),
-            outbox: Outbox::default(),
+            unsent: UnsentFrames::default(),
             peer,
-            seat,
+            permit,
             started_requests: AtomicUsize::new(0),
             ended_requests: AtomicUsize::new(0),
         })
@@ -114,15 +114,20 @@ impl Connection {
         let service = service_fn(move |request| this.start(request, &respond));
         let protocols = protocols(self.server.header_limit);
         let mut connection = pin!(protocols.serve_connection_with_upgrades(socket, service));
-        let alarm = self.clone().spawn_watch();
+
+        // hyper serves requests until the caller leaves, or the watchdog ends the connection.
+        let watchdog = self.clone().spawn_watchdog();
         let ended = tokio::select! {
             biased;
-            ending = alarm => {
+            ending = watchdog => {
+                // Returning drops the socket.
                 let Ok(Ending::Orderly) = ending else { return };
                 None
             }
             ended = rerun_when_woken(connection.as_mut()) => Some(ended),
         };
+
+        // An orderly end completes the current requests, as long as they make progress.
         let ended = if let Some(ended) = ended {
             ended
         } else {
@@ -131,17 +136,20 @@ impl Connection {
                 self.socket.set_lingering(false);
             }
             connection.as_mut().graceful_shutdown();
+            let grace = IdleTimeouts { first: GRACE, further: GRACE };
             tokio::select! {
                 ended = connection => ended,
                 () = self.shutdown.reached(Phase::Stopped) => Ok(()),
-                _ = self.watch(Patience { first: GRACE, further: GRACE }) => Ok(()),
+                _ = self.wait_for_timeout(grace) => Ok(()),
             }
         };
+
         if let Err(error) = ended {
             tracing::debug!(%error, "a connection ended with an error");
         }
     }
 
+    /// Checks the header section and the limits, and passes the request to the application.
     fn start<R, F>(self: &Arc<Self>, request: Request<Incoming>, respond: &R) -> Work
     where
         R: Fn(Request<Body>, SocketAddr) -> F,
@@ -157,6 +165,8 @@ impl Connection {
                 return Work::new(Box::pin(std::future::ready(reply)), open, summary);
             }
         };
+
+        // A connection with HTTP/2 holds many header sections at once, so the budget counts them.
         let mut has_room = true;
         if summary.is_multiplexed() {
             head::restore_header_fields(&mut request);
@@ -165,11 +175,14 @@ impl Connection {
                 .insert(Share::empty(self.account.clone()))
                 .resize(STREAM_BYTES + head.bytes);
         }
+
+        // The application writes the refusal, so that it has the form of the contract.
         if !has_room || self.is_overloaded(request.method()) {
             refusal::mark_overloaded(&mut request);
         } else if head.is_too_large {
             request.extensions_mut().insert(Refused(ServiceError::HeadersTooLarge));
         }
+
         // With one request at a time, a small body is always within the allowance of its
         // connection.
         let is_small =
@@ -177,11 +190,12 @@ impl Connection {
         if summary.has_body && (summary.is_multiplexed() || !is_small()) {
             request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
         }
+
         Work::new(Box::pin(respond(request, self.peer)), open, summary)
     }
 
     fn is_overloaded(&self, method: &Method) -> bool {
-        self.seat.is_overload
+        self.permit.is_overload
             || self.open_requests() > MAX_REQUESTS
             || (self.server.budget.is_reserve_spent()
                 && !matches!(*method, Method::GET | Method::HEAD))
@@ -208,47 +222,52 @@ impl Connection {
         self.open_requests() > 0 || self.socket.is_blocked()
     }
 
-    /// The watch has its own task, or each request would poll its timer and take the lock of the
+    /// The watchdog has its own task, or each request would poll its timer and take the lock of the
     /// shutdown signal.
-    fn spawn_watch(self: Arc<Self>) -> oneshot::Receiver<Ending> {
-        let longest = if self.seat.is_overload { OVERLOAD_TIMEOUT } else { Duration::MAX };
+    fn spawn_watchdog(self: Arc<Self>) -> oneshot::Receiver<Ending> {
+        let longest = if self.permit.is_overload { OVERLOAD_TIMEOUT } else { Duration::MAX };
         let limits = &self.server.limits;
-        let patience = Patience {
+        let timeouts = IdleTimeouts {
             first: limits.header_timeout.min(longest),
             further: limits.idle_timeout.min(longest),
         };
-        let (mut sender, alarm) = oneshot::channel();
+
+        let (mut sender, receiver) = oneshot::channel();
         tokio::spawn(async move {
             let ending = tokio::select! {
                 () = sender.closed() => return,
                 () = self.shutdown.reached(Phase::Closing) => Ending::Orderly,
-                ending = self.watch(patience) => ending,
+                ending = self.wait_for_timeout(timeouts) => ending,
             };
             let _ = sender.send(ending);
         });
-        alarm
+        receiver
     }
 
-    /// Completes when no request has arrived in time, or when only the end of the connection can
-    /// free a response.
-    async fn watch(&self, patience: Patience) -> Ending {
+    /// Completes when no request has arrived in time, or when a response has stalled and has no
+    /// stream that could be reset.
+    async fn wait_for_timeout(&self, timeouts: IdleTimeouts) -> Ending {
         let send_timeout = self.server.limits.send_timeout;
-        let mut silence = Standstill::default();
+        let mut idle = StallTimer::default();
         loop {
             let now = Instant::now();
             let started = self.started_requests.load(Relaxed);
-            let timeout = if started == 0 { patience.first } else { patience.further };
-            let is_idle = match self.outbox.sweep(now, send_timeout) {
+            let timeout = if started == 0 { timeouts.first } else { timeouts.further };
+
+            let is_idle = match self.unsent.check_progress(now, send_timeout) {
                 Sending::Done => !self.is_busy(),
                 Sending::Waiting => false,
                 Sending::Stuck => return Ending::Abrupt,
             };
+            // Each new request restarts the timer, even one that began and ended between two
+            // checks.
             if !is_idle {
-                silence = Standstill::default();
-            } else if silence.observe(started, now) >= timeout {
+                idle = StallTimer::default();
+            } else if idle.observe(started, now) >= timeout {
                 return Ending::Orderly;
             }
-            let interval = timeout.min(patience.further).min(send_timeout) / LOOKS;
+
+            let interval = timeout.min(timeouts.further).min(send_timeout) / CHECKS_PER_TIMEOUT;
             self.server
                 .ticker
                 .pause(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL))
@@ -288,6 +307,7 @@ fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
     if header.fields != HeaderLimit::FIELDS_ON_STACK {
         protocols.http1().max_headers(header.fields);
     }
+
     let mut http2 = protocols.http2();
     http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
     http2

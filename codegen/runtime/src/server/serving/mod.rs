@@ -1,7 +1,37 @@
-//! An HTTP server for production.
+//! An HTTP server for production: the loop of connections around hyper, with its limits.
 //!
-//! `acceptor.rs` and `connection.rs` are the loop, which knows nothing about contracts. [`serve`]
-//! adds signals, a log line for each request, and optional pages.
+//! # The way of a request
+//!
+//! 1. `acceptor.rs` takes a permit, accepts a connection, and runs the shutdown.
+//! 2. `connection.rs` lets hyper read requests from `socket.rs`. For each, it checks the header
+//!    section (`head.rs`), and marks a request beyond the limits, which gets a `refusal.rs`.
+//! 3. `site.rs` calls the application, and adds the pages of `metrics.rs` and `viewer.rs`.
+//! 4. `work.rs` awaits the response, even if the caller of a change has left. It then writes the
+//!    line of the log (`reply.rs`, `log.rs`).
+//! 5. `response_body.rs` hands the body to hyper. `unsent.rs` follows its frames until they are
+//!    written, and counts them against the memory of `../budget.rs`.
+//!
+//! Only the third step knows contracts. `limits.rs` has all settings, and `open_files.rs` and
+//! `signals.rs` talk to the operating system. `rerun.rs` and `ticker.rs` only save CPU time.
+//!
+//! # How a stalled connection ends
+//!
+//! Each connection has a watchdog task, which compares a few counters at intervals
+//! (`stall_timer.rs`). The socket has a timer of its own.
+//!
+//! | the caller | limit | noticed in | result |
+//! |---|---|---|---|
+//! | sends no complete header section | `header_timeout`, later `idle_timeout` | watchdog | close |
+//! | pauses in the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
+//! | does not read, so the socket is full | `send_timeout` | `socket.rs` | close |
+//! | does not read one stream of HTTP/2 | `send_timeout` | watchdog, `unsent.rs` | reset |
+//! | has vanished, with HTTP/2 | a ping each minute | hyper | close |
+//!
+//! For example, a caller requests 20 MB and reads nothing. The response becomes one `UnsentFrame`,
+//! which holds 20 MB of the budget. hyper writes until the socket is full, and from then on the
+//! count of written bytes stays the same. After `send_timeout`, either the write fails or the
+//! watchdog finds the frame stalled. With HTTP/1, both drop the connection, which frees the frame.
+//! With HTTP/2 and a socket that still takes bytes, only the stream of that response is reset.
 
 mod acceptor;
 mod connection;
@@ -10,7 +40,6 @@ mod limits;
 mod log;
 mod metrics;
 mod open_files;
-mod outbox;
 mod refusal;
 mod reply;
 mod rerun;
@@ -18,8 +47,9 @@ mod response_body;
 mod signals;
 mod site;
 mod socket;
-mod standstill;
+mod stall_timer;
 mod ticker;
+mod unsent;
 mod viewer;
 mod work;
 

@@ -6,7 +6,7 @@
 use super::Boxed;
 use super::acceptor::Phase;
 use super::connection::OpenRequest;
-use super::outbox::{Chunk, Parcel, Progress};
+use super::unsent::{Chunk, Progress, UnsentFrame};
 use super::work::Summary;
 use crate::message::media::essence;
 use crate::server::budget::{ALLOWANCE, Share};
@@ -33,7 +33,8 @@ pub(super) struct ResponseBody {
     body: Body,
     /// The rest of the current frame.
     rest: Bytes,
-    parcel: Option<Arc<Parcel>>,
+    /// The current frame, if it is counted.
+    current: Option<Arc<UnsentFrame>>,
     progress: Option<Arc<Progress>>,
     is_multiplexed: bool,
     /// The bytes of all frames so far.
@@ -64,7 +65,7 @@ impl ResponseBody {
         response.map(|body| Self {
             body,
             rest: Bytes::new(),
-            parcel: None,
+            current: None,
             progress: None,
             is_multiplexed: summary.is_multiplexed(),
             length: 0,
@@ -101,8 +102,8 @@ impl ResponseBody {
                 .then(oneshot::channel)
                 .unzip();
             self.written = written;
-            self.parcel =
-                Some(self.request.outbox.add(Parcel { share, progress, _on_drop: sender }));
+            self.current =
+                Some(self.request.unsent.add(UnsentFrame { share, progress, _on_drop: sender }));
         }
         self.rest = data;
     }
@@ -121,9 +122,9 @@ impl ResponseBody {
 
     fn next_chunk(&mut self) -> Chunk {
         if self.rest.len() > MAX_CHUNK {
-            Chunk { bytes: self.rest.split_to(MAX_CHUNK), parcel: self.parcel.clone() }
+            Chunk { bytes: self.rest.split_to(MAX_CHUNK), frame: self.current.clone() }
         } else {
-            Chunk { bytes: std::mem::take(&mut self.rest), parcel: self.parcel.take() }
+            Chunk { bytes: std::mem::take(&mut self.rest), frame: self.current.take() }
         }
     }
 }

@@ -81,7 +81,8 @@ impl Socket {
         self.stream.set_linger(timeout)
     }
 
-    fn limit(
+    /// Fails a write that has been blocked for the `send_timeout`.
+    fn time_write(
         &mut self,
         written: Poll<io::Result<usize>>,
         context: &mut Context<'_>,
@@ -89,6 +90,7 @@ impl Socket {
         if self.state.end_is_delimiter.load(Ordering::Relaxed) && !self.resets_on_close {
             self.set_close_timeout(Some(Duration::ZERO))?;
         }
+
         self.state.is_blocked.store(written.is_pending(), Ordering::Relaxed);
         if written.is_ready() {
             self.stall = None;
@@ -116,7 +118,7 @@ impl AsyncWrite for Socket {
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(context, bytes);
-        self.limit(written, context)
+        self.time_write(written, context)
     }
 
     fn poll_write_vectored(
@@ -134,7 +136,7 @@ impl AsyncWrite for Socket {
         } else {
             Pin::new(stream).poll_write_vectored(context, slices)
         };
-        self.limit(written, context)
+        self.time_write(written, context)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -157,6 +159,8 @@ impl AsyncWrite for Socket {
                 return Poll::Ready(Ok(()));
             }
         }
+
+        // Discards what the caller still sends, until it pauses or closes its side.
         let linger = this.linger.get_or_insert_with(|| Box::pin(sleep(LINGER)));
         let mut discarded = [0; 8 << 10];
         while linger.as_mut().poll(context).is_pending() {

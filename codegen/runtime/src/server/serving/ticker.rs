@@ -1,4 +1,4 @@
-//! Lets the watches of a few connections pause without a timer of tokio.
+//! Lets the watchdogs of a few connections pause without a timer of tokio.
 //!
 //! While any timer is pending, a worker reads the clock and sets a timer in the kernel each time it
 //! goes to sleep. That is 4 % of the CPU time of a small request on a quiet server. Nothing is
@@ -45,7 +45,7 @@ impl Ticker {
     pub(super) async fn pause(&self, longest: Duration) {
         if let Some(ticks) = &self.ticks
             && longest >= TICK
-            && let Ok(_place) = self.waiters.try_acquire()
+            && let Ok(_permit) = self.waiters.try_acquire()
         {
             for _ in 0..longest.as_millis() / TICK.as_millis() {
                 ticks.notified().await;

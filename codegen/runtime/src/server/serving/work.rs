@@ -115,6 +115,8 @@ impl Future for Work {
                 break;
             };
             self.summary.head = None;
+
+            // A response to `GET` for which the budget has no room gives way to a refusal, once.
             let request = running.request;
             let has_room = || ResponseBody::has_room(reply.response.body(), &request);
             let Some(target) = self.summary.refusable_target.take().filter(|_| !has_room()) else {
@@ -138,13 +140,16 @@ impl Drop for Work {
             tracing::info!(method, "the connection has ended; the request is cancelled");
             return;
         }
+
         tracing::info!(method, "the connection has ended; the request runs to its end");
         let head = self.summary.head.take();
         let method = self.summary.method.clone();
         runtime.spawn(async move {
             tokio::select! {
                 biased;
-                () = request.shutdown.reached(Phase::Stopped) => tracing::warn!("the shutdown has cancelled a request"),
+                () = request.shutdown.reached(Phase::Stopped) => {
+                    tracing::warn!("the shutdown has cancelled a request");
+                }
                 reply = reply => {
                     if let Some(report) = &reply.report {
                         report.write(&method, &reply.response);

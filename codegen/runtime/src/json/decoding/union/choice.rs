@@ -16,7 +16,7 @@ pub(super) struct Choice {
     further: Option<Rc<[Match]>>,
     /// The mode in which the variants matched.
     mode: Mode,
-    /// Whether they matched with listed values only.
+    /// Whether they matched without the `Unrecognized` of any open enumeration inside.
     is_listed: bool,
 }
 
@@ -45,7 +45,7 @@ pub(super) enum Mismatch {
 }
 
 impl Choice {
-    /// Whether the value of the first variant lacks declared properties.
+    /// Whether further variants are needed, because they keep properties that the first one drops.
     pub(super) fn has_several(&self) -> bool {
         self.further.is_some()
     }
@@ -56,7 +56,7 @@ impl Choice {
 struct Search<'u, 't> {
     union: &'u dyn Union<'t>,
     outline: Outline,
-    /// A second look must not replace the result of the first.
+    /// True if the variants are only searched again to check the first result, which has to stay.
     is_second_look: bool,
 }
 
@@ -88,6 +88,9 @@ impl<'t> Value<'t> {
         if rule == Rule::OneOf && self.tape.mode.get() == Mode::Strict {
             return self.only_match(search);
         }
+
+        // A variant that matches exactly, and with listed values, wins over one that needs
+        // tolerance.
         let best = || self.best_match(search);
         self.tracking_for(rule, || self.listed_first(|| self.exact_first(best)))
             .ok_or(Mismatch::NoVariant)
@@ -100,6 +103,8 @@ impl<'t> Value<'t> {
         if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
             return None;
         }
+
+        // Two matches are no fault here: the question is only whether one keeps more.
         let mut outline = union.outline();
         if outline.rule == Rule::OneOf {
             outline.rule = Rule::AnyOf;
@@ -109,11 +114,13 @@ impl<'t> Value<'t> {
         if unlimited.first.undeclared >= chosen.first.undeclared {
             return None;
         }
+
         let matches = std::iter::once(&unlimited.first)
             .chain(unlimited.further.as_deref().unwrap_or_default());
         matches.map(|found| found.variant).find(|variant| !self.is_variant(union, *variant))
     }
 
+    /// The rule of `oneOf`: exactly one variant accepts the value.
     fn only_match(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
         let mut only: Option<Match> = None;
         for variant in 0..search.outline.variants {
@@ -133,10 +140,12 @@ impl<'t> Value<'t> {
         let mut partial = Vec::new();
         for variant in 0..search.outline.variants {
             let Some(found) = self.try_variant(search.union, variant) else { continue };
+            // No later variant can keep more than everything.
             if found.undeclared == 0 {
                 search.keep();
                 return Some(self.choice_of(found));
             }
+
             if search.outline.rule == Rule::Several {
                 partial.push(found.clone());
             }
@@ -172,16 +181,20 @@ impl<'t> Value<'t> {
         // A free-form variant keeps everything, but declares nothing.
         let declares_something = |other: &Match| (other.undeclared as usize) < self.nodes() - 1;
         matches.retain(|other| other.variant != first.variant && declares_something(other));
+
+        // Those that keep most come first, so that few are needed. From here on, `first` describes
+        // what all chosen variants drop.
         matches.sort_by_key(|other| other.undeclared);
         matches.retain(|other| {
             let by_both = first.dropped.common(&other.dropped, self);
             let added = first.dropped.nodes().saturating_sub(by_both.nodes());
             if added > 0 {
-                (first.dropped, first.undeclared) =
-                    (by_both, first.undeclared.saturating_sub(added));
+                first.dropped = by_both;
+                first.undeclared = first.undeclared.saturating_sub(added);
             }
             added > 0
         });
+
         Choice { further: (!matches.is_empty()).then(|| matches.into()), ..self.choice_of(first) }
     }
 
@@ -203,9 +216,12 @@ impl<'t> Value<'t> {
             Listing::Optional
         });
         let mode = tape.mode.replace(choice.mode);
+
+        // The caller has counted what the choice drops, so this second count is discarded.
         let tally = self.begin_tally();
         let built = self.tracking_for(union.outline().rule, || self.read_chosen(choice, union));
         self.end_tally(tally);
+
         tape.mode.set(mode);
         tape.listing.set(listing);
         built

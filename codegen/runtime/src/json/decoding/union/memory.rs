@@ -156,15 +156,19 @@ impl<'t> Value<'t> {
             is_tracked: tape.tracker.is_on(),
             tag_set_aside: self.tag_set_aside(),
         };
+
         if let Some(entry) = self.table().find(self.node, question) {
             tape.listing.set(if entry.has_unlisted { Listing::Missed } else { listing });
             return Some(entry.verdict.clone());
         }
+
         // An unlisted value before this one is no part of the verdict.
         tape.listing.set(if question.is_listed { Listing::Required } else { listing });
         let verdict = judge();
         let has_unlisted = tape.listing.get() == Listing::Missed;
         tape.listing.set(if has_unlisted { Listing::Missed } else { listing });
+
+        // Without room in the table, the work may be repeated, so it counts against the limit.
         if self.table().is_full() {
             self.spend_on_repeating(self.nodes())?;
         } else {

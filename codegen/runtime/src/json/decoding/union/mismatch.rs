@@ -9,6 +9,8 @@ use crate::json::{Value, Violation, ViolationKind, error_text};
 const MAX_NESTING: u32 = 16;
 
 impl<'t> Value<'t> {
+    /// Records why the union does not accept the value. Returns `Some` only for an open union that
+    /// keeps it as `Unrecognized`.
     #[cold]
     #[inline(never)]
     pub(super) fn refuse(self, mismatch: Mismatch, union: &dyn Union<'t>) -> Option<()> {
@@ -19,6 +21,7 @@ impl<'t> Value<'t> {
         {
             return self.unrecognized().map(|json| union.keep_unrecognized(json));
         }
+
         let notes = &self.tape.notes;
         match mismatch {
             Mismatch::TwoVariants { first, second } => {
@@ -46,7 +49,9 @@ impl<'t> Value<'t> {
             || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
         let mut reasons: Vec<(usize, List)> =
             if is_explained { (0..count).map(reason).collect() } else { Vec::new() };
-        let shaped = reasons.iter().any(|(_, list)| list.shape == 0);
+
+        // If only one variant has the shape of the value, or at least its JSON type, the sender
+        // meant that one, and its violations are the most useful.
         let only = |meant: &dyn Fn(&List) -> bool| {
             let mut those = reasons.iter().enumerate().filter(|(_, (_, list))| meant(list));
             those.next().filter(|_| those.next().is_none()).map(|(at, _)| at)
@@ -56,7 +61,9 @@ impl<'t> Value<'t> {
         if let Some(at) = meant {
             return notes.adopt(reasons.swap_remove(at).1);
         }
-        let kind = if shaped { ViolationKind::Constraint } else { ViolationKind::Shape };
+
+        let some_shape_fits = reasons.iter().any(|(_, list)| list.shape == 0);
+        let kind = if some_shape_fits { ViolationKind::Constraint } else { ViolationKind::Shape };
         let text = error_text::no_alternative(count);
         let summary = self.summary(reasons);
         self.note(kind, None, &format_args!("{text}{summary}"));

@@ -1,4 +1,29 @@
 //! Decoding unions, by a discriminator or by trying their variants.
+//!
+//! A discriminator or a [`Selector`] names the variant, which is then decoded like any other value.
+//! This file has those cases. Without one, each variant is decoded as an attempt, whose violations
+//! are discarded, and the results are compared. Take an `anyOf` of `Failed { error }` and
+//! `Finished { size, parts }`, both of which allow other properties:
+//!
+//! ```text
+//! {"error":"a","size":1,"parts":1}
+//! ```
+//!
+//! Both match. `Failed` would drop two properties and `Finished` one, so `Finished` is chosen. If
+//! the enum has the variant `Several`, it gets both instead, since `Failed` keeps what `Finished`
+//! drops. In a request, a `oneOf` refuses a value that matches twice.
+//!
+//! | step | file |
+//! |---|---|
+//! | the entry for generated code | `untagged.rs` |
+//! | trying the variants, and choosing among those that match | `choice.rs` |
+//! | counting what a variant drops | `dropped.rs` |
+//! | a value of no known variant, in a response | `open.rs` |
+//! | the violations, if nothing is chosen | `mismatch.rs` |
+//!
+//! The other files keep that search safe and small. `visit.rs` ends cycles among schemas, and
+//! `cache.rs` keeps nested unions from taking exponential time. `probe.rs` keeps a limit of the
+//! decoder from selecting the wrong variant. `slots.rs` lets all unions share one copy of the code.
 
 mod choice;
 mod dropped;

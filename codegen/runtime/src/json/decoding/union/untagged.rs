@@ -73,6 +73,8 @@ impl<'t> Value<'t> {
         if self.needs_memory(&visit) {
             return self.remembered(schema, union);
         }
+
+        // The value from the search is the result, unless it has a placeholder or is incomplete.
         match self.trial(|| self.choose(union)) {
             (Ok(choice), true) if !choice.has_several() => {
                 self.count_choice(&choice);
@@ -83,6 +85,7 @@ impl<'t> Value<'t> {
         }
     }
 
+    /// Like the search above, but takes the choice from the cache if the value was judged before.
     #[inline(never)]
     fn remembered(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
         let mut is_tried = false;
@@ -96,6 +99,7 @@ impl<'t> Value<'t> {
             Verdict::Union(Err(mismatch)) => return self.refuse(mismatch, union),
             Verdict::Type(_) => return self.give_up(),
         };
+
         if is_tried || self.use_stand_in(schema, union).is_some() {
             return self.settle(&choice, union);
         }

@@ -4,7 +4,7 @@
 //! of its stream is closed. So a body can measure neither its memory nor its progress. The
 //! [`Chunk`]s that it hands out do both.
 
-use super::standstill::Standstill;
+use super::stall_timer::StallTimer;
 use crate::server::budget::Share;
 use bytes::{Buf, Bytes};
 use std::sync::atomic::AtomicUsize;
@@ -15,14 +15,16 @@ use tokio::sync::oneshot;
 use tokio::task::AbortHandle;
 use tokio::time::Instant;
 
-/// The `send_timeout` of a response that exceeds the budget, and so keeps other requests out.
+/// Replaces a longer `send_timeout` for a response that exceeds the budget, since other requests
+/// are refused for as long as it waits.
 const OVERDRAFT_TIMEOUT: Duration = Duration::from_secs(5);
 
 tokio::task_local! {
     static STREAM: Arc<Progress>;
 }
 
-/// Runs each stream of HTTP/2 in a task that the [`Outbox`] can abort, which resets the stream.
+/// Runs each stream of HTTP/2 in a task that the [`UnsentFrames`] can abort, which resets the
+/// stream.
 #[derive(Clone, Copy)]
 pub(super) struct StreamExecutor;
 
@@ -47,7 +49,8 @@ impl Progress {
         STREAM.try_with(Arc::clone).unwrap_or_default()
     }
 
-    /// Returns false if it is too late for that, because hyper has the last frame.
+    /// Resets the stream of the response. Returns false with HTTP/1, and if it is too late because
+    /// hyper has the last frame.
     fn reset_stream(&self) -> bool {
         let Some(task) = self.task.get().filter(|task| !task.is_finished()) else { return false };
         task.abort();
@@ -59,17 +62,17 @@ impl Progress {
 }
 
 /// A frame of a body. All of its memory is in use until its last chunk is dropped.
-pub(super) struct Parcel {
+pub(super) struct UnsentFrame {
     pub(super) share: Share,
     pub(super) progress: Arc<Progress>,
     /// Dropping it wakes a body that waits until this frame is written.
     pub(super) _on_drop: Option<oneshot::Sender<()>>,
 }
 
-/// A piece of a frame. It has no parcel if the frame need not be counted.
+/// A piece of a frame. `frame` is `None` if that is too small to be counted.
 pub(super) struct Chunk {
     pub(super) bytes: Bytes,
-    pub(super) parcel: Option<Arc<Parcel>>,
+    pub(super) frame: Option<Arc<UnsentFrame>>,
 }
 
 impl Buf for Chunk {
@@ -83,53 +86,58 @@ impl Buf for Chunk {
 
     fn advance(&mut self, count: usize) {
         self.bytes.advance(count);
-        if let Some(parcel) = &self.parcel {
-            parcel.progress.written.fetch_add(count, Relaxed);
+        if let Some(frame) = &self.frame {
+            frame.progress.written.fetch_add(count, Relaxed);
         }
     }
 }
 
-/// The parcels of a connection.
+/// The frames of a connection that are not completely written.
 #[derive(Default)]
-pub(super) struct Outbox(Mutex<Vec<Entry>>);
+pub(super) struct UnsentFrames(Mutex<Vec<Entry>>);
 
 struct Entry {
-    parcel: Weak<Parcel>,
-    stall: Standstill,
+    frame: Weak<UnsentFrame>,
+    stall: StallTimer,
 }
 
+/// The state of the responses of a connection.
 pub(super) enum Sending {
+    /// All counted frames are written.
     Done,
+    /// A frame waits for the caller to read.
     Waiting,
     /// A response has timed out, and has no stream that could be reset.
     Stuck,
 }
 
-impl Outbox {
-    pub(super) fn add(&self, parcel: Parcel) -> Arc<Parcel> {
-        let parcel = Arc::new(parcel);
+impl UnsentFrames {
+    pub(super) fn add(&self, frame: UnsentFrame) -> Arc<UnsentFrame> {
+        let frame = Arc::new(frame);
         let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        // Written frames are only removed when the list would grow, which keeps adding cheap.
         if entries.len() == entries.capacity() {
-            entries.retain(|entry| entry.parcel.strong_count() > 0);
+            entries.retain(|entry| entry.frame.strong_count() > 0);
         }
-        entries.push(Entry { parcel: Arc::downgrade(&parcel), stall: Standstill::default() });
-        parcel
+        entries.push(Entry { frame: Arc::downgrade(&frame), stall: StallTimer::default() });
+        frame
     }
 
     /// Resets the streams whose responses have made no progress for too long.
-    pub(super) fn sweep(&self, now: Instant, send_timeout: Duration) -> Sending {
+    pub(super) fn check_progress(&self, now: Instant, send_timeout: Duration) -> Sending {
         let mut sending = Sending::Done;
         for entry in &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
-            let Some(parcel) = entry.parcel.upgrade() else { continue };
+            let Some(frame) = entry.frame.upgrade() else { continue };
             sending = Sending::Waiting;
-            let timeout = if parcel.share.is_overdraft() {
+
+            let timeout = if frame.share.is_overdraft() {
                 send_timeout.min(OVERDRAFT_TIMEOUT)
             } else {
                 send_timeout
             };
-            if entry.stall.observe(parcel.progress.written.load(Relaxed), now) > timeout {
+            if entry.stall.observe(frame.progress.written.load(Relaxed), now) > timeout {
                 tracing::debug!("a caller does not read its response");
-                if !parcel.progress.reset_stream() {
+                if !frame.progress.reset_stream() {
                     return Sending::Stuck;
                 }
             }

@@ -3,14 +3,16 @@
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// The time counts from the first look that saw the present value, so it is never too long.
+/// The time counts from the first check that saw the present value, so a stall is never
+/// overestimated.
 #[derive(Default)]
-pub(super) struct Standstill {
+pub(super) struct StallTimer {
     value: usize,
     since: Option<Instant>,
 }
 
-impl Standstill {
+impl StallTimer {
+    /// Returns for how long the counter has had this value.
     pub(super) fn observe(&mut self, value: usize, now: Instant) -> Duration {
         if value != self.value {
             *self = Self { value, since: None };

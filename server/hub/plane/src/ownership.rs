@@ -186,10 +186,8 @@ fn values<'v>(object: &'v Value, schema: &Value) -> BTreeMap<Path, Option<&'v Va
                 continue;
             }
             _ => {
-                drop(fields.insert(
-                    path.clone(),
-                    (!value.is_object() && !has_keys(schema)).then_some(value),
-                ))
+                let scalar = (!value.is_object() && !has_keys(schema)).then_some(value);
+                fields.insert(path.clone(), scalar);
             }
         }
         for (name, member) in value.members() {

@@ -18,6 +18,47 @@ use crate::build::Build;
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
+/// The files from which a tool reads a contract: an OpenAPI document in YAML or JSON, or protos.
+///
+/// A path converts into it, for a document that needs nothing else.
+///
+/// ```
+/// let input = counterpart_build::DocumentInput::new("openapi.yaml").overlays(["fixes.yaml"]);
+/// ```
+#[derive(Debug, Clone)]
+pub struct DocumentInput {
+    path: PathBuf,
+    includes: Vec<PathBuf>,
+    overlays: Vec<PathBuf>,
+}
+
+impl DocumentInput {
+    /// Names the root document, a proto, or a folder of protos.
+    pub fn new(path: impl AsRef<Path>) -> Self {
+        Self { path: path.as_ref().to_owned(), includes: Vec::new(), overlays: Vec::new() }
+    }
+
+    /// Adds folders in which the imports of protos are looked for.
+    #[must_use]
+    pub fn includes(mut self, folders: impl IntoIterator<Item: AsRef<Path>>) -> Self {
+        self.includes.extend(folders.into_iter().map(|folder| folder.as_ref().to_owned()));
+        self
+    }
+
+    /// Adds files in the format OpenAPI Overlay, which are applied in their order.
+    #[must_use]
+    pub fn overlays(mut self, files: impl IntoIterator<Item: AsRef<Path>>) -> Self {
+        self.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
+        self
+    }
+}
+
+impl<P: AsRef<Path>> From<P> for DocumentInput {
+    fn from(path: P) -> Self {
+        Self::new(path)
+    }
+}
+
 /// An OpenAPI document with the model that a new crate has, for tools that serve or call its
 /// operations.
 #[derive(Debug)]
@@ -34,16 +75,7 @@ pub struct LoadedDocument {
 }
 
 impl LoadedDocument {
-    /// Reads a document with the files that it refers to, and applies the overlays in their order.
-    ///
-    /// # Errors
-    ///
-    /// The errors as text, if they leave no model.
-    pub fn read(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
-        Self::read_with_includes(path, &[], overlays, files)
-    }
-
-    /// Like [`read`](Self::read), with the include folders of protos.
+    /// Reads a document with the files that it refers to, and applies the overlays.
     ///
     /// Protos are read from the disk. Their document is that of their REST interface, with all
     /// forms of JSON that a server accepts.
@@ -51,12 +83,8 @@ impl LoadedDocument {
     /// # Errors
     ///
     /// The errors as text, if they leave no model.
-    pub fn read_with_includes(
-        path: &Path,
-        includes: &[PathBuf],
-        overlays: &[PathBuf],
-        files: &dyn Files,
-    ) -> Result<Self, String> {
+    pub fn open(input: &DocumentInput, files: &dyn Files) -> Result<Self, String> {
+        let DocumentInput { path, includes, overlays } = input;
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
@@ -79,7 +107,7 @@ impl LoadedDocument {
         )
     }
 
-    /// Like [`read`](Self::read), but never takes the path for that of protos, so it reads nothing
+    /// Like [`open`](Self::open), but never takes the path for that of protos, so it reads nothing
     /// except through `files`.
     ///
     /// # Errors

@@ -65,6 +65,7 @@ mod document;
 mod idempotent;
 mod kubernetes;
 mod language;
+mod legacy;
 mod manifest_text;
 mod own_types;
 mod ownership;
@@ -82,7 +83,6 @@ mod rest_document;
 mod rust_path;
 mod script;
 mod sdk;
-mod settings;
 mod shared_types;
 mod snapshot;
 mod usage;
@@ -103,7 +103,7 @@ pub use counterpart_progenitor::{
 };
 pub use counterpart_proto::{Include, Role};
 pub use diff::{Compared, Diff, Verdict};
-pub use document::LoadedDocument;
+pub use document::{DocumentInput, LoadedDocument};
 pub use language::Language;
 pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
@@ -111,12 +111,9 @@ pub use project::{Project, ProjectKind, projects};
 pub use prost::Prost;
 pub use publish::{Publication, publish};
 pub use published::published_versions;
-pub use script::compile;
-#[cfg(feature = "progenitor")]
-pub use settings::generate_progenitor_client;
-pub use settings::{
-    Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface,
-};
 pub use usage::UsageError;
 pub use version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};
+
+#[doc(hidden)]
+pub use legacy::*;

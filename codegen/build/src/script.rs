@@ -15,29 +15,19 @@ use crate::product::{Generation, Product};
 use crate::published::{published_folder, snapshot_folder};
 use crate::write;
 
-/// Generates modules from a contract into `OUT_DIR`, in a folder that is named after the input:
-/// those of `openapi.yaml` are in `openapi/`. Cargo runs the build script again when a file of the
-/// contract changes.
-///
-/// For OpenAPI this is the interface [`V1`](Interface::V1), which has no webhooks, and lets a
-/// caller pass whose scopes the authenticator does not report. New programs name the interface:
-///
-/// ```no_run
-/// use counterpart_build::{Build, Interface};
-///
-/// Build::new("openapi.yaml").interface(Interface::V2).compile();
-/// ```
-///
-/// # Panics
-///
-/// If the contract has errors, or `OUT_DIR` cannot be written to. Cargo then shows the diagnostics
-/// and fails the build.
-pub fn compile(document: impl AsRef<Path>) {
-    Build::new(document).compile();
-}
-
 impl Build {
-    /// Generates the modules, as [`compile`] does.
+    /// Generates modules from the contract into `OUT_DIR`, in a folder that is named after the
+    /// input: those of `openapi.yaml` are in `openapi/`. Cargo runs the build script again when a
+    /// file of the contract changes.
+    ///
+    /// Always name the [interface](Self::interface). The default for OpenAPI has no webhooks, and
+    /// lets a caller pass whose scopes the authenticator does not report.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Interface};
+    ///
+    /// Build::new("openapi.yaml").interface(Interface::V2).compile();
+    /// ```
     ///
     /// # Panics
     ///

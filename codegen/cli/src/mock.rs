@@ -104,8 +104,10 @@ fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
     match remote::load(&remote::Input { document, includes, overlays, credentials: None })? {
         Some(loaded) => counterpart_mock::Mock::from_loaded(loaded)
             .map_err(|errors| format!("the document is invalid\n{errors}")),
-        None => counterpart_mock::Mock::read_with_includes(document, includes, overlays)
-            .map_err(|errors| refusal(arguments, &errors)),
+        None => counterpart_mock::Mock::open(
+            counterpart_mock::DocumentInput::new(document).includes(includes).overlays(overlays),
+        )
+        .map_err(|errors| refusal(arguments, &errors)),
     }
 }
 

@@ -27,22 +27,12 @@ pub(crate) struct Resource<'m> {
 }
 
 /// All generated files, sorted by path. Of the options, only `layout`, `command` and `source` have
-/// an effect.
+/// an effect. `kubernetes` affects only the manifest.
 ///
 /// Before [`Interface::V2`], a kind has the earlier shapes if they can express it, and
 /// `diagnostics` gets a warning for what they lose. [`Layout::Modules`] never had these shapes, so
 /// **build scripts get those of `V2` with every interface**. The crate that includes the modules
 /// has to depend on `counterpart-kube`.
-pub fn emit(
-    model: &Model,
-    options: &Options,
-    interface: Interface,
-    diagnostics: &mut Diagnostics,
-) -> Vec<File> {
-    emit_for_version(model, options, interface, KubernetesVersion::default(), diagnostics)
-}
-
-/// Like [`emit`], with a choice of the version of Kubernetes. It affects only the manifest.
 pub fn emit_for_version(
     model: &Model,
     options: &Options,

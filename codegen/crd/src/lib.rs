@@ -5,7 +5,7 @@
 //! output, so that a program can install them. [`judge`] compares two versions of a model.
 //!
 //! ```
-//! use counterpart_crd::{Settings, definitions_at, emit, load};
+//! use counterpart_crd::{Settings, definitions_at, emit_for_version, load};
 //! use counterpart_diagnostic::{Diagnostics, Sources};
 //! use counterpart_emit::{Enums, Interface, Layout, Options, Sides};
 //!
@@ -21,7 +21,8 @@
 //!     source: "greetings.yaml".into(),
 //!     evolution: None,
 //! };
-//! let files = emit(&model, &options, Interface::V2, &mut diagnostics);
+//! let kubernetes = counterpart_crd::KubernetesVersion::default();
+//! let files = emit_for_version(&model, &options, Interface::V2, kubernetes, &mut diagnostics);
 //! assert!(files.iter().any(|file| file.text.contains("pub struct Greeting")));
 //! # Ok::<(), std::io::Error>(())
 //! ```
@@ -36,53 +37,18 @@ mod findings;
 mod input;
 mod kubernetes_version;
 mod layout;
+mod legacy;
 mod model;
 mod pattern;
 mod schema;
 mod v1;
 mod v2;
 
-use std::path::PathBuf;
-
-use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{Enums, File, Interface, Layout, Options, Package, Sides};
-
 pub use diff::{RULES, judge, object_contract};
 pub use input::{definitions_at, definitions_in, holds_definitions};
 pub use kubernetes_version::KubernetesVersion;
-pub use layout::{emit, emit_for_version};
+pub use layout::emit_for_version;
 pub use model::{Model, Settings, load};
 
-/// The definitions of a crate, and its surroundings.
-#[derive(Debug, Clone)]
-pub struct Request {
-    /// Files with definitions. They are in the same folder.
-    pub definitions: Vec<PathBuf>,
-    /// The name of the contract, and of the library if the package is published.
-    pub name: String,
-    /// The package to generate.
-    pub package: Package,
-    /// The folder in the headers of generated files: `contracts/hub/crds`.
-    pub shown: String,
-    /// The command that generates the files again.
-    pub command: String,
-}
-
-/// Generates a crate with [`Interface::V1`]. Returns no files if there is an error.
-pub fn generate(
-    request: &Request,
-    sources: &mut Sources,
-    diagnostics: &mut Diagnostics,
-) -> Vec<File> {
-    let settings = Settings { name: request.name.clone(), version: None };
-    let options = Options {
-        layout: Layout::Crate(request.package.clone()),
-        sides: Sides::Both,
-        enums: Enums::Closed,
-        command: request.command.clone(),
-        source: request.shown.clone(),
-        evolution: None,
-    };
-    let model = load(&request.definitions, &settings, sources, diagnostics);
-    model.map(|model| emit(&model, &options, Interface::V1, diagnostics)).unwrap_or_default()
-}
+#[doc(hidden)]
+pub use legacy::{Request, emit, generate};

@@ -13,13 +13,17 @@
 //! use counterpart_document::load::Workspace;
 //!
 //! let files = |_: &std::path::Path| Ok(b"info: { title: Pets }".to_vec());
-//! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-//! let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! let mut sources = Sources::default();
+//! let mut diagnostics = Diagnostics::default();
+//! let path = "openapi.yaml".as_ref();
+//! let workspace = Workspace::load_with_overlays(path, &[], &files, &mut sources, &mut diagnostics);
+//! let workspace = workspace.unwrap();
 //! assert_eq!(workspace.root().at("/info/title").unwrap().as_str(), Some("Pets"));
 //! ```
 //!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command
 //! `counterpart` or the library `counterpart-build`.
 
+mod legacy;
 pub mod load;
 pub mod resolve;

@@ -17,11 +17,6 @@ use crate::{
 };
 
 /// All generated files of a contract, sorted by path.
-pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
-    emit_with_settings(contract, options, &Settings::default())
-}
-
-/// Like [`emit`], with other settings than the default ones.
 pub fn emit_with_settings(
     contract: &Contract,
     options: &Options,
@@ -77,6 +72,8 @@ pub fn emit_with_settings(
 
 /// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`,
 /// and files in `types/` if there are very many. `header` is the sentence about their origin.
+/// Only crates from CRDs with the interface `v1` have such files.
+#[doc(hidden)]
 pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
     let around = types::Around {
         header,

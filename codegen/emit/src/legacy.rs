@@ -1,9 +1,10 @@
-//! The differences of [`Interface::Legacy`](crate::Interface::Legacy).
+//! The differences of [`Interface::Legacy`], and functions that have a successor.
 //!
-//! Its handlers return their error enum without `Failure`. For `?` to work, that enum has to
-//! convert from internal errors and from violated constraints, into the variants that the contract
-//! specifies for these faults.
+//! The handlers of that interface return their error enum without `Failure`. For `?` to work, that
+//! enum has to convert from internal errors and from violated constraints, into the variants that
+//! the contract specifies for these faults.
 
+use counterpart_diagnostic::Diagnostics;
 use counterpart_model::{
     Contract, Difference, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer,
     Presence, Problem, Shape, Status, Type, TypeId, ViolationForm,
@@ -12,6 +13,17 @@ use counterpart_model::{
 use crate::operations::problem::{detail_member, fields_of};
 use crate::scope::Scope;
 use crate::types::typed_value;
+use crate::{File, Interface, Options, Settings, emit_with_settings, rpc};
+
+#[doc(hidden)]
+pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
+    emit_with_settings(contract, options, &Settings::default())
+}
+
+#[doc(hidden)]
+pub fn emit_rpc(input: rpc::Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
+    rpc::emit_with_interface(input, Interface::default(), diagnostics)
+}
 
 /// The error type in the signature of a handler or an authenticator.
 pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {

@@ -1,18 +1,18 @@
 //! Generates Rust from the model.
 //!
-//! [`emit`] turns a contract into the files of a crate, [`page`] into a page of documentation.
-//! Generated code declares what the contract specifies, in macros of the runtime. The runtime
-//! decodes values, routes requests and sends responses.
+//! [`emit_with_settings`] turns a contract into the files of a crate, [`page`] into a page of
+//! documentation. Generated code declares what the contract specifies, in macros of the runtime.
+//! The runtime decodes values, routes requests and sends responses.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
 //! # let read_contract = |document: &str| {
 //! #     let files = |_: &std::path::Path| Ok(document.as_bytes().to_vec());
 //! #     let (mut sources, mut diagnostics) = Default::default();
-//! #     let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! #     let workspace = Workspace::load_with_overlays("openapi.yaml".as_ref(), &[], &files, &mut sources, &mut diagnostics).unwrap();
 //! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
 //! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
-//! #     counterpart_openapi::lower(&resolver, &settings).0.unwrap().contract
+//! #     counterpart_openapi::lower_with_options(&resolver, &settings, &Default::default()).0.unwrap().contract
 //! # };
 //! let document = "
 //! openapi: 3.1.0
@@ -61,7 +61,7 @@ mod version;
 mod webhooks;
 
 pub use client::unknown_idempotent_operations;
-pub use emit::{emit, emit_types, emit_with_settings};
+pub use emit::emit_with_settings;
 pub use example::example_request;
 pub use interface::Interface;
 pub use manifest::Manifest;
@@ -73,3 +73,6 @@ pub use own::{SchemaCrate, SharedTypes, refused_choices, shared_types};
 pub use page::page;
 pub use print::doc_comment;
 pub use sdk::HANDWRITTEN_MODULE;
+
+#[doc(hidden)]
+pub use {emit::emit_types, legacy::emit};

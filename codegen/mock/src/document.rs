@@ -3,10 +3,9 @@
 
 use std::collections::HashSet;
 use std::ops::Deref;
-use std::path::PathBuf;
 
 use counterpart::message::Format;
-use counterpart_build::LoadedDocument;
+use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::codes::{load, resolve};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity};
@@ -17,14 +16,6 @@ use counterpart_model::Origin;
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
 use crate::statics::Derived;
-
-/// The files from which a document is read.
-#[derive(Debug, Clone)]
-pub(crate) struct Input {
-    pub(crate) path: PathBuf,
-    pub(crate) includes: Vec<PathBuf>,
-    pub(crate) overlays: Vec<PathBuf>,
-}
 
 #[derive(Debug)]
 pub(crate) struct Document {
@@ -48,13 +39,8 @@ pub(crate) struct BrokenReference {
 
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
-    pub(crate) fn load(input: &Input, files: &dyn Files) -> Result<Self, String> {
-        Self::new(LoadedDocument::read_with_includes(
-            &input.path,
-            &input.includes,
-            &input.overlays,
-            files,
-        )?)
+    pub(crate) fn load(input: &DocumentInput, files: &dyn Files) -> Result<Self, String> {
+        Self::new(LoadedDocument::open(input, files)?)
     }
 
     pub(crate) fn new(loaded: LoadedDocument) -> Result<Self, String> {

@@ -6,7 +6,7 @@
 //! use counterpart_mock::{Mock, Server};
 //!
 //! # fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! let mock = Mock::read("openapi.yaml".as_ref())?;
+//! let mock = Mock::open("openapi.yaml")?;
 //! let listener = std::net::TcpListener::bind("127.0.0.1:4010")?;
 //! Server::new(mock).on_event(|event| eprintln!("{event}")).run(listener)?;
 //! # Ok(())
@@ -41,6 +41,7 @@ mod document;
 mod gaps;
 mod handler;
 mod hints;
+mod legacy;
 mod mock;
 mod pages;
 mod prefer;
@@ -54,6 +55,7 @@ mod visit;
 mod watch;
 
 pub use cors::AllowedOrigin;
+pub use counterpart_build::DocumentInput;
 pub use gaps::Gap;
 pub use mock::Mock;
 pub use server::{Event, Server};

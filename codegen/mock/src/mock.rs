@@ -1,7 +1,7 @@
 //! One version of a document as a service.
 
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -11,12 +11,12 @@ use axum::extract::OriginalUri;
 use counterpart::server::{
     Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Surface, Token,
 };
-use counterpart_build::LoadedDocument;
+use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
 use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
 
-use crate::document::{Document, Input};
+use crate::document::Document;
 use crate::gaps::{Gap, is_mocked};
 use crate::handler::MockHandler;
 use crate::hints;
@@ -50,7 +50,7 @@ pub struct Mock {
     /// The number of requests that have asked for new values.
     dynamic_requests: AtomicU64,
     /// The document and its overlays, with the state of all files when they were read.
-    pub(crate) source: Option<(Input, Stamps)>,
+    pub(crate) source: Option<(DocumentInput, Stamps)>,
 }
 
 /// The extension of a response for the log.
@@ -62,36 +62,15 @@ pub(crate) struct Outcome {
 }
 
 impl Mock {
-    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is
-    /// wrong with them.
-    pub fn read(path: &Path) -> Result<Self, String> {
-        Self::read_with_overlays(path, &[])
-    }
-
-    /// Like [`read`](Self::read), and applies files in the format OpenAPI Overlay, in their order.
-    pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<Self, String> {
-        Self::read_with_includes(path, &[], overlays)
-    }
-
-    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos,
-    /// whose REST interface is served.
-    pub fn read_with_includes(
-        path: &Path,
-        includes: &[PathBuf],
-        overlays: &[PathBuf],
-    ) -> Result<Self, String> {
-        Self::read_watched(&Input {
-            path: path.to_owned(),
-            includes: includes.to_vec(),
-            overlays: overlays.to_vec(),
-        })
-        .0
+    /// Reads a document with the files that it refers to, or protos, whose REST interface is
+    /// served. The error explains what is wrong with them.
+    pub fn open(input: impl Into<DocumentInput>) -> Result<Self, String> {
+        Self::read_watched(&input.into()).0
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let input =
-            Input { path: "openapi.yaml".into(), includes: Vec::new(), overlays: Vec::new() };
+        let input = DocumentInput::new("openapi.yaml");
         Document::load(&input, &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
     }
 
@@ -120,7 +99,7 @@ impl Mock {
 
     /// Also returns the files that were needed, since one of them has to change before an error
     /// disappears.
-    pub(crate) fn read_watched(input: &Input) -> (Result<Self, String>, Stamps) {
+    pub(crate) fn read_watched(input: &DocumentInput) -> (Result<Self, String>, Stamps) {
         let files = Watched::default();
         let document = Document::load(input, &files);
         let stamps = files.into_stamps();

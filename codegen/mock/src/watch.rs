@@ -11,8 +11,8 @@ use std::time::{Duration, SystemTime};
 
 use counterpart_document::load::{Disk, Files};
 
+use crate::DocumentInput;
 use crate::Mock;
-use crate::document::Input;
 
 const INTERVAL: Duration = Duration::from_millis(150);
 
@@ -65,7 +65,7 @@ impl Files for Watched {
 
 /// Reads the document again after each change, until the sender of `stop` is dropped.
 pub(crate) fn watch(
-    input: &Input,
+    input: &DocumentInput,
     mut loaded: Stamps,
     stop: &Receiver<()>,
     on_change: impl Fn(Result<Mock, String>),

@@ -10,10 +10,10 @@
 //! # let read_contract = |document: &str| {
 //! #     let files = |_: &std::path::Path| Ok(document.as_bytes().to_vec());
 //! #     let (mut sources, mut diagnostics) = Default::default();
-//! #     let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! #     let workspace = Workspace::load_with_overlays("openapi.yaml".as_ref(), &[], &files, &mut sources, &mut diagnostics).unwrap();
 //! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
 //! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
-//! #     counterpart_openapi::lower(&resolver, &settings).0.unwrap().contract
+//! #     counterpart_openapi::lower_with_options(&resolver, &settings, &Default::default()).0.unwrap().contract
 //! # };
 //! let document = "
 //! openapi: 3.1.0

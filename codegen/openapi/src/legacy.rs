@@ -1,8 +1,10 @@
-//! Earlier paths and options. See `docs/upgrading.md`.
+//! Earlier paths, functions and options. See `docs/upgrading.md`.
 
+use counterpart_diagnostic::Diagnostics;
+use counterpart_document::resolve::Resolver;
 use counterpart_model::Difference;
 
-use crate::Options;
+use crate::{Lowered, Options, Settings, lower_with_options};
 
 // These modules were a part of this crate.
 pub use counterpart_document::{load, resolve};
@@ -35,4 +37,12 @@ pub(crate) fn with_differences(options: &Options) -> Options {
         options.differences.extend([Difference::AllValidValues, Difference::CookieStyle]);
     }
     options
+}
+
+#[doc(hidden)]
+pub fn lower<'w>(
+    resolver: &'w Resolver<'w>,
+    settings: &Settings,
+) -> (Option<Lowered<'w>>, Diagnostics) {
+    lower_with_options(resolver, settings, &Options::default())
 }

@@ -1,13 +1,13 @@
 //! Converts OpenAPI 3.0 to 3.2 documents to the model of a contract.
 //!
-//! [`lower()`] reads schemas, parameters, responses and the rest into types that can be generated.
-//! A keyword that is not supported is reported, and never ignored silently.
+//! [`lower_with_options`] reads schemas, parameters, responses and the rest into types that can be
+//! generated. A keyword that is not supported is reported, and never ignored silently.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};
 //! use counterpart_document::load::{Version, Workspace};
 //! use counterpart_document::resolve::Resolver;
-//! use counterpart_openapi::{Settings, lower};
+//! use counterpart_openapi::{Options, Settings, lower_with_options};
 //!
 //! let document = "
 //! openapi: 3.1.0
@@ -15,12 +15,15 @@
 //! paths: { /pets: { delete: { operationId: removePets, responses: { '204': { description: Done. } } } } }
 //! ";
 //! let files = |_: &std::path::Path| Ok(document.as_bytes().to_vec());
-//! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-//! let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! let mut sources = Sources::default();
+//! let mut diagnostics = Diagnostics::default();
+//! let path = "openapi.yaml".as_ref();
+//! let workspace = Workspace::load_with_overlays(path, &[], &files, &mut sources, &mut diagnostics);
+//! let workspace = workspace.unwrap();
 //! let version = Version::of(workspace.root(), &mut diagnostics).unwrap();
 //! let settings = Settings { name: "pets".to_owned(), version: None };
 //! let resolver = Resolver::new(&workspace, version);
-//! let (lowered, _) = lower(&resolver, &settings);
+//! let (lowered, _) = lower_with_options(&resolver, &settings, &Options::default());
 //! assert_eq!(lowered.unwrap().contract.operations[0].names.method, "remove_pets");
 //! ```
 //!
@@ -37,10 +40,11 @@ pub use expand::expand;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
-pub use lower::{
-    Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns,
-};
+pub use lower::{Lowered, Options, Selection, Settings, lower_with_options};
 pub use remainder::remainder;
 
 #[doc(hidden)]
-pub use legacy::{load, resolve};
+pub use {
+    legacy::{load, lower, resolve},
+    lower::lower_with_patterns,
+};

@@ -1,13 +1,66 @@
 //! Runtime of the gRPC crates that Counterpart generates from protocol buffers.
 //!
-//! Most protos use the module [`standard`], which a generated crate exports as `grpc`.
-//!
-//! The items at the root serve strict services: those with the option `counterpart.v1.service`,
-//! whose errors have a message of the contract. They run handlers under a deadline, send errors in
-//! the contract's format, and check every response that a client receives. The examples below use
-//! the crate `plugin`, generated from such a contract.
+//! A generated crate exports the module [`standard`] as `grpc`, so programs do not have to depend
+//! on this crate themselves. It also has a module for each service. The examples use the crate
+//! `spicedb`, generated from the proto of an authorization server.
 //!
 //! # Implementing a service
+//!
+//! Implement `Handlers`, or `PartialHandlers` to serve only some methods. A request that violates
+//! the [rules](validation) of the proto never reaches a handler. `?` returns a declared error to
+//! the caller; any other error is logged, and becomes `INTERNAL`.
+//!
+//! ```no_run
+//! use spicedb::grpc::{self, Call, Failure};
+//! use spicedb::schema_service::{self, ReadSchemaError};
+//! use spicedb::types::authzed::api::v1::{ReadSchemaRequest, ReadSchemaResponse};
+//!
+//! struct SchemaFile;
+//!
+//! impl schema_service::PartialHandlers for SchemaFile {
+//!     async fn read_schema(
+//!         &self,
+//!         _: Call,
+//!         _: ReadSchemaRequest,
+//!     ) -> Result<ReadSchemaResponse, Failure<ReadSchemaError>> {
+//!         Ok(ReadSchemaResponse { text: std::fs::read_to_string("schema.zed")? })
+//!     }
+//! }
+//!
+//! # #[tokio::main]
+//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! let service = schema_service::service(SchemaFile);
+//! grpc::server().add_service(service).serve("127.0.0.1:50051".parse()?).await?;
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! # Calling a service
+//!
+//! A client takes a channel, or in a test the service itself:
+//!
+//! ```no_run
+//! use spicedb::grpc;
+//! use spicedb::schema_service::Client;
+//! use spicedb::types::authzed::api::v1::ReadSchemaRequest;
+//!
+//! # #[tokio::main]
+//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! let client = Client::new(grpc::connect("http://127.0.0.1:50051").await?);
+//! let response = client.read_schema(ReadSchemaRequest {}).await?;
+//! println!("{}", response.into_inner().text);
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! # Strict services
+//!
+//! The items at the root of this crate serve only services with the option
+//! `counterpart.v1.service`, whose errors have a message of the contract. They run handlers under a
+//! deadline, send errors in the contract's format, and check every response that a client receives.
+//! The examples below use the crate `plugin`, generated from such a contract.
+//!
+//! ## Implementing a strict service
 //!
 //! Implement the generated trait, and add the service to a [tonic] server:
 //!
@@ -42,7 +95,7 @@
 //! [`Call::cancelled`] completes, and the handler has ten seconds to clean up. A panic is logged
 //! without its message, and reported to the caller as `INTERNAL`.
 //!
-//! # Calling a service
+//! ## Calling a strict service
 //!
 //! ```
 //! use counterpart_grpc::{CallError, RetryPolicy};
@@ -69,7 +122,7 @@ mod bindings;
 mod compatibility;
 mod coverage;
 mod interruption;
-// Used by generated code; not covered by semantic versioning.
+// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
@@ -83,7 +136,7 @@ mod strict;
 mod timeout;
 pub mod validation;
 
-/// Used by the macros and by generated code; not covered by semantic versioning.
+/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod __private {
     pub use crate::bindings::Binding;

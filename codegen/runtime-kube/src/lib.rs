@@ -40,8 +40,9 @@
 //! | `cel` | the rules in CEL of a definition, wherever objects are checked |
 //! | `schemars` | `JsonSchema` for generated types, with the schema of the definition |
 //!
-//! The macros are the language of generated code, and may change with every version of the
-//! generator.
+//! A crate that a release has generated compiles with every later version of 0.1. The macros that
+//! it calls are hidden from this documentation; they are meant for the generator, not for your
+//! code.
 
 #![warn(missing_docs)]
 
@@ -78,7 +79,7 @@ pub use update::validate_update;
 pub use v1::{Incoming, Outgoing};
 pub use violation::{Violation, Violations};
 
-/// Used by the macros; not covered by semantic versioning.
+/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod __private {
     pub use crate::cel::Rules;

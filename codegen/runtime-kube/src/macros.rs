@@ -2,6 +2,7 @@
 //! take any name.
 
 /// Declares the struct of a kind. The documentation of the crate has an example.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! kind {
     ($(#[$meta:meta])* pub struct $name:ident { $($fields:tt)* }
@@ -102,6 +103,7 @@ macro_rules! kind {
 /// assert_eq!(port.unrecognized["name"], "web");
 /// # Ok::<(), serde_json::Error>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! structure {
     ($(#[$meta:meta])* pub struct $name:ident { $($fields:tt)* }) => {
@@ -125,6 +127,7 @@ macro_rules! structure {
 /// assert_eq!(serde_json::from_str::<Phase>(r#""new""#)?, Phase::Unrecognized("new".to_owned()));
 /// # Ok::<(), serde_json::Error>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! enumeration {
     ($(#[$meta:meta])* pub enum $name:ident { $($variant:ident = $value:literal,)* }) => {

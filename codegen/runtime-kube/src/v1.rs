@@ -77,6 +77,7 @@ impl<'a, S: Serialize, T: Serialize> Outgoing<'a, S, T> {
 /// assert!(error.to_string().contains("found `example.com/v1 Farewell`"));
 /// # Ok::<(), serde_json::Error>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! custom_resource {
     ($(#[$meta:meta])* pub struct $kind:ident: $group:literal $version:literal $plural:literal $scope:ident {

@@ -124,8 +124,8 @@ mod types;
 pub mod webhooks;
 
 pub use json::{
-    Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, Value, Violation,
-    ViolationKind, Writer, decode, decode_tolerantly, encode, encode_to_string,
+    Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, Violation, ViolationKind,
+    decode, decode_tolerantly, encode, encode_to_string,
 };
 pub use types::{Base64, Cursor, Date, DateTime, Duration, Time, Uri};
 pub use uuid::Uuid;

@@ -166,7 +166,13 @@ impl Export {
             self.copy(path)?;
             Disk.read(file, MAX_BYTES)
         };
-        Workspace::load(document, &read, &mut Sources::default(), &mut Diagnostics::default());
+        Workspace::load_with_overlays(
+            document,
+            &[],
+            &read,
+            &mut Sources::default(),
+            &mut Diagnostics::default(),
+        );
     }
 
     /// Copies all protos below a folder, since an import can be in any folder above its importer.

@@ -32,7 +32,13 @@ pub(super) fn lower(definition: &Definition, version: &KindVersion) -> Option<Co
         |path: &Path| Ok(if path.ends_with(ROOT) { &text } else { content }.as_bytes().to_vec());
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
-    let workspace = Workspace::load(Path::new(ROOT), &files, &mut sources, &mut diagnostics)?;
+    let workspace = Workspace::load_with_overlays(
+        Path::new(ROOT),
+        &[],
+        &files,
+        &mut sources,
+        &mut diagnostics,
+    )?;
     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
     let settings =
         counterpart_openapi::Settings { name: definition.kind.to_kebab_case(), version: None };

@@ -69,17 +69,9 @@ pub(crate) enum Lookup<'w> {
 impl Workspace {
     /// Reads a document and all files that it refers to. Returns `None` and adds an error if the
     /// root document is invalid.
-    pub fn load(
-        path: &Path,
-        files: &dyn Files,
-        sources: &mut Sources,
-        diagnostics: &mut Diagnostics,
-    ) -> Option<Self> {
-        Self::load_with_overlays(path, &[], files, sources, diagnostics)
-    }
-
-    /// Like [`load`](Self::load), and applies files in the format OpenAPI Overlay to the root
-    /// document, in order. Overlays see a Swagger 2.0 document before its conversion.
+    ///
+    /// `overlays` are files in the format OpenAPI Overlay, which are applied to the root document
+    /// in their order. They see a Swagger 2.0 document before its conversion.
     pub fn load_with_overlays(
         path: &Path,
         overlays: &[PathBuf],

@@ -8,8 +8,11 @@
 //!
 //! let text = "openapi: 3.1.0\ncomponents: { schemas: { A: { $ref: '#/components/schemas/B' }, B: { type: string } } }\n";
 //! let files = BTreeMap::from([(PathBuf::from("openapi.yaml"), text.as_bytes().to_vec())]);
-//! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-//! let workspace = Workspace::load(Path::new("openapi.yaml"), &files, &mut sources, &mut diagnostics).unwrap();
+//! let mut sources = Sources::default();
+//! let mut diagnostics = Diagnostics::default();
+//! let path = Path::new("openapi.yaml");
+//! let workspace = Workspace::load_with_overlays(path, &[], &files, &mut sources, &mut diagnostics);
+//! let workspace = workspace.unwrap();
 //! let resolver = Resolver::new(&workspace, Version::V3_1);
 //! let a = workspace.root().at("/components/schemas/A").unwrap();
 //! let resolved = resolver.follow(a, Position::Schema, &mut diagnostics).unwrap();

@@ -43,6 +43,9 @@ use crate::version::{self, Versioned};
 pub use page::page;
 pub use settings::{malformed_settings, unfitting_settings};
 
+#[doc(hidden)]
+pub use crate::legacy::emit_rpc as emit;
+
 /// The input of [`emit`].
 #[derive(Debug, Clone, Copy)]
 pub struct Input<'a> {
@@ -53,11 +56,6 @@ pub struct Input<'a> {
 }
 
 /// All generated files of a contract, sorted by path. Files that cannot be generated are reported.
-pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
-    emit_with_interface(input, Interface::default(), diagnostics)
-}
-
-/// Like [`emit`], with the shapes and names of an interface.
 pub fn emit_with_interface(
     input: Input<'_>,
     interface: Interface,

@@ -41,6 +41,9 @@ pub use selection::Selection;
 use service::Untagged;
 use std::collections::{HashMap, HashSet};
 
+#[doc(hidden)]
+pub use crate::legacy::lower;
+
 /// Properties of a contract that its documents do not contain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Settings {
@@ -108,18 +111,8 @@ pub struct Lowered<'w> {
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
 }
 
-/// Lowers the resolver's root document.
-///
-/// Operations that cannot be generated are skipped and reported. There is no contract at all if the
-/// root document is not an object.
-pub fn lower<'w>(
-    resolver: &'w Resolver<'w>,
-    settings: &Settings,
-) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_with_options(resolver, settings, &Options::default())
-}
-
-/// Like [`lower`], with options.
+/// Lowers a document to the model. What cannot be lowered is reported and skipped. There is no
+/// result only if the root document is not an object.
 pub fn lower_with_options<'w>(
     resolver: &'w Resolver<'w>,
     settings: &Settings,
@@ -129,7 +122,8 @@ pub fn lower_with_options<'w>(
     lower_document(Lowering::new(resolver, Patterns::new(&options), options), settings)
 }
 
-/// Like [`lower`], for a document whose patterns have another syntax than ECMA-262.
+/// Lowers the schemas of CRDs for the interface `v1`, whose patterns have the syntax of Go.
+#[doc(hidden)]
 pub fn lower_with_patterns<'w>(
     resolver: &'w Resolver<'w>,
     settings: &Settings,

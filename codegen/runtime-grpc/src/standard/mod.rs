@@ -46,7 +46,7 @@ pub use self::server::{
 #[cfg(feature = "rest")]
 pub use crate::rest;
 
-/// Used by the macros and by generated code; not covered by semantic versioning.
+/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod __private {
     pub use tonic::codegen::http::Uri;

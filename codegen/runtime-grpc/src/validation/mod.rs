@@ -42,7 +42,7 @@ mod well_known;
 
 pub use violations::{Violation, Violations};
 
-/// Used by generated code; not covered by semantic versioning.
+/// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod prelude {
     pub use prost_types::field_descriptor_proto::Type;

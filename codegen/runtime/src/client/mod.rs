@@ -1,4 +1,23 @@
 //! The client: building requests, sending them, and decoding responses.
+//!
+//! A generated crate has a `Client` with a method for each operation. It sends over a
+//! [`Transport`], has [`ClientOptions`], and returns a [`CallFuture`]. Lists have a [`Pager`].
+
+// How the files fit together, in the order of a call:
+//
+// - This file has the part of the client that generated clients wrap. It encodes the request, and
+//   `outgoing.rs` converts that to HTTP.
+// - `call_future.rs` is what the caller awaits; `detailed.rs` is the same with the whole response.
+// - `send.rs` is the loop of attempts. It adds credentials (`credential.rs`, and `renewal.rs` for
+//   tokens from `token_source.rs` or `oauth2/`). `retry.rs` decides about another attempt and its
+//   delay, by the settings of `repetition.rs`.
+// - `exchange.rs` is one attempt, over a `transport.rs`: `reqwest/`, `plain_http.rs`,
+//   `in_process.rs` or `test_double.rs`.
+// - `incoming.rs` matches the response with those of the contract, and `closest.rs` does so for a
+//   tolerant client. A failure is an `error.rs`, and `verdict.rs` says what it means for the
+//   caller.
+//
+// `paging/` and `wait.rs` make several such calls.
 
 mod call_future;
 mod closest;
@@ -50,11 +69,9 @@ pub use call_future::CallFuture;
 pub use credential::{Credential, OAuth2Flows};
 pub use detailed::{DetailedError, DetailedFuture, Reply};
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
-pub use options::{ClientOptions, RetryPolicy, Tolerance};
+pub use options::{ClientOptions, Tolerance};
 pub use pages::Pages;
-pub use paging::{
-    Page, PageError, PageErrorKind, PageInput, PageStream, Pager, Paging, PagingError,
-};
+pub use paging::{Page, PageError, PageErrorKind, PageStream, Pager, PagingError};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
 pub use repetition::{IdempotencyKeys, Repetition};
@@ -64,6 +81,10 @@ pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
 pub use verdict::Verdict;
 pub use wait::{Polling, WaitFuture, WaitOutcome};
+
+// Only generated code uses these.
+#[doc(hidden)]
+pub use paging::{PageInput, Paging};
 
 #[doc(hidden)]
 pub use crate::legacy::client::*;
@@ -98,6 +119,7 @@ struct Inner {
 
 /// The part that all generated clients share. A generated client wraps it and adds a method for
 /// each operation.
+#[doc(hidden)]
 #[derive(Clone)]
 pub struct Client(Arc<Inner>);
 

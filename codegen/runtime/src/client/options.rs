@@ -1,5 +1,6 @@
 //! Settings of a client that the contract does not specify.
 
+use super::RetryPolicy;
 use super::repetition::Repetition;
 use crate::message::show::HeaderNames;
 use std::fmt;
@@ -26,13 +27,12 @@ pub struct ClientOptions {
     pub validates_requests: bool,
     /// The treatment of responses that depart from the contract.
     pub tolerance: Tolerance,
-    /// Whether to retry calls whose problem allows it, and those that `repetition` or
-    /// `retry_policy` covers.
+    /// Whether to retry calls whose problem allows it, and those that `repetition` covers.
     pub retries: bool,
-    /// Repeats calls after temporary failures. Default: `None`. If it is set, `retry_policy` has no
-    /// effect.
+    /// Repeats calls after temporary failures. Default: `None`.
     pub repetition: Option<Repetition>,
-    /// Retries of idempotent calls after temporary failures; none if `None`, which is the default.
+    /// The predecessor of `repetition`. It has no effect if that is set.
+    #[doc(hidden)]
     pub retry_policy: Option<RetryPolicy>,
     /// The longest delay before a retry. If the server asks for more, the call fails instead.
     pub longest_delay: Duration,
@@ -110,34 +110,4 @@ pub enum Tolerance {
     /// Values that an enumeration does not list need open enumerations, which `--tolerant`
     /// generates. New variants of unions also need the interface `v3`.
     Tolerant,
-}
-
-/// Retries of idempotent calls after temporary failures: a broken connection, a timeout, or a
-/// response with the status 408, 429, 502, 503 or 504.
-///
-/// Idempotent are `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` and `TRACE`, any request with the
-/// header field `Idempotency-Key`, and calls that are declared idempotent. Problems for which the
-/// contract defines a retry policy follow that one. A [`Repetition`] covers more calls, and has a
-/// budget and a deadline.
-///
-/// ```
-/// use counterpart::client::{ClientOptions, RetryPolicy};
-///
-/// let mut options = ClientOptions::default();
-/// options.retry_policy = Some(RetryPolicy { max_attempts: 5, ..RetryPolicy::default() });
-/// ```
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct RetryPolicy {
-    /// The maximum number of attempts, including the first one. Default: 3.
-    pub max_attempts: u32,
-    /// The longest delay before the second attempt, doubled for each further one. The delay is
-    /// chosen at random up to this limit, so that clients do not return all at once. `Retry-After`
-    /// takes precedence. Default: 200 ms.
-    pub first_delay: Duration,
-}
-
-impl Default for RetryPolicy {
-    fn default() -> Self {
-        Self { max_attempts: 3, first_delay: Duration::from_millis(200) }
-    }
 }

@@ -1,8 +1,9 @@
 //! The delay before a retry, which the contract allows for a problem, or the options after a
 //! temporary failure.
 
+use super::RetryPolicy;
 use super::incoming::Incoming;
-use super::options::{ClientOptions, RetryPolicy};
+use super::options::ClientOptions;
 use super::repetition::Repetition;
 use super::send::{Outcome, head};
 use super::verdict::{History, Prospect};

@@ -5,6 +5,8 @@ use crate::client::{WaitError, WaitFuture, WaitOutcome};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
+pub use super::retry_policy::RetryPolicy;
+
 #[doc(hidden)]
 #[deprecated = "use `CallFuture`"]
 pub type Pending<'c, R, E> = client::CallFuture<'c, R, E>;

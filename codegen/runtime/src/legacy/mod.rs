@@ -12,6 +12,8 @@ pub(crate) mod message;
 
 #[cfg(feature = "client")]
 pub(crate) mod client;
+#[cfg(feature = "client")]
+mod retry_policy;
 
 #[cfg(feature = "server")]
 pub(crate) mod server;

@@ -158,8 +158,8 @@ pub enum Reject {
 /// Decodes a message in order to find its violations.
 pub type Precheck = fn(&mut Reader<'_>);
 
-/// The description of an operation. Indexes refer to [`Surface::responses`] and
-/// [`Surface::schemes`].
+/// The description of an operation.
+// The indexes in its hidden fields refer to `responses` and `schemes` of the `Surface`.
 #[derive(Debug, Clone, Copy)]
 pub struct Operation {
     /// The operation id, such as `PatchProviderBundle`.
@@ -167,37 +167,51 @@ pub struct Operation {
     /// The tag.
     pub service: &'static str,
     /// The request.
+    #[doc(hidden)]
     pub request: &'static RequestSpec,
     /// The successful responses.
+    #[doc(hidden)]
     pub responses: &'static [ResponseSpec],
     /// Decodes a request without keeping it.
+    #[doc(hidden)]
     pub precheck: Precheck,
     /// The response for each fault.
+    #[doc(hidden)]
     pub faults: &'static [(Fault, usize)],
     /// The response for each invalid parameter; `*` stands for all others.
+    #[doc(hidden)]
     pub parameters: &'static [(&'static str, usize)],
     /// The alternatives of `security`, each with its schemes and their scopes.
+    #[doc(hidden)]
     pub security: &'static [&'static [(usize, &'static [&'static str])]],
     /// The maximum size of the body in bytes.
     pub body_limit: Option<u64>,
     /// The permission that the caller needs.
+    #[doc(hidden)]
     pub gate: Option<GateRule>,
     /// The permission that decides which rows the caller sees.
+    #[doc(hidden)]
     pub rows: Option<RowsRule>,
     /// The cursor of a paged operation.
+    #[doc(hidden)]
     pub cursor: Option<CursorRule>,
     /// The audit entry that the operation requires.
+    #[doc(hidden)]
     pub audit: Option<AuditRule>,
     /// The event that the operation produces.
+    #[doc(hidden)]
     pub event: Option<EventRule>,
     /// The response for each rule that rejects bodies.
+    #[doc(hidden)]
     pub reject: &'static [(Reject, usize)],
     /// The status and code of each coded problem.
+    #[doc(hidden)]
     pub problems: &'static [(u16, &'static str)],
 }
 
 impl Operation {
     /// An operation without policies.
+    #[doc(hidden)]
     pub const fn of<Q: Request + Read, R: Response>() -> Self {
         Self {
             id: "",
@@ -272,12 +286,16 @@ pub struct Surface {
     /// The version of the contract.
     pub version: &'static str,
     /// The order in which every request is checked.
+    #[doc(hidden)]
     pub phases: &'static [Phase],
     /// The security schemes.
+    #[doc(hidden)]
     pub schemes: &'static [Scheme],
     /// The error responses that are sent without a handler.
+    #[doc(hidden)]
     pub responses: &'static [PreparedResponse],
     /// The response for each error outside any operation, as an index of `responses`.
+    #[doc(hidden)]
     pub service_errors: &'static [(ServiceError, usize)],
     /// The operations.
     pub operations: &'static [Operation],

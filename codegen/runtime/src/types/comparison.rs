@@ -37,6 +37,7 @@ fn hash_value(value: Value<'_>, mut state: &mut dyn Hasher) {
 }
 
 /// Implements `Hash` for types whose `PartialEq` compares their JSON.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! hash_by_json {
     ($($name:ty),* $(,)?) => { $(
@@ -48,6 +49,7 @@ macro_rules! hash_by_json {
 
 /// Implements `Eq` for types whose `PartialEq` compares their JSON, in which even NaN equals
 /// itself.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! eq_by_json {
     ($($name:ty),* $(,)?) => { $(impl ::std::cmp::Eq for $name {})* };
@@ -55,6 +57,7 @@ macro_rules! eq_by_json {
 
 /// Orders enumerations of integers by their numbers. The derive would follow the order of the
 /// contract.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! ord_by_number {
     ($($name:ty),* $(,)?) => { $(

@@ -212,6 +212,7 @@ fn number<S: Serializer>(digits: &str, serializer: S) -> Result<S::Ok, S::Error>
 /// assert_eq!(serde_json::from_str::<Point>("[7]").unwrap_err().to_string(), "must be an object");
 /// # Ok::<(), serde_json::Error>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! serde_bridge {
     ($($name:ty),* $(,)?) => { $(
@@ -229,6 +230,7 @@ macro_rules! serde_bridge {
 }
 
 /// Implements `Serialize` for coded problems, which writes their bodies.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! serialize_problems {
     ($($name:ty),* $(,)?) => { $(
@@ -241,6 +243,7 @@ macro_rules! serialize_problems {
 }
 
 /// Implements `Deserialize` for coded problems without a required header field.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! deserialize_problems {
     ($($name:ty),* $(,)?) => { $(

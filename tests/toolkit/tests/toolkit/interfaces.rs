@@ -19,7 +19,10 @@ fn listed(page: &str, interface: Interface) -> BTreeSet<String> {
     let heading = format!("## `{interface:?}`").to_lowercase();
     let section = page.lines().skip_while(|line| *line != heading).skip(1);
     let rows = section.take_while(|line| !line.starts_with("## "));
-    rows.filter_map(|row| row.strip_prefix("| ")?.split(" | ").next()).skip(1).map(letters).collect()
+    rows.filter_map(|row| row.strip_prefix("| ")?.split(" | ").next())
+        .skip(1)
+        .map(letters)
+        .collect()
 }
 
 #[test]

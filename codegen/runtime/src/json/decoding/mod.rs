@@ -27,7 +27,7 @@ use crate::json::tape::Scanned;
 use crate::json::{DecodeError, Invalid, SyntaxError, Tape, Value, error_text};
 use std::collections::BTreeMap;
 
-/// A type that can be decoded from JSON.
+/// A type that [`decode`] can read from JSON. All generated types are.
 pub trait Decode: Sized {
     /// Decodes the value; `None` if a violation was recorded.
     fn decode(value: Value<'_>) -> Option<Self>;

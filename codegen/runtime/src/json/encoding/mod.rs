@@ -7,7 +7,7 @@ use crate::json::{Json, Kind, Pin, Tape, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A type that can be encoded as JSON.
+/// A type that [`encode`] can write as JSON. All generated types are.
 pub trait Encode {
     /// Writes the value without white space.
     fn encode(&self, w: &mut Writer);

@@ -1,6 +1,7 @@
 //! The macro for content with several media types.
 
 /// Declares an enum with a variant for each media type.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! bodies {
     ($(#[$meta:meta])* pub enum $name:ident {

@@ -50,6 +50,7 @@ macro_rules! __inline_without_server {
 
 /// Lets handlers use `?` for types that are the body of a problem.
 #[cfg(feature = "server")]
+#[doc(hidden)]
 #[macro_export]
 macro_rules! problem_bodies {
     ($($name:ty),* $(,)?) => {

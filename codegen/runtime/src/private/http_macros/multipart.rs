@@ -1,6 +1,7 @@
 //! The macro for multipart bodies.
 
 /// Declares a struct with a field for each part.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! multipart {
     ($(#[$meta:meta])* pub struct $name:ident {

@@ -1,6 +1,7 @@
 //! The macro for permissions.
 
 /// Declares a module with a marker type for each permission on a type of object.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! permissions {
     ($($(#[$meta:meta])* pub mod $module:ident = $object:literal {

@@ -4,6 +4,7 @@
 ///
 /// `shows` names the field that `Display` includes. `says` does so too, and adds a constructor that
 /// takes only this field.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! problem {
     ($(#[$meta:meta])* pub struct $name:ident : $status:literal $wire_code:literal $media:literal $(says $says:ident)? $(shows $shows:ident)?

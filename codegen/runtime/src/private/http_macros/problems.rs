@@ -5,6 +5,7 @@
 ///
 /// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are
 /// the body of a single variant, into which they convert.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! problems {
     ($(#[$meta:meta])* pub enum $name:ident $(by $discriminator:literal)? {

@@ -16,6 +16,7 @@
 ///     new(kind: String);
 /// }
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! request {
     ($(#[$meta:meta])* pub struct $name:ident : $method:ident $path:literal $(at $server:literal)? $(except [$($rival:literal),* $(,)?])? $([$([$($scheme:literal),* $(,)?]),* $(,)?])? {

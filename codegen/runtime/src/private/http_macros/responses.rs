@@ -4,6 +4,7 @@
 ///
 /// `inner` adds the method `into_inner`. It names each variant and the field with its body, and the
 /// type once: `inner Ok(0: Pet) | Created(body);`.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! responses {
     ($(#[$meta:meta])* pub enum $name:ident {
@@ -73,6 +74,7 @@ macro_rules! responses {
 }
 
 /// Declares the enum for the response of a pass-through operation.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! passed_response {
     ($(#[$meta:meta])* pub enum $name:ident;) => {

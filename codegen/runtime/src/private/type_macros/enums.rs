@@ -18,6 +18,7 @@
 /// assert_eq!("removed".parse(), Ok(Action::Removed));
 /// assert_eq!(Action::Created.as_str(), "created");
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! string_enum {
     ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $wire:literal,)* }) => {
@@ -68,6 +69,7 @@ macro_rules! string_enum {
 /// }
 /// assert_eq!(counterpart::decode(b"10"), Ok(Level::High));
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! integer_enum {
     ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $number:literal,)* }) => {
@@ -127,6 +129,7 @@ macro_rules! integer_enum {
 /// }
 /// assert_eq!("tall".parse(), Ok(Size::Other("tall".into())));
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! open_string_enum {
     ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? { $($variants:tt)* }) => {
@@ -191,6 +194,7 @@ macro_rules! open_string_enum {
 /// }
 /// assert_eq!(Level::Unrecognized(7).as_i64(), 7);
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! open_integer_enum {
     ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? {
@@ -250,6 +254,7 @@ macro_rules! open_integer_enum {
 /// }
 /// assert_eq!(counterpart::decode(b"3.0"), Ok(Retry::Thrice));
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! literal_enum {
     ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $json:literal,)* }) => {

@@ -18,6 +18,7 @@
 /// assert_eq!(counterpart::encode(&Progress::Page(7)), br#"{"event":"page","data":7}"#);
 /// assert_eq!(counterpart::decode(br#"{"event":"log","data":"7"}"#), Ok(Progress::Log("7".to_owned())));
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! named_events {
     ($(#[$meta:meta])* pub enum $name:ident $(or $other:ident)? {

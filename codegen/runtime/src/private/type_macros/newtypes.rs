@@ -11,6 +11,7 @@
 /// assert_eq!(Percent::new(7).map(Percent::into_inner), Ok(7));
 /// assert_eq!(Percent::new(101).unwrap_err().to_string(), "must be an integer from 0 to 100");
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! newtype {
     ($(#[$meta:meta])* pub struct $name:ident($type:ty $(as $view:ty)?) = $read:ident $(($($arg:expr),* $(,)?))?
@@ -64,6 +65,7 @@ macro_rules! newtype {
 /// assert_eq!(ResourceName::new("shop").unwrap().as_str(), "shop");
 /// assert_eq!(ResourceName::new("").unwrap_err().to_string(), "must hold from 1 to 64 characters");
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! text_type {
     ($(#[$meta:meta])* pub struct $name:ident = $read:ident $(($($arg:expr),* $(,)?))?

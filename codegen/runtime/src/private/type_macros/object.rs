@@ -18,6 +18,7 @@
 /// assert_eq!(source, GitSource::new("https://git.example".to_owned()));
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! object {
     ($(#[$meta:meta])* pub struct $name:ident, $end:ident
@@ -80,6 +81,7 @@ macro_rules! object {
 /// assert_eq!(counterpart::encode(&place), b"[13.4,52.5]");
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! tuple {
     ($(#[$meta:meta])* pub struct $name:ident, $end:ident $(where [$($rule:tt)*])? {

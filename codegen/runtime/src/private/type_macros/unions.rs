@@ -31,6 +31,7 @@
 /// assert_eq!(counterpart::encode(&source), br#"{"kind":"archive","size":7}"#);
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! tagged_union {
     ($(#[$meta:meta])* pub enum $name:ident by $tag:literal $(else $other:ident)? $(where [$($rule:tt)*])? {
@@ -150,6 +151,7 @@ macro_rules! __write_variant_value {
 /// assert_eq!(counterpart::decode::<Id>(b"7")?, Id::Number(7));
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! untagged_union {
     ($(#[$meta:meta])* pub enum $name:ident $how:ident $(by($selector:expr $(,)?))? $(or $several:ident)? $(else $other:ident)? $(where [$($rule:tt)*])? {

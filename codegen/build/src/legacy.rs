@@ -1,10 +1,13 @@
-//! Functions for one language each. They only translate their arguments to a [`Build`].
+//! The ways of calling the generator that came before [`Build`]. They only translate their
+//! arguments. See `docs/upgrading.md`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use counterpart_document::load::Files;
 use counterpart_emit::{Enums, Interface, Layout, Sides};
 
 use crate::build::Build;
+use crate::document::{DocumentInput, LoadedDocument};
 use crate::language::Language;
 use crate::product::{Product, Stage};
 use crate::project::Project;
@@ -95,6 +98,28 @@ pub fn generate_proto_with_interface(
 ) -> Product {
     let build = Build::from(project).shown(format!("contracts/{}", project.name)).command(command);
     Language::Proto.run(&build.interface(interface), &mut |_| ()).into_product()
+}
+
+/// Generates modules from a contract into `OUT_DIR`, with the default interface.
+pub fn compile(document: impl AsRef<Path>) {
+    Build::new(document).compile();
+}
+
+impl LoadedDocument {
+    #[doc(hidden)]
+    pub fn read(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
+        Self::read_with_includes(path, &[], overlays, files)
+    }
+
+    #[doc(hidden)]
+    pub fn read_with_includes(
+        path: &Path,
+        includes: &[PathBuf],
+        overlays: &[PathBuf],
+        files: &dyn Files,
+    ) -> Result<Self, String> {
+        Self::open(&DocumentInput::new(path).includes(includes).overlays(overlays), files)
+    }
 }
 
 fn build(settings: &Settings) -> Build {

@@ -1,18 +1,20 @@
 //! Documentation comments: Markdown from the contract, made safe for rustdoc and wrapped.
 
-mod blocks;
-mod doctests;
-mod inline;
+mod escape;
+mod line;
+mod markdown;
+mod preformatted;
 
 use counterpart_model::Docs;
 
-use self::blocks::Block;
+use self::line::Line;
 use super::WIDTH;
 
 /// A documentation comment.
 #[derive(Debug, Default, Clone)]
 pub(crate) struct Paragraphs {
-    blocks: Vec<Block>,
+    /// Each part follows an empty line.
+    parts: Vec<Vec<Line>>,
 }
 
 impl Paragraphs {
@@ -56,9 +58,9 @@ impl Paragraphs {
     /// `` `404 Not Found`: No such pet. ``
     pub(crate) fn labelled(lead: &str, docs: &Docs) -> Self {
         let mut paragraphs = Self::of(docs);
-        match paragraphs.blocks.first_mut() {
-            Some(first) if first.is_prose() => {
-                first.prepend(&format!("{}: ", one_line(lead)));
+        match paragraphs.parts.first_mut().and_then(|part| part.first_mut()) {
+            Some(Line::Prose { text, margin }) if margin.is_empty() => {
+                text.insert_str(0, &format!("{}: ", one_line(lead)));
                 paragraphs
             }
             _ => Self::sentence(lead).and_docs(docs),
@@ -68,14 +70,14 @@ impl Paragraphs {
     /// Appends documentation from the contract.
     #[must_use]
     pub(crate) fn and_docs(mut self, docs: &Docs) -> Self {
-        self.blocks.append(&mut Self::of(docs).blocks);
+        self.parts.append(&mut Self::of(docs).parts);
         self
     }
 
     /// Appends a line that is not wrapped.
     #[must_use]
     pub(crate) fn and_line(mut self, line: impl Into<String>) -> Self {
-        self.blocks.push(Block::verbatim(one_line(&line.into())));
+        self.parts.push(vec![Line::Verbatim(one_line(&line.into()))]);
         self
     }
 
@@ -83,35 +85,35 @@ impl Paragraphs {
     #[must_use]
     pub(crate) fn and(mut self, text: impl Into<String>) -> Self {
         // Sentences of the generator quote names from the contract.
-        self.blocks.push(Block::prose(inline::clean(&text.into())));
+        self.parts.push(vec![Line::prose(escape::clean(&text.into()))]);
         self
     }
 
     fn is_empty(&self) -> bool {
-        self.blocks.is_empty()
+        self.parts.is_empty()
     }
 
     fn markdown(&mut self, text: &str) {
-        self.blocks.extend(blocks::parse(text));
+        self.parts.extend(Some(markdown::lines(text)).filter(|lines| !lines.is_empty()));
     }
 
     /// Wraps the comment for code at this indentation. The lines are without slashes.
     pub(crate) fn lines(&self, column: usize) -> Vec<String> {
         let width = WIDTH.saturating_sub(column + 4).max(40);
         let mut lines: Vec<String> = Vec::new();
-        for block in &self.blocks {
-            if !lines.is_empty() && !block.is_tight() {
+        for part in &self.parts {
+            if !lines.is_empty() {
                 lines.push(String::new());
             }
-            block.lines(width, &mut lines);
+            part.iter().for_each(|line| line.wrap(width, &mut lines));
         }
-        doctests::without_tests(lines)
+        preformatted::if_unsafe(lines)
     }
 }
 
 /// Text that can be in a comment of one line.
 pub(crate) fn one_line(text: &str) -> String {
-    inline::clean(text).replace('\n', " ")
+    escape::clean(text).replace('\n', " ")
 }
 
 #[cfg(test)]
@@ -147,10 +149,86 @@ mod tests {
 
     #[test]
     fn code_in_quotations_and_lists_is_no_test() {
-        assert_eq!(check("> ~~~\n> run()"), "```text\n> ~~~\n> run()\n```");
-        assert_eq!(check("> ```\n> run()\n> ```"), "````text\n> ```\n> run()\n> ```\n````");
-        assert_eq!(check("- a\n\n        run()"), "```text\n- a\n\n        run()\n```");
+        assert_eq!(check("> ~~~\n> run()"), "> ```text\n> run()\n> ```");
+        assert_eq!(check("> ```\n> run()\n> ```"), "> ```text\n> run()\n> ```");
+        assert_eq!(check("- a\n\n      run()"), "- a\n\n  ```text\n  run()\n  ```");
         assert_eq!(check("- a\n  - b\n    - c"), "- a\n  - b\n    - c");
+    }
+
+    #[test]
+    fn further_lines_stay_in_their_item_or_quotation() {
+        assert_eq!(check("> a\nb"), "> a\n> b");
+        assert_eq!(check("1. a\nb"), "1. a\n   b");
+    }
+
+    #[test]
+    fn backticks_that_are_no_code_span_hide_no_tag() {
+        assert_eq!(check("Paste `a\n<script>b` here."), "Paste `a <script>b` here.");
+        assert_eq!(
+            check("| a | b |\n|-|-|\n| `c | <b>` |"),
+            "| a | b |\n|-|-|\n| \\`c | \\<b>\\` |"
+        );
+        assert_eq!(
+            Paragraphs::sentence("Tag `a` <b> `c`.").lines(0),
+            ["```text", "Tag `a` <b> `c`.", "```"]
+        );
+    }
+
+    #[test]
+    fn random_markdown_keeps_its_words_and_gets_no_tag_test_or_link_to_an_item() {
+        use pulldown_cmark::{BrokenLink, CodeBlockKind, Event, Parser, Tag};
+
+        const PIECES: [&str; 24] = [
+            "Q",
+            "Q",
+            " Q ",
+            "é",
+            " ",
+            "    ",
+            "\n",
+            "\n",
+            "\n\n",
+            "- ",
+            "1. ",
+            "> ",
+            "# ",
+            "`é",
+            "\n```\n",
+            "\\",
+            "*",
+            "<b>",
+            "[",
+            "]",
+            "](https://a.b)",
+            "https://a.b",
+            "|",
+            "\n|-|\n",
+        ];
+        let mut state = 1_usize;
+        let mut piece = || {
+            state = state.wrapping_mul(1_103_515_245).wrapping_add(12_345);
+            PIECES[(state >> 16) % PIECES.len()]
+        };
+        for _ in 0..1_000 {
+            let text: String = (0..16).map(|_| piece()).collect();
+            let comment = check(&text);
+            assert_eq!(comment.matches('Q').count(), text.matches('Q').count(), "{text:?}");
+
+            let refuse =
+                |_: BrokenLink<'_>| panic!("a link to an item in {comment:?}, from {text:?}");
+            for event in
+                Parser::new_with_broken_link_callback(&comment, preformatted::OPTIONS, Some(refuse))
+            {
+                let is_safe = match event {
+                    Event::Start(Tag::CodeBlock(kind)) => {
+                        kind == CodeBlockKind::Fenced("text".into())
+                    }
+                    Event::Html(_) | Event::InlineHtml(_) => false,
+                    _ => true,
+                };
+                assert!(is_safe, "{comment:?}, from {text:?}");
+            }
+        }
     }
 
     #[test]

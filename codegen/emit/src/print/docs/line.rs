@@ -1,0 +1,53 @@
+//! The lines of a comment, and their wrapping.
+
+#[derive(Debug, Clone)]
+pub(super) enum Line {
+    /// Text that may be wrapped. Further lines begin with `margin`, which keeps them in their list
+    /// item or quotation.
+    Prose {
+        text: String,
+        margin: String,
+    },
+    Verbatim(String),
+}
+
+impl Line {
+    pub(super) fn prose(text: String) -> Self {
+        Self::Prose { text, margin: String::new() }
+    }
+
+    /// Appends the wrapped line. It is never broken before a word that would begin a new block.
+    pub(super) fn wrap(&self, width: usize, out: &mut Vec<String>) {
+        let (text, margin) = match self {
+            Self::Prose { text, margin } => (text, margin),
+            Self::Verbatim(line) => return out.push(line.clone()),
+        };
+
+        // The markers of a list item keep their spacing, on which the margin depends.
+        let (markers, words) = text.split_at_checked(margin.len()).unwrap_or(("", text));
+        let mut words = words.split_whitespace();
+        let mut row = format!("{markers}{}", words.next().unwrap_or_default());
+        for word in words {
+            if row.chars().count() + 1 + word.chars().count() > width && !begins_block(word) {
+                out.push(std::mem::replace(&mut row, margin.clone()));
+            } else {
+                row.push(' ');
+            }
+            row.push_str(word);
+        }
+        out.push(row);
+    }
+}
+
+/// Whether a line that begins with this text could end its paragraph.
+pub(super) fn begins_block(text: &str) -> bool {
+    let after_digits = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_numbered = after_digits.len() < text.len() && after_digits.starts_with(['.', ')']);
+    is_numbered
+        || begins_html(text)
+        || text.starts_with(['#', '>', '|', '=', '~', '`', '+', '*', '-'])
+}
+
+pub(super) fn begins_html(text: &str) -> bool {
+    text.strip_prefix('<').is_some_and(|rest| !super::escape::has_scheme(rest))
+}

@@ -1,6 +1,7 @@
 //! The path below which a new service has its operations.
 
 use counterpart_model::{Contract, Server};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 /// The path of the first URL in `servers`, such as `/api/v1`; `None` for the root.
 ///
@@ -14,14 +15,31 @@ fn path_of(server: &Server) -> Option<String> {
 }
 
 fn encoded(segment: &str) -> String {
-    let encode = |(at, byte): (usize, u8)| {
-        // axum refuses segments that begin with `:`.
-        let is_kept = byte.is_ascii_alphanumeric()
-            || b"-._~%!$&'()+,;=@".contains(&byte)
-            || byte == b':' && at > 0;
-        if is_kept { char::from(byte).to_string() } else { format!("%{byte:02X}") }
-    };
-    segment.bytes().enumerate().map(encode).collect()
+    /// What a path must not have, and `*`, which axum would take for a wildcard.
+    const ENCODED: &AsciiSet = &CONTROLS
+        .add(b' ')
+        .add(b'"')
+        .add(b'#')
+        .add(b'*')
+        .add(b'/')
+        .add(b'<')
+        .add(b'>')
+        .add(b'?')
+        .add(b'[')
+        .add(b'\\')
+        .add(b']')
+        .add(b'^')
+        .add(b'`')
+        .add(b'{')
+        .add(b'|')
+        .add(b'}');
+
+    let encoded = utf8_percent_encode(segment, ENCODED).to_string();
+    // axum refuses segments that begin with `:`.
+    match encoded.strip_prefix(':') {
+        Some(rest) => format!("%3A{rest}"),
+        None => encoded,
+    }
 }
 
 #[cfg(test)]

@@ -7,8 +7,8 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::Literal;
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::collections::{BTreeSet, HashMap, VecDeque};
-use std::fmt::Write;
 
 pub(super) struct Bundle<'a> {
     resolver: &'a Resolver<'a>,
@@ -213,15 +213,22 @@ impl<'a> Bundle<'a> {
 
 /// Percent-encodes a JSON pointer as the fragment of a URI.
 fn fragment(pointer: &str) -> String {
-    let mut fragment = String::new();
-    for byte in pointer.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~!$&'()*+,;=:@/?".contains(&byte) {
-            fragment.push(char::from(byte));
-        } else {
-            let _ = write!(fragment, "%{byte:02X}");
-        }
-    }
-    fragment
+    const ENCODED: &AsciiSet = &CONTROLS
+        .add(b' ')
+        .add(b'"')
+        .add(b'#')
+        .add(b'%')
+        .add(b'<')
+        .add(b'>')
+        .add(b'[')
+        .add(b'\\')
+        .add(b']')
+        .add(b'^')
+        .add(b'`')
+        .add(b'{')
+        .add(b'|')
+        .add(b'}');
+    utf8_percent_encode(pointer, ENCODED).to_string()
 }
 
 pub(super) fn add(document: &mut Literal, section: &str, name: &str, component: Literal) {

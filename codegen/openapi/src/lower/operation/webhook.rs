@@ -9,6 +9,7 @@ use super::naming;
 use super::site::{self, Found, Site};
 use counterpart_document::load::Node;
 use counterpart_model::{Docs, PathPart, PathSegment, PathTemplate};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// What a webhook has in addition to an operation.
 #[derive(Debug, Clone)]
@@ -170,11 +171,9 @@ fn separate_paths(sites: &mut [Site<'_>]) {
 
 /// A path with one segment. A name is any text, so it is percent-encoded.
 fn path_of(name: &str) -> PathTemplate {
-    let encoded = |byte: u8| {
-        let is_unreserved = byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-        if is_unreserved { char::from(byte).to_string() } else { format!("%{byte:02X}") }
-    };
-    let text = format!("/{}", name.bytes().map(encoded).collect::<String>());
+    const ENCODED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    let text = format!("/{}", utf8_percent_encode(name, ENCODED));
     PathTemplate {
         text,
         segments: vec![PathSegment { parts: vec![PathPart::Literal(name.to_owned())] }],

@@ -10,6 +10,7 @@ use crate::own::shared;
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
+use crate::types::Serde;
 use crate::version::Versioned;
 use crate::{
     client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types,
@@ -34,10 +35,11 @@ pub fn emit_with_settings(
     let mut modules = Modules::new(known, options, &header).with_interface(interface);
     modules.is_tolerant = settings.is_tolerant;
     modules.idempotent = &settings.idempotent;
-    let has_serde = matches!(options.layout, Layout::Crate(_));
+    let serde =
+        if matches!(options.layout, Layout::Crate(_)) { Serde::Feature } else { Serde::Never };
     let around = types::Around {
         header: &header,
-        has_serde,
+        serde,
         enums: options.enums,
         interface,
         sides: options.sides,
@@ -70,14 +72,18 @@ pub fn emit_with_settings(
     files
 }
 
-/// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`,
-/// and files in `types/` if there are very many. `header` is the sentence about their origin.
-/// Only crates from CRDs with the interface `v1` have such files.
+/// Only the types of a contract, for crates from CRDs with the interface `v1`: `types.rs`, and
+/// files in `types/` if there are very many. `header` is the sentence about their origin.
 #[doc(hidden)]
-pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
+pub fn emit_resource_types(contract: &Contract, header: &str) -> Vec<File> {
+    // kube needs the traits of serde, so they cannot depend on a feature.
+    only_types(contract, header, Serde::Always)
+}
+
+pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec<File> {
     let around = types::Around {
         header,
-        has_serde: true,
+        serde,
         enums: Enums::Closed,
         interface: Interface::V1,
         sides: Sides::Both,

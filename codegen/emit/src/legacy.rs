@@ -12,7 +12,7 @@ use counterpart_model::{
 
 use crate::operations::problem::{detail_member, fields_of};
 use crate::scope::Scope;
-use crate::types::typed_value;
+use crate::types::{Serde, typed_value};
 use crate::{File, Interface, Options, Settings, emit_with_settings, rpc};
 
 #[doc(hidden)]
@@ -23,6 +23,11 @@ pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
 #[doc(hidden)]
 pub fn emit_rpc(input: rpc::Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
     rpc::emit_with_interface(input, Interface::default(), diagnostics)
+}
+
+#[doc(hidden)]
+pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
+    crate::emit::only_types(contract, header, Serde::Feature)
 }
 
 /// The error type in the signature of a handler or an authenticator.

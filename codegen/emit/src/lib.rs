@@ -75,4 +75,7 @@ pub use print::doc_comment;
 pub use sdk::HANDWRITTEN_MODULE;
 
 #[doc(hidden)]
-pub use {emit::emit_types, legacy::emit};
+pub use {
+    emit::emit_resource_types,
+    legacy::{emit, emit_types},
+};

@@ -8,7 +8,7 @@ mod lower;
 mod naming;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_emit::{File, emit_types};
+use counterpart_emit::{File, emit_resource_types};
 use counterpart_model::Contract;
 use counterpart_openapi::identifiers;
 use heck::ToSnakeCase;
@@ -74,12 +74,12 @@ fn module(definition: &Definition) -> String {
 impl Kind<'_> {
     /// The module with the types. It has several files if there are very many.
     pub(crate) fn files(&self) -> Vec<File> {
-        let moved = |file: File| File {
-            path: file.path.replacen("types", &self.module, 1),
-            // kube needs the traits of serde, so they cannot depend on a feature.
-            text: file.text.replace("\n#[cfg(feature = \"serde\")]\n", "\n"),
-        };
-        emit_types(&self.types, &self.resource.copied.header).into_iter().map(moved).collect()
+        let moved =
+            |file: File| File { path: file.path.replacen("types", &self.module, 1), ..file };
+        emit_resource_types(&self.types, &self.resource.copied.header)
+            .into_iter()
+            .map(moved)
+            .collect()
     }
 
     /// The struct, for the root of the crate.

@@ -12,6 +12,7 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
+use crate::types::Serde;
 use crate::{legacy, types};
 
 /// The file, if there are coded problems.
@@ -31,7 +32,7 @@ pub(crate) fn problem_file(
         scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
     }
-    if around.has_serde {
+    if around.serde == Serde::Feature {
         print_serde(&contract.problems, &mut sheet);
     }
     if scope.names().next().is_some() {

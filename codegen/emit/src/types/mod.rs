@@ -34,13 +34,22 @@ pub(crate) use traits::always_has_serde;
 /// slow in editors and in reviews.
 const MOST_ENTRIES: usize = 1_000;
 
+/// When generated types have the traits of serde.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Serde {
+    /// Only those types that ask for them, since modules have no features of their own.
+    Never,
+    /// With the feature `serde` of the crate.
+    Feature,
+    Always,
+}
+
 /// Properties of type files that are the same for all of them.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Around<'a> {
     /// The sentence about the origin of the file.
     pub header: &'a str,
-    /// Set if the crate has the feature `serde`.
-    pub has_serde: bool,
+    pub serde: Serde,
     pub enums: Enums,
     pub interface: Interface,
     pub sides: Sides,
@@ -97,9 +106,7 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
         declaration.print(&mut sheet);
     }
     implementations.print(&mut sheet);
-    if around.has_serde {
-        implementations.print_serde_feature(&mut sheet);
-    }
+    implementations.print_serde(around.serde, &mut sheet);
     let own: BTreeSet<&str> =
         definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
     if scope.names().any(|name| !own.contains(name)) {

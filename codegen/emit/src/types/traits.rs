@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Difference, Shape, Type, Types};
 
+use super::Serde;
 use crate::own::Own;
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
@@ -67,10 +68,12 @@ impl<'a> Implementations<'a> {
     }
 
     /// Prints the traits that the feature `serde` adds.
-    pub(super) fn print_serde_feature(&self, sheet: &mut Sheet) {
-        if !self.without_serde.is_empty() {
+    pub(super) fn print_serde(&self, serde: Serde, sheet: &mut Sheet) {
+        if serde != Serde::Never && !self.without_serde.is_empty() {
             sheet.blank();
-            sheet.line("#[cfg(feature = \"serde\")]");
+            if serde == Serde::Feature {
+                sheet.line("#[cfg(feature = \"serde\")]");
+            }
             sheet.code(format!(
                 "counterpart::serde_bridge! {{ {} }}",
                 self.without_serde.join(", ")

@@ -1,4 +1,8 @@
 //! Passes each request to an operator page or to the operations, and logs and counts the response.
+//!
+//! The systems share the connection loop of `counterpart::server::serve`, but not its pages. Theirs
+//! take precedence over routes, respond during overload, and refuse other methods with 405. Probes
+//! and balancers rely on that, while the pages of `serve` only take the place of a 404.
 
 use super::limits::Limits;
 use super::problem_types::ProblemTypeBase;

@@ -127,11 +127,12 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg,
         .find(|value| is_text && (value.is_array() || value.is_table()))
     {
         Some(value) => {
-            // The program splits such a list itself, so only the help tells.
-            let is_list = flag
-                .get_help()
-                .is_some_and(|help| help.to_string().contains("separated by commas"));
-            let hint = if is_list { ", with the items separated by commas" } else { "" };
+            // A program that takes a list splits the string itself.
+            let hint = if value.is_array() {
+                ", in which the items of a list are separated by commas"
+            } else {
+                ""
+            };
             Err(format!(
                 "`{key}` has the invalid type {}; expected a string{hint}",
                 value.type_str()

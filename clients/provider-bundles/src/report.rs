@@ -76,7 +76,7 @@ impl fmt::Display for Report {
             let slug = result.slug.as_str();
             match &result.outcome {
                 Ok(Promotion::Moved { from, to }) => {
-                    write!(f, "\n  {slug}: {} -> {}", from.get(), to.get())?
+                    write!(f, "\n  {slug}: {} -> {}", from.get(), to.get())?;
                 }
                 Ok(Promotion::Unchanged(_)) => write!(f, "\n  {slug}: unchanged")?,
                 Err(error) => write!(f, "\n  {slug}: {error}")?,

@@ -83,12 +83,13 @@ impl Provisioner {
             match request(self.application, environment, subjects) {
                 Ok(body) => match self.client.inspect(&InspectRequest { body }).await {
                     Ok(InspectResponse::Ok(outcome)) => {
-                        inspections.extend(assign(subjects, &outcome.results))
+                        inspections.extend(assign(subjects, &outcome.results));
                     }
                     Err(error) => inspections.extend(judge_error(subjects, &error)),
                 },
                 Err(reason) => {
-                    inspections.extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone())))
+                    inspections
+                        .extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone())));
                 }
             }
         }

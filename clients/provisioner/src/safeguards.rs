@@ -48,7 +48,7 @@ impl Lifecycle {
                 // The provisioner's objection comes first, since no flag overcomes it.
                 Err(_) if change.objection.is_some() => {}
                 Err(refusal @ Refusal(Risk::Missing)) => {
-                    change.objection = Some(refusal.to_string())
+                    change.objection = Some(refusal.to_string());
                 }
                 Err(refusal) => {
                     let remedy = if is_uninspected {

@@ -79,7 +79,7 @@ fn after_query(mut bytes: &[u8]) -> &[u8] {
     loop {
         match QUERY.split(bytes).1 {
             [b'%', high, low, rest @ ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => {
-                bytes = rest
+                bytes = rest;
             }
             rest => return rest,
         }

@@ -130,13 +130,13 @@ impl<'t> Comparison<'t> {
                 Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => {
                     match &self.types.get(*id).shape {
                         Shape::Object(object) => {
-                            found.push(Container::Struct(self.properties(*id, object)))
+                            found.push(Container::Struct(self.properties(*id, object)));
                         }
                         Shape::Tagged(union) => {
-                            waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                            waiting.extend(union.variants.iter().map(|variant| &variant.ty));
                         }
                         Shape::Untagged(union) => {
-                            waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                            waiting.extend(union.variants.iter().map(|variant| &variant.ty));
                         }
                         Shape::Enum(_) | Shape::Newtype(_) | Shape::Alias(_) => {}
                     }

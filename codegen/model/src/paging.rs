@@ -148,10 +148,10 @@ impl Types {
                     _ if !visited.insert(*id) => {}
                     Shape::Alias(inner) | Shape::Newtype(inner) => waiting.push(inner),
                     Shape::Tagged(union) => {
-                        waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                        waiting.extend(union.variants.iter().map(|variant| &variant.ty));
                     }
                     Shape::Untagged(union) => {
-                        waiting.extend(union.variants.iter().map(|variant| &variant.ty))
+                        waiting.extend(union.variants.iter().map(|variant| &variant.ty));
                     }
                     Shape::Object(_) | Shape::Enum(_) => found.push(ty),
                 },

@@ -128,10 +128,10 @@ pub fn in_shape(shape: &mut Shape, visit: Visit<'_>) {
             }
         }
         Shape::Tagged(union) => {
-            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit))
+            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit));
         }
         Shape::Untagged(union) => {
-            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit))
+            union.variants.iter_mut().for_each(|variant| in_type(&mut variant.ty, visit));
         }
         Shape::Newtype(inner) | Shape::Alias(inner) => in_type(inner, visit),
         Shape::Enum(_) => {}

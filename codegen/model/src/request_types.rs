@@ -39,7 +39,7 @@ impl Types {
         let mut waiting = Vec::new();
         for (id, definition) in self.iter().filter(|(_, definition)| definition.direction == both) {
             in_definition(&mut definition.clone(), &mut |part| {
-                holders.entry(*part).or_default().push(id)
+                holders.entry(*part).or_default().push(id);
             });
             let differs =
                 |object: &Object| object.members.iter().any(|member| member.one_way.is_some());

@@ -206,7 +206,7 @@ impl<'c> Walk<'c, '_> {
             Shape::Enum(_) => {}
             Shape::Tagged(union) => union.variants.iter().for_each(|variant| self.ty(&variant.ty)),
             Shape::Untagged(union) => {
-                union.variants.iter().for_each(|variant| self.ty(&variant.ty))
+                union.variants.iter().for_each(|variant| self.ty(&variant.ty));
             }
             Shape::Newtype(ty) | Shape::Alias(ty) => self.ty(ty),
         }
@@ -304,10 +304,10 @@ impl<'c> Walk<'c, '_> {
             | Assertion::UnevaluatedMembers(inner)
             | Assertion::UnevaluatedItems(inner) => self.assertions(inner),
             Assertion::AnyOf(lists) | Assertion::OneOf(lists) => {
-                lists.iter().for_each(|list| self.assertions(list))
+                lists.iter().for_each(|list| self.assertions(list));
             }
             Assertion::Items { prefix, rest } => {
-                prefix.iter().chain([rest]).for_each(|list| self.assertions(list))
+                prefix.iter().chain([rest]).for_each(|list| self.assertions(list));
             }
             Assertion::Members { named, patterns, additional } => {
                 named.iter().for_each(|(_, list)| self.assertions(list));

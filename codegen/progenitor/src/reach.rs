@@ -47,7 +47,7 @@ fn of_parameter(parameter: &Parameter, found: &mut BTreeSet<String>) {
     match &parameter.parameter_data_ref().format {
         ParameterSchemaOrContent::Schema(schema) => of_reference_or(schema, found),
         ParameterSchemaOrContent::Content(content) => {
-            content.values().for_each(|media| of_media(media, found))
+            content.values().for_each(|media| of_media(media, found));
         }
     }
 }
@@ -85,7 +85,7 @@ fn of_schema(schema: &Schema, found: &mut BTreeSet<String>) {
             }
         }
         SchemaKind::Type(Type::Array(array)) => {
-            array.items.iter().for_each(|items| of_boxed(items, found))
+            array.items.iter().for_each(|items| of_boxed(items, found));
         }
         SchemaKind::OneOf { one_of: variants }
         | SchemaKind::AllOf { all_of: variants }

@@ -82,7 +82,7 @@ pub fn served<'s>(services: impl IntoIterator<Item = &'s ServiceDescriptor>) -> 
                     served.bindings.push(binding);
                 }
                 Entry::Occupied(entry) => {
-                    served.conflicts.push(Conflict { binding, earlier: entry.get().clone() })
+                    served.conflicts.push(Conflict { binding, earlier: entry.get().clone() });
                 }
             }
         }

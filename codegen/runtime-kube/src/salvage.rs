@@ -48,7 +48,7 @@ impl Salvage {
         }
         match value {
             Value::Object(properties) if try_put(json!({})) => {
-                self.take_properties(pointer, properties)
+                self.take_properties(pointer, properties);
             }
             Value::Array(items) => {
                 let mut blanks = [json!({}), json!(""), json!(0)].into_iter();

@@ -103,7 +103,7 @@ impl Schema {
                 });
             }
             (Value::Array(items), Some(schema)) => {
-                items.iter_mut().for_each(|item| schema.apply_defaults(item))
+                items.iter_mut().for_each(|item| schema.apply_defaults(item));
             }
             _ => {}
         }
@@ -185,7 +185,7 @@ impl<'v> Check<'v> {
         match value {
             Value::String(text) => self.string(schema, value, text),
             Value::Number(number) => {
-                self.number(schema, value, number.as_f64().unwrap_or_default())
+                self.number(schema, value, number.as_f64().unwrap_or_default());
             }
             Value::Array(items) => self.array(schema, value, items),
             Value::Object(properties) => self.object(schema, value, properties),
@@ -232,7 +232,7 @@ impl<'v> Check<'v> {
                 self.report(value, format!("must be greater than {limit}"));
             }
             Some(limit) if number < limit => {
-                self.report(value, format!("must be at least {limit}"))
+                self.report(value, format!("must be at least {limit}"));
             }
             _ => {}
         }

@@ -81,7 +81,7 @@ fn collect(value: &Value, pointer: &str, places: &mut Vec<String>) {
     places.push(pointer.to_owned());
     match value {
         Value::Array(items) => {
-            items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places))
+            items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places));
         }
         Value::Object(members) => {
             for (name, member) in members {

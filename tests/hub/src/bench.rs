@@ -74,7 +74,7 @@ async fn measure(providers: usize, kubeconfig: &str, plane_process: u32) {
     let (ms, requests) = cost(&world, providers, add_providers(&world, providers)).await;
     print!("{providers:9} {:8.1} {ms:7.2} {requests:9.1}", ms * providers as f64 / 1000.0);
     for_each(providers, async |tenant| {
-        drop(world.add_tenant(("acme", &format!("w{tenant}")), "ada").await)
+        drop(world.add_tenant(("acme", &format!("w{tenant}")), "ada").await);
     })
     .await;
     let bindings = providers * BINDINGS_PER_PROVIDER;

@@ -194,7 +194,7 @@ impl server::Provider for Scripted {
             read += 1;
             match message.input {
                 Some(Input::Start(_)) if prepared.is_empty() => {
-                    events.started(types::Started::default()).await?
+                    events.started(types::Started::default()).await?;
                 }
                 Some(Input::Stdin(bytes)) if prepared.is_empty() => events.stdout(bytes).await?,
                 Some(Input::Signal(_)) => events.stderr(b"signal".to_vec()).await?,

@@ -131,7 +131,7 @@ impl CallFailure {
         }
         match self.retry_after {
             Some(wait) if self.is_retryable => {
-                text.push_str(&format!("; try again in {} s", wait.as_secs().max(1)))
+                text.push_str(&format!("; try again in {} s", wait.as_secs().max(1)));
             }
             None if self.is_retryable => text.push_str("; you can try again"),
             _ => {}

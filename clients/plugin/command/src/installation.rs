@@ -47,11 +47,15 @@ pub(crate) fn download_lines(
         // Without a terminal each text is a line, so it changes in large steps.
         match progress.total {
             _ if progress.is_complete => {
-                line.finish(&format!("downloaded {}", size(progress.received)))
+                line.finish(&format!("downloaded {}", size(progress.received)));
             }
             Some(total) if progress.received >= total => {}
             Some(total) => {
-                line.update(&format!("{}% of {}", progress.received * 10 / total * 10, size(total)))
+                line.update(&format!(
+                    "{}% of {}",
+                    progress.received * 10 / total * 10,
+                    size(total)
+                ));
             }
             None => line.update(&format!("{} MiB", progress.received / (10 * MIB) * 10)),
         }

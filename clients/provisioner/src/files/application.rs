@@ -166,7 +166,7 @@ fn check_settings(
             &Value::Object(settings.clone()),
         ),
         None => {
-            document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`"))
+            document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`"));
         }
     }
 }

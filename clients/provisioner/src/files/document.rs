@@ -54,7 +54,7 @@ impl Document {
         match read_text(path) {
             Ok(text) => {
                 document.root =
-                    read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems)
+                    read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems);
             }
             Err(error) => document.report("", format!("the file cannot be read: {error}")),
         }
@@ -152,7 +152,7 @@ impl Document {
                 ValidationErrorKind::AdditionalProperties { unexpected }
                 | ValidationErrorKind::UnevaluatedProperties { unexpected } => {
                     unexpected.iter().for_each(|name| {
-                        self.report(&join(&at, name), format!("unknown key `{name}`"))
+                        self.report(&join(&at, name), format!("unknown key `{name}`"));
                     });
                 }
                 ValidationErrorKind::Required { property } => {

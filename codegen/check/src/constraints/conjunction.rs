@@ -73,10 +73,10 @@ impl Constraints {
         for constraint in self.with_consequences() {
             match constraint {
                 Constraint::Minimum(limit) => {
-                    least = least.max(limit.least_integer().unwrap_or(least))
+                    least = least.max(limit.least_integer().unwrap_or(least));
                 }
                 Constraint::Maximum(limit) => {
-                    greatest = greatest.min(limit.greatest_integer().unwrap_or(greatest))
+                    greatest = greatest.min(limit.greatest_integer().unwrap_or(greatest));
                 }
                 _ => {}
             }

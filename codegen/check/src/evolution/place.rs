@@ -63,7 +63,7 @@ impl Place {
         let mut next = self.clone();
         match part {
             Part::Request(words) | Part::Response(words) | Part::Section(words) => {
-                next.section(words.clone())
+                next.section(words.clone());
             }
             Part::Media(name) => next.section(format!("media type `{name}`")),
             Part::Property(name) => next.member("property", name),

@@ -51,7 +51,7 @@ pub(super) fn differences(old: &Facts, new: &Facts) -> Vec<Difference> {
     for topic in topics {
         match (old.get(topic), new.get(topic)) {
             (Some(before), Some(after)) if before != after => {
-                all.extend(changes(topic, before, after))
+                all.extend(changes(topic, before, after));
             }
             (None, Some(after)) => all.extend(whole(topic, after, Verb::Added)),
             (Some(before), None) => all.extend(whole(topic, before, Verb::Removed)),

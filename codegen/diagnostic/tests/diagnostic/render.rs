@@ -315,7 +315,7 @@ fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> (String, String) {
     let source = sources.add("openapi.yaml", "a\n".repeat(100));
     let mut diagnostics = Diagnostics::default();
     (0..lines).for_each(|line| {
-        diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored"))
+        diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored"));
     });
     (text(&diagnostics, &sources, Style::Plain), json(&diagnostics, &sources))
 }

@@ -221,7 +221,7 @@ impl<'a> Node<'a> {
             pointer.push('/');
             match node.key() {
                 Some(key) if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) => {
-                    pointer.push_str(key)
+                    pointer.push_str(key);
                 }
                 Some(key) => pointer.push_str(&json_pointer::escape(key)),
                 None => write!(pointer, "{}", node.index()).expect("a string takes everything"),

@@ -43,7 +43,7 @@ pub(super) fn split(contract: &mut Contract, interface: Interface) -> bool {
         let definition = contract.types.get_mut(id);
         if definition.direction == REQUEST {
             in_definition(definition, &mut |part| {
-                *part = parts.get(part).copied().unwrap_or(*part)
+                *part = parts.get(part).copied().unwrap_or(*part);
             });
         }
         fit(definition);

@@ -40,7 +40,7 @@ pub(super) fn example_program(
     match example_request(contract, operation) {
         Some(request) => sheet.code(format!("let request = {request};")),
         None => {
-            sheet.line(format!("let request: {request_type} = todo!(\"fill in the request\");"))
+            sheet.line(format!("let request: {request_type} = todo!(\"fill in the request\");"));
         }
     }
     sheet.open(format!("match client.{}(&request).detailed().await {{", operation.names.method));

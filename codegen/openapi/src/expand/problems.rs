@@ -225,7 +225,7 @@ fn beside(own: &mut Literal, answer: &Literal) {
             [get(known, "schema"), get(&media, "schema")].into_iter().flatten().cloned().collect();
         match entry(known, "schema") {
             Some(schema) if variants.len() == 2 => {
-                *schema = object([("oneOf", Literal::Array(variants))])
+                *schema = object([("oneOf", Literal::Array(variants))]);
             }
             _ => *known = media,
         }

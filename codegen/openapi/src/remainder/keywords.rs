@@ -52,12 +52,12 @@ impl<'w> Reader<'_, 'w> {
             }
             match name {
                 "x-extensible-enum" => {
-                    details.known_values.extend(value.items().map(|item| literal(item).to_json()))
+                    details.known_values.extend(value.items().map(|item| literal(item).to_json()));
                 }
                 "schema" | "items" | "additionalProperties" => inner.push(value),
                 "allOf" | "anyOf" | "oneOf" | "prefixItems" => inner.extend(value.items()),
                 "content" | "headers" | "patternProperties" => {
-                    inner.extend(value.members().map(|entry| entry.value))
+                    inner.extend(value.members().map(|entry| entry.value));
                 }
                 _ => {}
             }

@@ -141,7 +141,7 @@ impl<'a> Schemas<'a> {
                 self.empty(wire, place);
             }
             Type::Map(map) if map.min_members.is_none_or(|least| least == 0) => {
-                self.empty(wire, place)
+                self.empty(wire, place);
             }
             _ => {}
         }

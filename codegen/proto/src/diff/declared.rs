@@ -99,7 +99,7 @@ pub(super) fn method_differences(
     match errors {
         [Some(old), Some(new)] => differences.extend(error_differences(subject, &old, &new)),
         [Some(_), None] => {
-            differences.push(subject.is(&rules::ERROR_ADDED, "can now fail with any status"))
+            differences.push(subject.is(&rules::ERROR_ADDED, "can now fail with any status"));
         }
         [None, Some(_)] => {
             differences

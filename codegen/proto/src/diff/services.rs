@@ -196,13 +196,13 @@ fn route(rule: &DynamicMessage) -> String {
     for (field, value) in rule.fields() {
         match (field.name(), value) {
             ("body" | "response_body", Value::String(body)) => {
-                bodies.push_str(&format!(", {}: {body}", field.name()))
+                bodies.push_str(&format!(", {}: {body}", field.name()));
             }
             ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
                 target = format!("{} {path}", field.name().to_uppercase());
             }
             ("custom", Value::Message(custom)) => {
-                target = format!("{} {}", text(custom, "kind"), text(custom, "path"))
+                target = format!("{} {}", text(custom, "kind"), text(custom, "path"));
             }
             _ => {}
         }

@@ -62,7 +62,7 @@ pub(super) fn add(
         let is_imported = proto_of(path, input).is_some_and(|proto| proto.role == Role::Import);
         match invalid.first() {
             Some(at) => {
-                diagnostics.push(not_utf8(&shown, Span::at(sources.add(shown.clone(), text), *at)))
+                diagnostics.push(not_utf8(&shown, Span::at(sources.add(shown.clone(), text), *at)));
             }
             None => input.documents.declarations.push(DeclarationText { shown, text, is_imported }),
         }

@@ -146,7 +146,7 @@ fn a_server_does_not_repeat_the_name_of_an_unknown_method() {
 #[test]
 fn a_call_of_a_background_task_begins_no_trace() {
     let spans = exported(async {
-        assert!(one(request("a")).instrument(tracing::debug_span!("poll")).await)
+        assert!(one(request("a")).instrument(tracing::debug_span!("poll")).await);
     });
     assert_eq!(codes(&spans, "CLIENT"), [""; 0]);
     assert_eq!(codes(&spans, "SERVER"), ["OK"]);

@@ -175,7 +175,7 @@ impl Call<'_> {
         };
         match &outcome {
             Err(Failure::Transport(error)) => {
-                tracing::debug!(%error, cause = error.source(), "the call failed")
+                tracing::debug!(%error, cause = error.source(), "the call failed");
             }
             outcome => {
                 span.record("status", head(outcome).map(|(status, _)| status.as_u16()));

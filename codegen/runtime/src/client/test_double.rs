@@ -113,7 +113,7 @@ impl TestDouble {
         match all.iter_mut().find(|calls| is_same(calls.spec, Q::SPEC)) {
             Some(calls) => calls.responses.push_back(step),
             None => {
-                all.push(Calls { spec: Q::SPEC, responses: [step].into(), requests: Vec::new() })
+                all.push(Calls { spec: Q::SPEC, responses: [step].into(), requests: Vec::new() });
             }
         }
     }

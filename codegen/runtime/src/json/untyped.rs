@@ -146,7 +146,7 @@ impl Value<'_> {
         match self.kind() {
             Kind::Number => self.check_number(),
             Kind::Array => {
-                self.tape.elements(self.node).for_each(|item| self.at(item).check_sound())
+                self.tape.elements(self.node).for_each(|item| self.at(item).check_sound());
             }
             Kind::Object => {
                 self.check_names();

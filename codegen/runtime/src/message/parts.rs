@@ -130,7 +130,7 @@ pub(super) fn read(
             Piece::Head(head) => raws.push(part(&head, &raws)?),
             // the content of a complete part is a single piece
             Piece::Content(bytes) => {
-                raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone())
+                raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone());
             }
         }
     }

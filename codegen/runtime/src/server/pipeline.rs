@@ -536,7 +536,7 @@ impl<'a> Pipeline<'a> {
         match guarded(|| self.inner.handler.audit(entry)).await {
             Ok(Ok(())) => return Ok(()),
             Ok(Err(unavailable)) => {
-                tracing::error!(%unavailable, "the audit entry cannot be written")
+                tracing::error!(%unavailable, "the audit entry cannot be written");
             }
             Err(_) => {}
         }

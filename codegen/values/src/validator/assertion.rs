@@ -120,7 +120,7 @@ impl Validator<'_> {
             Assertion::MinItems(min) => within(items.len(), Some(*min), None, "item")?,
             Assertion::MaxItems(max) => within(items.len(), None, Some(*max), "item")?,
             Assertion::UniqueItems => {
-                unique(items.iter().map(key), "must not contain equal items")?
+                unique(items.iter().map(key), "must not contain equal items")?;
             }
             Assertion::UniqueBy(names) => unique_by(names, items)?,
             _ => {}
@@ -145,7 +145,7 @@ impl Validator<'_> {
             Assertion::MinMembers(min) => within(members.len(), Some(*min), None, "property")?,
             Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), "property")?,
             Assertion::DependentRequired(name, others) if members.has(name) => {
-                require(others, members)?
+                require(others, members)?;
             }
             Assertion::Dependent(name, list) if members.has(name) => {
                 return self.assertions(list, value);

@@ -394,7 +394,7 @@ impl<'v, 'c> Variator<'v, 'c> {
         counts.extend(min.checked_sub(1).map(|count| (count, Intent::Fault)));
         match max {
             Some(max) => {
-                counts.extend([(max, Intent::Promised), (max.saturating_add(1), Intent::Fault)])
+                counts.extend([(max, Intent::Promised), (max.saturating_add(1), Intent::Fault)]);
             }
             None => counts.push((30, Intent::Unusual)),
         }

@@ -52,12 +52,12 @@ fn of_alternative(values: &mut Values<'_>, target: &Alternative, limits: &Limits
     let mut found = Vec::from_iter(values.bare(target));
     match (&target.ty, target.shape(values.types())) {
         (_, Some(Shape::Enum(listed))) => {
-            found.extend(listed.variants.iter().filter_map(|one| constant(&one.value)))
+            found.extend(listed.variants.iter().filter_map(|one| constant(&one.value)));
         }
         (Type::Boolean, _) => found.push(false.into()),
         (Type::Integer(_) | Type::Number(_), _) => found.extend(limits.numbers()),
         (Type::Text(text), _) => {
-            found.extend(texts(values, text, limits).into_iter().map(Value::String))
+            found.extend(texts(values, text, limits).into_iter().map(Value::String));
         }
         (Type::Array(_) | Type::Tuple(_), _) => found.extend(arrays(values, target, limits)),
         (Type::Map(_), _) | (_, Some(_)) => found.extend(objects(values, target, limits)),
@@ -192,7 +192,7 @@ impl Limits {
             }
             Assertion::Const(literal) => self.constants.extend(constant(literal)),
             Assertion::Enum(literals) => {
-                self.constants.extend(literals.iter().filter_map(constant))
+                self.constants.extend(literals.iter().filter_map(constant));
             }
             Assertion::Not(inner) | Assertion::MemberNames(inner) => {
                 inner.iter().for_each(|inner| self.assertion(inner));

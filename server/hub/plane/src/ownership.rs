@@ -240,7 +240,7 @@ fn retire(
     };
     match value {
         Value::Object(members) => {
-            members.retain(|name, it| stays(format!("f:{name}"), it, property(schema, name)))
+            members.retain(|name, it| stays(format!("f:{name}"), it, property(schema, name)));
         }
         Value::Array(items) => {
             items.retain_mut(|item| {

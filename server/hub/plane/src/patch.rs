@@ -18,11 +18,11 @@ pub(crate) fn patched(mut object: Value, kind: &Kind, request: &Request) -> Resu
         "application/json-patch+json" => {
             apply_operations(&mut object, &request.body).ok_or_else(|| {
                 Failure::new(422, "Invalid", "the JSON patch cannot be applied").details(&json!({}))
-            })?
+            })?;
         }
         "application/merge-patch+json" => json_patch::merge(&mut object, &request.body),
         "application/strategic-merge-patch+json" if !kind.is_custom => {
-            json_patch::merge(&mut object, &request.body)
+            json_patch::merge(&mut object, &request.body);
         }
         _ => {
             return Err(Failure::new(

@@ -281,7 +281,7 @@ impl SliceWatch {
             match timeout(RECHECK_INTERVAL, self.events.next()).await.ok().flatten() {
                 Some(Ok(Event::Init)) => (self.endpoints, self.is_current) = (Vec::new(), false),
                 Some(Ok(Event::InitApply(slice) | Event::Apply(slice))) => {
-                    self.endpoints = slice.endpoints().to_vec()
+                    self.endpoints = slice.endpoints().to_vec();
                 }
                 Some(Ok(Event::InitDone)) => self.is_current = true,
                 Some(Ok(Event::Delete(_))) => self.endpoints.clear(),

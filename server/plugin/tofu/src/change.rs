@@ -64,7 +64,7 @@ async fn forward<S: StepSender>(
 ) -> Result<(), ApplyError> {
     match event {
         Event::Started { address, action: started } => {
-            steps.next(action(started), &address, "").await?
+            steps.next(action(started), &address, "").await?;
         }
         Event::Finished { .. } => {}
         Event::Message(text) => steps.log(log(Level::Info, "tofu", &text)).await?,

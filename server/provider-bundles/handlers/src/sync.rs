@@ -257,7 +257,7 @@ impl<S: Outbox + Relationships, W: Writer> AuthzSync<S, W> {
             };
             match purged {
                 Ok(()) => {
-                    tracing::info!(%object, %id, "deleted relationships of an object that no longer exists")
+                    tracing::info!(%object, %id, "deleted relationships of an object that no longer exists");
                 }
                 Err(WriteError::Invalid(reason)) => {
                     tracing::error!(%object, %id, %reason, "cannot delete relationships of an object that no longer exists");

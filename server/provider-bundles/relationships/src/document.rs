@@ -119,11 +119,11 @@ impl DocumentParser<'_> {
             }
             ("schemaFile", Some(path)) => self.check_schema_file(path.trim(), section.line),
             ("schemaFile", None) => {
-                self.error(section.line, "`schemaFile` must be the path of a file".to_owned())
+                self.error(section.line, "`schemaFile` must be the path of a file".to_owned());
             }
             ("assertions" | "validation" | "checkWatches", _) => {}
             (other, _) => {
-                self.error(section.line, format!("unknown key `{}`", other.escape_debug()))
+                self.error(section.line, format!("unknown key `{}`", other.escape_debug()));
             }
         }
     }

@@ -11,7 +11,7 @@ pub(crate) fn read_settings<T: DeserializeOwned>(settings: &JsonObject) -> Resul
     let settings: Value = serde_json::from_str(settings.as_json().as_raw())?;
     let mut unknown = Vec::new();
     let mut ignore = |path: serde_ignored::Path<'_>| {
-        unknown.push(format!("`{}`", path.to_string().replace(".?", "")))
+        unknown.push(format!("`{}`", path.to_string().replace(".?", "")));
     };
     let read =
         serde_path_to_error::deserialize(serde_ignored::Deserializer::new(settings, &mut ignore));

@@ -21,7 +21,7 @@ impl Secrets {
             Value::Number(number) => _ = self.0.insert(number.to_string()),
             Value::Array(items) => items.iter().for_each(|item| self.add(item)),
             Value::Object(properties) => {
-                properties.values().for_each(|property| self.add(property))
+                properties.values().for_each(|property| self.add(property));
             }
             Value::String(_) | Value::Bool(_) | Value::Null => {}
         }

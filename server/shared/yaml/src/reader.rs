@@ -71,7 +71,7 @@ impl Scope {
         match event {
             Event::SequenceStart { .. } | Event::MappingStart { .. } => *depth += 1,
             Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
-                *depth = before.saturating_sub(1)
+                *depth = before.saturating_sub(1);
             }
             _ => {}
         }
@@ -169,7 +169,7 @@ impl Reader<'_> {
                     tagged.push(scalar);
                 }
                 (Some(_), _) if tag.starts_with('!') => {
-                    self.report(at, "a list or a mapping cannot have a tag")
+                    self.report(at, "a list or a mapping cannot have a tag");
                 }
                 _ => self.report(at, "tags such as `!!str` are not supported; use quotes for text"),
             }

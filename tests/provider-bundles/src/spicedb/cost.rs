@@ -69,10 +69,10 @@ impl<'a> Cost<'a> {
                 found.extend(objects.map(|object| (object.to_owned(), name.clone())));
             }
             Term::Sum(parts) | Term::Both(parts) => {
-                parts.iter().for_each(|part| self.parts(object, part, found))
+                parts.iter().for_each(|part| self.parts(object, part, found));
             }
             Term::Less(from, what) => {
-                [from, what].into_iter().for_each(|part| self.parts(object, part, found))
+                [from, what].into_iter().for_each(|part| self.parts(object, part, found));
             }
         }
     }

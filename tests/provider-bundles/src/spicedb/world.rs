@@ -54,10 +54,10 @@ impl fmt::Display for Types {
             for (name, member) in &found.members {
                 match member {
                     Member::Relation(subjects) => {
-                        writeln!(f, "\trelation {name}: {}", subjects.join(" | "))?
+                        writeln!(f, "\trelation {name}: {}", subjects.join(" | "))?;
                     }
                     Member::Permission(term) => {
-                        writeln!(f, "\tpermission {name} = {}", term.text(0))?
+                        writeln!(f, "\tpermission {name} = {}", term.text(0))?;
                     }
                 }
             }

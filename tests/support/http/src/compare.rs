@@ -84,7 +84,7 @@ fn compare(
                 let pointer = format!("{pointer}/{name}");
                 match (left, right) {
                     (Some(left), Some(right)) => {
-                        compare(left, right, &pointer, tolerance, differences)
+                        compare(left, right, &pointer, tolerance, differences);
                     }
                     _ => differences
                         .push(format!("{pointer} is {right:?}, and {left:?} in the example")),

@@ -76,7 +76,7 @@ impl Image {
                 ("USER", user) => user.clone_into(&mut image.user),
                 // Each container of the charts has `args`, which replace `CMD`.
                 (other, _) => {
-                    assert!(matches!(other, "CMD" | "EXPOSE"), "the tests cannot follow `{line}`")
+                    assert!(matches!(other, "CMD" | "EXPOSE"), "the tests cannot follow `{line}`");
                 }
             }
         }

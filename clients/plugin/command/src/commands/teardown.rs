@@ -105,7 +105,7 @@ async fn lock_if_readable(
     match read.await {
         Ok(()) => return Ok(locked),
         Err(StateError::Damaged(problem)) => {
-            project.host.reporter.note(&format!("warning: {problem}"))
+            project.host.reporter.note(&format!("warning: {problem}"));
         }
         Err(error) => return Err(error.into()),
     }

@@ -109,10 +109,10 @@ impl Block {
         match &mut node.value {
             Yaml::List(items) => items.iter_mut().for_each(|item| self.insert_values(item)),
             Yaml::Map(entries) => {
-                entries.iter_mut().for_each(|entry| self.insert_values(&mut entry.node))
+                entries.iter_mut().for_each(|entry| self.insert_values(&mut entry.node));
             }
             value if self.is_reference(node.at) => {
-                *value = Yaml::Text(self.value(node.at).unwrap_or("").to_owned())
+                *value = Yaml::Text(self.value(node.at).unwrap_or("").to_owned());
             }
             _ => {}
         }

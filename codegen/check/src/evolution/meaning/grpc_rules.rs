@@ -81,7 +81,7 @@ fn add_value(
         match arguments.as_slice() {
             // The values of an enum are compared as a part of the enum.
             _ if arguments.is_empty() || *name == "defined_only" => {
-                node.value(kind, Some(rule(name)))
+                node.value(kind, Some(rule(name)));
             }
             [Literal::List(items)] if *name != "const" => {
                 node.values(format!("{kind} {}", rule(name)), items.iter().map(Literal::to_string));

@@ -45,10 +45,10 @@ impl<'c> Builder<'c, '_> {
                 node.data.required.extend_from_slice(names);
             }
             Assertion::MinMembers(limit) => {
-                constrain(node, Constraint::MinProperties(*limit), limit)
+                constrain(node, Constraint::MinProperties(*limit), limit);
             }
             Assertion::MaxMembers(limit) => {
-                constrain(node, Constraint::MaxProperties(*limit), limit)
+                constrain(node, Constraint::MaxProperties(*limit), limit);
             }
             Assertion::DependentRequired(name, others) => {
                 node.values(Topic::Dependency(name.clone()), quoted(others));
@@ -64,16 +64,16 @@ impl<'c> Builder<'c, '_> {
                     inner.value("minimum", Some(min));
                     inner.value("maximum", max.as_ref());
                     inner.part(Part::Items, builder.all_of(items));
-                })
+                });
             }
             Assertion::Members { named, patterns, additional } => {
-                self.properties(node, named, patterns, additional)
+                self.properties(node, named, patterns, additional);
             }
             Assertion::MemberNames(rules) => self.inside(node, "propertyNames", rules),
             Assertion::Dependent(name, rules) => {
                 self.condition(node, "dependentSchemas", |builder, inner| {
                     inner.part(Part::Property(name.clone()), builder.all_of(rules));
-                })
+                });
             }
             Assertion::Not(rules) => self.inside(node, "not", rules),
             Assertion::AnyOf(lists) => self.alternatives(node, "anyOf", lists),
@@ -83,10 +83,10 @@ impl<'c> Builder<'c, '_> {
                     for (words, rules) in [("if", condition), ("then", then), ("else", otherwise)] {
                         inner.part(Part::Section(words.to_owned()), builder.all_of(rules));
                     }
-                })
+                });
             }
             Assertion::UnevaluatedMembers(rules) => {
-                self.inside(node, "unevaluatedProperties", rules)
+                self.inside(node, "unevaluatedProperties", rules);
             }
             Assertion::UnevaluatedItems(rules) => self.inside(node, "unevaluatedItems", rules),
         }
@@ -95,7 +95,7 @@ impl<'c> Builder<'c, '_> {
     fn listed(&mut self, node: &mut Node, keyword: &'static str, values: &[Literal]) {
         node.data.constraints.push(Constraint::listed(values));
         self.condition(node, keyword, |_, inner| {
-            inner.values(Topic::ENUM, values.iter().map(json))
+            inner.values(Topic::ENUM, values.iter().map(json));
         });
     }
 

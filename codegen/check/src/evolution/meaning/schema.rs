@@ -166,11 +166,11 @@ impl<'c> Builder<'c, '_> {
         }
         match one_way {
             None | Some(OneWay::WriteOnly { required: false }) => {
-                self::presence(&mut node, presence)
+                self::presence(&mut node, presence);
             }
             Some(OneWay::ReadOnly) => node.state(Topic::RequiredInResponses, true),
             Some(OneWay::WriteOnly { required: true }) => {
-                node.state(Topic::RequiredInRequests, true)
+                node.state(Topic::RequiredInRequests, true);
             }
         }
         node.state(Topic::Secret, *secret);
@@ -290,7 +290,7 @@ impl<'c> Builder<'c, '_> {
                 );
             }
             Type::Named(_) | Type::Boxed(_) | Type::Nullable(_) => {
-                node.part(Part::Schema, self.holding(ty))
+                node.part(Part::Schema, self.holding(ty));
             }
         }
     }

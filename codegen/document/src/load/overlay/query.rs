@@ -94,7 +94,7 @@ impl Selector {
             }
             Self::All => found.extend(children(parent)),
             Self::Filter(filter) => {
-                found.extend(children(parent).filter(|child| filter.holds(*child)))
+                found.extend(children(parent).filter(|child| filter.holds(*child)));
             }
         }
     }

@@ -88,7 +88,7 @@ impl<'w> Plan<'w> {
                 keywords.set("format", origin, Value::text("binary"));
             }
             Some(list) if list.is_array() && node.get("anyOf").is_none() => {
-                convert_type_list(list, &mut keywords)
+                convert_type_list(list, &mut keywords);
             }
             _ => {}
         }

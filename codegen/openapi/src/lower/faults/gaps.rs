@@ -113,8 +113,8 @@ pub(in super::super) fn report_gaps(gaps: &[Gap<'_>], diagnostics: &mut Diagnost
             0 | 1 => {}
             2 => diagnostic = diagnostic.note("one other operation has the same problem"),
             count => {
-                diagnostic =
-                    diagnostic.note(format!("{} other operations have the same problem", count - 1))
+                diagnostic = diagnostic
+                    .note(format!("{} other operations have the same problem", count - 1));
             }
         }
         diagnostics.push(diagnostic);

@@ -194,7 +194,7 @@ impl<'s> Fill<'s> {
                 }
                 _ if is("Allow") && status == 405 => {}
                 _ if field.presence == Presence::Required => {
-                    self.unfilled.push(format!("header `{wire}`"))
+                    self.unfilled.push(format!("header `{wire}`"));
                 }
                 _ => {}
             }

@@ -116,7 +116,7 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
                 covered += 1;
             }
             Err(misfit) if is_named => {
-                errors.push(format!("`{name}` does not fit: {}", misfit.reason))
+                errors.push(format!("`{name}` does not fit: {}", misfit.reason));
             }
             Err(misfit) => misfits.push((name, misfit)),
         }

@@ -38,7 +38,7 @@ impl Alternatives {
     pub(super) fn add(&mut self, kind: Kind) -> Result<(), Why> {
         match kind {
             Kind::Text | Kind::Whole | Kind::Number | Kind::Boolean | Kind::Bare | Kind::Guess => {
-                self.plain.push(kind)
+                self.plain.push(kind);
             }
             Kind::Words(words) => self.words.extend(words),
             Kind::Array(items) => self.add_items(*items)?,

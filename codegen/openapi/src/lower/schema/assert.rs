@@ -202,16 +202,16 @@ impl<'a> Schemas<'a> {
                 (_, Some(range)) if facts.typed && kind == TypeSet::INTEGER => all.extend(range),
                 _ if kind == TypeSet::NUMBER && matches!(name, "float" | "double") => {}
                 _ if !facts.typed => {
-                    self.reader.report_unknown_format(*node, name, "without a `type`")
+                    self.reader.report_unknown_format(*node, name, "without a `type`");
                 }
                 _ if kind == TypeSet::STRING => {
-                    self.reader.report_unknown_format(*node, name, "for strings")
+                    self.reader.report_unknown_format(*node, name, "for strings");
                 }
                 _ if kind == TypeSet::INTEGER => {
-                    self.reader.report_unknown_format(*node, name, "for integers")
+                    self.reader.report_unknown_format(*node, name, "for integers");
                 }
                 _ if kind == TypeSet::NUMBER => {
-                    self.reader.report_unknown_format(*node, name, "for numbers")
+                    self.reader.report_unknown_format(*node, name, "for numbers");
                 }
                 _ => self.reader.report_unknown_format(*node, name, "for several types"),
             }
@@ -298,10 +298,10 @@ impl<'a> Schemas<'a> {
             Keyword::DependentSchemas => self.assert_dependent_schemas(value, all),
             Keyword::Dependencies => self.assert_dependencies(value, all),
             Keyword::UnevaluatedProperties => {
-                all.push(Assertion::UnevaluatedMembers(self.assertions(value)))
+                all.push(Assertion::UnevaluatedMembers(self.assertions(value)));
             }
             Keyword::UnevaluatedItems => {
-                all.push(Assertion::UnevaluatedItems(self.assertions(value)))
+                all.push(Assertion::UnevaluatedItems(self.assertions(value)));
             }
             _ => {}
         }

@@ -63,7 +63,7 @@ impl<'a> SchemaReader<'a> {
                 Some(Keyword::Nullable) => nullable = member.value.as_bool().unwrap_or_default(),
                 Some(Keyword::Type) => types = Some(member.value),
                 Some(Keyword::Enum) if self.has(Difference::EnumNextToReference) => {
-                    values = Some(member.value)
+                    values = Some(member.value);
                 }
                 Some(
                     keyword @ (Keyword::Ref

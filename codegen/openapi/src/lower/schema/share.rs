@@ -148,13 +148,13 @@ fn hash_of(content: &Content) -> u64 {
             text_of(&object.pins).hash(&mut hasher);
         }
         Shape::Enum(values) => {
-            values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher))
+            values.variants.iter().for_each(|variant| text_of(&variant.value).hash(&mut hasher));
         }
         Shape::Tagged(union) => {
-            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher))
+            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher));
         }
         Shape::Untagged(union) => {
-            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher))
+            union.variants.iter().for_each(|variant| text_of(&variant.ty).hash(&mut hasher));
         }
         Shape::Newtype(ty) | Shape::Alias(ty) => text_of(ty).hash(&mut hasher),
     }

@@ -41,7 +41,7 @@ impl Behavior<'_> {
             match (self.gap(field), field.oneof) {
                 (Some(gap), _) => findings.gap(gap, field.origin.span),
                 (None, Some(oneof)) => {
-                    _ = rules.required_oneofs.entry(oneof).or_insert(Requirement::UnlessPartial)
+                    _ = rules.required_oneofs.entry(oneof).or_insert(Requirement::UnlessPartial);
                 }
                 (None, None) => own.required = Some(Requirement::UnlessPartial),
             }

@@ -132,7 +132,7 @@ impl FieldReader<'_> {
             match (field.name(), value) {
                 ("required", Value::Bool(required)) => options.required = *required,
                 ("ignore", _) => {
-                    options.ignore = self.ignore(&choice(&field.kind(), value).unwrap_or_default())
+                    options.ignore = self.ignore(&choice(&field.kind(), value).unwrap_or_default());
                 }
                 // The predecessors of `ignore`.
                 ("skipped", Value::Bool(true)) => options.ignore = Ignore::Always,
@@ -141,10 +141,10 @@ impl FieldReader<'_> {
                 }
                 ("skipped" | "ignore_empty", _) => {}
                 ("cel" | "cel_expression", _) => {
-                    self.findings.expressions(&self.field.origin.pointer, value, span)
+                    self.findings.expressions(&self.field.origin.pointer, value, span);
                 }
                 (name, Value::Message(typed)) if is_group(name) => {
-                    options.typed = Some((name.to_owned(), typed))
+                    options.typed = Some((name.to_owned(), typed));
                 }
                 (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
             }

@@ -97,7 +97,7 @@ impl MessageReader<'_> {
                     rules.exclusive = all.filter_map(|rule| self.exclusive(rule, span)).collect();
                 }
                 ("cel" | "cel_expression", _) => {
-                    self.findings.expressions(&self.message.name.wire, value, span)
+                    self.findings.expressions(&self.message.name.wire, value, span);
                 }
                 (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
             }
@@ -130,7 +130,7 @@ impl MessageReader<'_> {
             {
                 match (field.name(), value) {
                     ("required", Value::Bool(true)) => {
-                        _ = rules.required_oneofs.insert(index, Requirement::Always)
+                        _ = rules.required_oneofs.insert(index, Requirement::Always);
                     }
                     ("required", Value::Bool(false)) => {}
                     (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),

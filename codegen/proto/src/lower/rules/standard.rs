@@ -91,7 +91,7 @@ impl GroupReader<'_> {
             };
             match rule {
                 Outcome::Rule(name, arguments) => {
-                    rules.push(Rule { group: self.group, name, arguments })
+                    rules.push(Rule { group: self.group, name, arguments });
                 }
                 Outcome::Nothing => {}
                 Outcome::Unknown => {

@@ -67,7 +67,7 @@ impl Progress {
                 seen.is_new(&input.get(&draft).unwrap_or_default());
             }
             Style::PageNumber { input, first } => {
-                pages = number(input).unwrap_or(first).saturating_sub(first)
+                pages = number(input).unwrap_or(first).saturating_sub(first);
             }
             Style::Offset { input } => items = number(input).unwrap_or(0),
             Style::LastItem { .. } | Style::Link | Style::NextUrl { .. } => {}
@@ -95,7 +95,7 @@ impl Progress {
             Payload::None => {}
             Payload::Whole(bytes) => copy.payload = Payload::Whole(bytes.clone()),
             Payload::Stream(_) => {
-                copy.faults.push("a stream cannot be sent once for each page".to_owned())
+                copy.faults.push("a stream cannot be sent once for each page".to_owned());
             }
         }
         copy

@@ -223,9 +223,9 @@ impl Writer {
         for (name, value) in json.members() {
             self.name(&name);
             if discriminator == Some(name.as_str()) {
-                value.encode(self)
+                value.encode(self);
             } else {
-                self.hidden(&value)
+                self.hidden(&value);
             }
         }
         self.end();

@@ -56,7 +56,7 @@ impl Draft {
         let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
         match (parameter.place, parameter.style) {
             (Place::Path, Style::Simple) if let Some(text) = plain() => {
-                self.path(parameter, Some(text.to_owned()))
+                self.path(parameter, Some(text.to_owned()));
             }
             (Place::Query, Style::Form) if let Some(text) = plain() => {
                 if self.query.is_empty() {
@@ -96,11 +96,11 @@ impl Draft {
         }
         match parameter.place {
             Place::Path if parameter.is_passed => {
-                self.rest(parameter, &scalar(value).unwrap_or_default())
+                self.rest(parameter, &scalar(value).unwrap_or_default());
             }
             Place::Path => self.path(parameter, text(parameter, value)),
             Place::Header => {
-                self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes))
+                self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes));
             }
             Place::Cookie => {
                 for (name, text) in pairs(parameter, value) {

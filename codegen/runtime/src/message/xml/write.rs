@@ -151,11 +151,11 @@ impl Sink<'_> {
                 // attributes are written elsewhere, and a null list is omitted
                 (Place::Attribute, _) | (Place::Repeated { .. }, JsonKind::Null) => {}
                 (Place::Repeated { .. }, JsonKind::Array) => {
-                    self.items(&member.name, held, member.form)?
+                    self.items(&member.name, held, member.form)?;
                 }
                 (Place::Repeated { .. }, _) => return Err(FORM),
                 (Place::Element, _) => {
-                    self.element(&member.name, member.name.local, held, member.form)?
+                    self.element(&member.name, member.name.local, held, member.form)?;
                 }
             }
         }

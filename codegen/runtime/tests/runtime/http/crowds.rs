@@ -91,7 +91,7 @@ impl Server {
     async fn run(files: u64) {
         setrlimit(Resource::Nofile, Rlimit { current: Some(64), maximum: Some(files) }).unwrap();
         let running = Running::new(app(), |limits| {
-            (limits.buffered_bytes, limits.send_timeout) = (BUDGET, NEVER)
+            (limits.buffered_bytes, limits.send_timeout) = (BUDGET, NEVER);
         })
         .await;
         println!("listening on {}", running.address);
@@ -219,7 +219,7 @@ async fn callers_of_http_2_that_do_not_read_stay_within_the_budget() {
 async fn a_change_is_refused_before_it_begins_or_not_at_all() {
     let _hold = hold_clock();
     let running = Running::new(app(), |limits| {
-        (limits.buffered_bytes, limits.send_timeout) = (1 << 20, NEVER)
+        (limits.buffered_bytes, limits.send_timeout) = (1 << 20, NEVER);
     })
     .await;
     let mut first = running.send("GET /large HTTP/1.1\r\nhost: a\r\n\r\n").await;

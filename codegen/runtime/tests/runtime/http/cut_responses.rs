@@ -169,7 +169,7 @@ async fn a_response_of_http_2_whose_window_stays_closed_is_freed() {
         let (report, mut freed) = mpsc::unbounded_channel();
         let respond = move || async move { Bytes::from_owner(Traced(vec![0; length], report)) };
         let running = Running::new(Router::new().route("/", get(respond)), |limits| {
-            limits.send_timeout = SHORT
+            limits.send_timeout = SHORT;
         })
         .await;
         let mut client = http_2_with_window(running.address, window).await;

@@ -254,7 +254,7 @@ async fn responses_close_their_connections_during_the_delay_of_a_shutdown() {
 async fn a_shutdown_is_bounded() {
     let (app, _go, mut progress) = waiting();
     let running = Running::new(app.merge(Shop::default().service()), |limits| {
-        limits.shutdown_timeout = SHORT
+        limits.shutdown_timeout = SHORT;
     })
     .await;
     let stream = running.send("POST / HTTP/1.1\r\nhost: a\r\n\r\n").await;

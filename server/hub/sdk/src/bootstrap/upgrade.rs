@@ -131,7 +131,7 @@ fn removed_properties(before: &Value, after: &Value, path: &str) -> Vec<String> 
             path.is_empty() && matches!(name.as_str(), "apiVersion" | "kind" | "metadata");
         match after["properties"].get(name) {
             Some(next) => {
-                removed.extend(removed_properties(property, next, &format!("{path}.{name}")))
+                removed.extend(removed_properties(property, next, &format!("{path}.{name}")));
             }
             None if keeps_unknown || is_implicit => {}
             None => removed.push(format!("{path}.{name}")),

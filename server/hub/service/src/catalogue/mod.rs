@@ -140,7 +140,7 @@ impl Catalogue {
                 match content.certain_listing(Some(provider)) {
                     Ok(None) => {}
                     Ok(Some(own)) if content.entries.is_current(&Key::of(&*own.entry)) => {
-                        survey.current.push(own)
+                        survey.current.push(own);
                     }
                     Ok(Some(_)) | Err(Loading) => {
                         survey.unknown.insert(provider.name_any());

@@ -19,7 +19,7 @@ pub(crate) async fn watch_providers(plane: ControlPlane, catalogue: Catalogue, w
         match report.observe(item) {
             Some(event) => catalogue.change(|content| content.providers.apply(event)),
             None => {
-                catalogue.change(|content| content.providers.state = state_after_failure(&report))
+                catalogue.change(|content| content.providers.state = state_after_failure(&report));
             }
         }
     }

@@ -241,7 +241,7 @@ async fn log_failures<T>(
             // A deleted provider can still be in the queue.
             Ok(_) | Err(controller::Error::ObjectNotFound(_)) => {}
             Err(error) => {
-                tracing::warn!(error = error_text(&error), "a provider is not reconciled yet")
+                tracing::warn!(error = error_text(&error), "a provider is not reconciled yet");
             }
         }
     }

@@ -117,7 +117,7 @@ impl GrantSearch<'_> {
                 parts.iter().for_each(|part| self.expression(at, part, depth));
             }
             Expression::Exclusion(parts) => {
-                parts.iter().take(1).for_each(|part| self.expression(at, part, depth))
+                parts.iter().take(1).for_each(|part| self.expression(at, part, depth));
             }
         }
     }

@@ -64,7 +64,7 @@ fn definitions(schema: &str) -> Vec<DefinitionText<'_>> {
             "{" => depth += 1,
             "}" => depth = depth.saturating_sub(1),
             _ if start.is_some() && piece.starts_with(char::is_alphabetic) => {
-                name = name.or(Some(piece))
+                name = name.or(Some(piece));
             }
             _ => {}
         }

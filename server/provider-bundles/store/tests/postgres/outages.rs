@@ -90,7 +90,7 @@ async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_
     await_reason(&store, "synchronous standby").await;
 
     let hang_up = async || {
-        drop(tokio::time::timeout(SHORT / 10, store.append(entry("hung up").into())).await)
+        drop(tokio::time::timeout(SHORT / 10, store.append(entry("hung up").into())).await);
     };
     eventually("all places are taken", async || {
         hang_up().await;

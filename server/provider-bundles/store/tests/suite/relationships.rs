@@ -180,7 +180,7 @@ pub(crate) async fn a_follower_of_the_log_misses_no_concurrent_change<S: Everyth
     for number in 0..24 {
         let store = store.clone();
         writers.spawn(async move {
-            store.touch(vec![format!("cloud:{number}#viewer@user:ada")]).await.expect("touch")
+            store.touch(vec![format!("cloud:{number}#viewer@user:ada")]).await.expect("touch");
         });
     }
     let mut position = 0;

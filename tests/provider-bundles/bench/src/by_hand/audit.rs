@@ -24,7 +24,7 @@ impl AuditLog {
                 // If writing fails, the channels of the waiting requests are closed.
                 match write(&database, &group).await {
                     Ok(()) => {
-                        group.drain(..).for_each(|(_, done)| done.send(()).unwrap_or_default())
+                        group.drain(..).for_each(|(_, done)| done.send(()).unwrap_or_default());
                     }
                     Err(_) => group.clear(),
                 }

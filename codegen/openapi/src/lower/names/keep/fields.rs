@@ -136,10 +136,10 @@ pub(super) fn definitions(contract: &mut Contract, earlier: &Contract, pairs: &P
             (Shape::Object(object), Shape::Object(before)) => self::object(object, before),
             (Shape::Enum(values), Shape::Enum(before)) => self::values(values, before),
             (Shape::Tagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, variants(before))
+                self::union(&mut union.variants, &corresponding, variants(before));
             }
             (Shape::Untagged(union), _) => {
-                self::union(&mut union.variants, &corresponding, variants(before))
+                self::union(&mut union.variants, &corresponding, variants(before));
             }
             _ => {}
         }

@@ -197,7 +197,7 @@ impl Walk<'_> {
             (Type::Array(array), Type::Array(before)) => self.ty(&array.items, &before.items),
             (Type::Map(map), Type::Map(before)) => self.ty(&map.values, &before.values),
             (Type::Cursor(cursor), Type::Cursor(before)) => {
-                self.ty(&cursor.position, &before.position)
+                self.ty(&cursor.position, &before.position);
             }
             (Type::Tuple(tuple), Type::Tuple(before)) => {
                 tuple
@@ -248,10 +248,10 @@ impl Walk<'_> {
                 }
             }
             (Shape::Tagged(union), Shape::Tagged(before)) => {
-                self.variants(&union.variants, &before.variants)
+                self.variants(&union.variants, &before.variants);
             }
             (Shape::Untagged(union), Shape::Untagged(before)) => {
-                self.variants(&union.variants, &before.variants)
+                self.variants(&union.variants, &before.variants);
             }
             (
                 Shape::Newtype(ty) | Shape::Alias(ty),

@@ -69,7 +69,7 @@ fn count_values(types: &Types, id: TypeId, values: &[usize]) -> usize {
     let counts = children(shape).map(|ty| {
         let mut inner = None;
         type_by_value(ty, &mut |id| {
-            *inner.get_or_insert(0) += values_inside(types.original(id), values)
+            *inner.get_or_insert(0) += values_inside(types.original(id), values);
         });
         inner.unwrap_or(1)
     });

@@ -57,10 +57,10 @@ pub(super) fn named(assertion: &Assertion, found: &mut Vec<TypeId>) {
         | Assertion::UnevaluatedMembers(list)
         | Assertion::UnevaluatedItems(list) => lists.push(list),
         Assertion::AnyOf(all) | Assertion::OneOf(all) => {
-            lists.extend(all.iter().map(Vec::as_slice))
+            lists.extend(all.iter().map(Vec::as_slice));
         }
         Assertion::If { condition, then, otherwise } => {
-            lists.extend([condition.as_slice(), then, otherwise])
+            lists.extend([condition.as_slice(), then, otherwise]);
         }
         _ => {}
     }
@@ -71,13 +71,13 @@ pub(super) fn named(assertion: &Assertion, found: &mut Vec<TypeId>) {
 pub(super) fn by_value(shape: &Shape, visit: &mut impl FnMut(TypeId)) {
     match shape {
         Shape::Object(object) => {
-            object.members.iter().for_each(|member| type_by_value(&member.ty, visit))
+            object.members.iter().for_each(|member| type_by_value(&member.ty, visit));
         }
         Shape::Tagged(union) => {
-            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit))
+            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit));
         }
         Shape::Untagged(union) => {
-            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit))
+            union.variants.iter().for_each(|variant| type_by_value(&variant.ty, visit));
         }
         Shape::Newtype(ty) | Shape::Alias(ty) => type_by_value(ty, visit),
         Shape::Enum(_) => {}
@@ -96,13 +96,13 @@ pub(super) fn type_by_value(ty: &Type, visit: &mut impl FnMut(TypeId)) {
 pub(super) fn insert_boxes(shape: &mut Shape, is_boxed: &impl Fn(TypeId) -> bool) {
     match shape {
         Shape::Object(object) => {
-            object.members.iter_mut().for_each(|member| insert(&mut member.ty, is_boxed))
+            object.members.iter_mut().for_each(|member| insert(&mut member.ty, is_boxed));
         }
         Shape::Tagged(union) => {
-            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed))
+            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed));
         }
         Shape::Untagged(union) => {
-            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed))
+            union.variants.iter_mut().for_each(|variant| insert(&mut variant.ty, is_boxed));
         }
         Shape::Newtype(ty) => insert(ty, is_boxed),
         Shape::Alias(_) | Shape::Enum(_) => {}

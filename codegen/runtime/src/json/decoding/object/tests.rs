@@ -34,7 +34,7 @@ fn the_order_of_asking_changes_nothing() {
     for asked in [&NAMES[..], &reversed, &turned] {
         for others in [0, 1, 40, 63, 70] {
             let check = |text: &str, expected: &[&str]| {
-                assert_eq!(wrong(asked, others, text), expected, "{others} {text}")
+                assert_eq!(wrong(asked, others, text), expected, "{others} {text}");
             };
             check(all, &[]);
             check(&format!(r#"{all},"b":2"#), &["/b"]);

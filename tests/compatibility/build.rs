@@ -15,11 +15,15 @@ mod release_f3c8d93 {
 mod release_50d1d47 {
     include!("fixtures/50d1d47/programs/build.rs");
 }
+mod release_29a69570 {
+    include!("fixtures/29a69570/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
     release_f3c8d93::main();
     release_50d1d47::main();
+    release_29a69570::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -37,39 +41,48 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             format!("#[path = {root:?}]\npub mod grpc;\n"),
         )?;
     }
-    crates_as_modules("50d1d47", &out)?;
+
+    for release in ["50d1d47", "29a69570"] {
+        let crates = format!("fixtures/{release}/crates");
+        println!("cargo::rerun-if-changed={crates}");
+        crates_as_modules(crates.as_ref(), &format!("crates_{release}"), &out)?;
+    }
+    crates_as_modules(&out.join("29a69570/crates"), "release_29a69570", &out)?;
     Ok(())
 }
 
-/// Writes `crates_RELEASE.rs`, which has a module for each crate that the release generated.
+/// Writes `PARENT.rs`, the content of a module that has a child for each crate in a folder.
 ///
 /// As packages, each of them would be a member of the workspace or need a nested run of cargo.
-fn crates_as_modules(release: &str, out: &Path) -> io::Result<()> {
-    let crates = format!("fixtures/{release}/crates");
-    let parent = format!("crates_{release}");
-    println!("cargo::rerun-if-changed={crates}");
+fn crates_as_modules(crates: &Path, parent: &str, out: &Path) -> io::Result<()> {
     let mut modules = String::new();
-    for entry in fs::read_dir(&crates)? {
+    for entry in fs::read_dir(crates)? {
         let entry = entry?;
         let name = entry.file_name().display().to_string();
-        let copy = out.join(&parent).join(&name);
-        copy_into_module(&entry.path(), &copy, &format!("crate::{parent}::{name}::"))?;
+        let copy = out.join(parent).join(&name);
+
+        // `shop_types` is the only crate on which others depend.
+        let move_paths = |code: &str| {
+            code.replace("crate::", &format!("crate::{parent}::{name}::"))
+                .replace(" ::shop_types::", &format!(" crate::{parent}::shop_types::"))
+        };
+        copy_crate(&entry.path(), &copy, &move_paths)?;
         modules += &format!("#[path = {:?}]\npub mod {name};\n", copy.join("src/lib.rs"));
     }
     fs::write(out.join(parent).with_extension("rs"), modules)
 }
 
-/// Copies a crate. The only change is that paths from its root begin at the module.
-fn copy_into_module(from: &Path, to: &Path, module: &str) -> io::Result<()> {
+/// Copies a folder, and passes the text of each Rust file through `edit`.
+fn copy_crate(from: &Path, to: &Path, edit: &dyn Fn(&str) -> String) -> io::Result<()> {
     if from.is_dir() {
         fs::create_dir_all(to)?;
         for entry in fs::read_dir(from)? {
             let name = entry?.file_name();
-            copy_into_module(&from.join(&name), &to.join(&name), module)?;
+            copy_crate(&from.join(&name), &to.join(&name), edit)?;
         }
         Ok(())
     } else if from.extension().is_some_and(|extension| extension == "rs") {
-        fs::write(to, fs::read_to_string(from)?.replace("crate::", module))
+        fs::write(to, edit(&fs::read_to_string(from)?))
     } else {
         fs::copy(from, to).map(drop)
     }

@@ -73,3 +73,21 @@ pub mod crates_50d1d47 {
     frozen!(grpc_server, "f3c8d93/programs/grpc_server.rs", grpc as vault);
     frozen!(jobs_program, "58d03e5/programs/jobs.rs", jobs as jobs);
 }
+
+/// What the present generator writes for the build script of `29a69570`.
+#[allow(rustdoc::all)]
+pub mod release_29a69570 {
+    generated!(library, "29a69570/library");
+    generated!(notes, "29a69570/notes");
+    generated!(shop_types, "29a69570/shop_types");
+    generated!(orders, "29a69570/orders");
+    generated!(billing, "29a69570/billing");
+    // The SDK `orchard`.
+    include!(concat!(env!("OUT_DIR"), "/release_29a69570.rs"));
+}
+
+/// The crates that `29a69570` generated.
+#[allow(rustdoc::all)]
+pub mod crates_29a69570 {
+    include!(concat!(env!("OUT_DIR"), "/crates_29a69570.rs"));
+}

@@ -1,6 +1,7 @@
 //! The generator reads the `counterpart.toml`, the published versions and the accepted changes that
 //! each release wrote.
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use counterpart_build::diagnostic::render::{self, Style};
@@ -8,7 +9,7 @@ use counterpart_build::{
     Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects,
     publish,
 };
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::sample::Sample;
 
@@ -56,6 +57,27 @@ fn stored_options_for_enums_and_progenitor_apply() {
     assert!(sample.read("api/src/types.rs").contains("open_string_enum!"));
     sample.run("counterpart generate --output progenitor");
     assert!(sample.read("progenitor/src/lib.rs").contains("pub mod builder"));
+}
+
+#[test]
+fn stored_settings_of_progenitor_apply() {
+    let sample = Sample::open("29a69570", "generator");
+    sample.run("counterpart generate --output progenitor");
+
+    let code = sample.read("progenitor/src/lib.rs");
+    for expected in ["struct Plant", "from_secs(42", "mod cli", "mod mock", "mod extra"] {
+        assert!(code.contains(expected), "{expected}");
+    }
+    assert!(sample.read("progenitor/Cargo.toml").contains("version = \"0.4.0\""));
+}
+
+#[test]
+fn a_stored_option_leaves_the_version_of_kubernetes_to_the_program() {
+    let sample = Sample::open("29a69570", "generator");
+    sample.run("counterpart generate --output backups");
+
+    let manifest = sample.read("backups/Cargo.toml");
+    assert!(manifest.contains("counterpart-kube-any-version"), "{manifest}");
 }
 
 #[test]
@@ -126,15 +148,33 @@ fn versions_of_contract_folders_are_compared() {
     }
 }
 
-/// `diff --format accepted` wrote each file. Its ids still have to name the same changes.
+/// `diff --format accepted` wrote the ids in each file, which still have to name the same changes.
 #[test]
 fn accepted_changes_stay_accepted() {
-    let sample = Sample::open("50d1d47", "diff");
-    for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
-        let diff = format!("counterpart diff old/{file} new/{file} --format json");
-        assert_eq!(sample.command(&diff).output().unwrap().status.code(), Some(1), "{file}");
-        let report: Value =
-            serde_json::from_str(&sample.run(&format!("{diff} --accept {file}.accepted"))).unwrap();
-        assert_eq!(report["unused_entries"], json!([]), "{file}");
+    for release in ["50d1d47", "29a69570"] {
+        let sample = Sample::open(release, "diff");
+        for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
+            let diff = format!("counterpart diff old/{file} new/{file} --format json");
+            let refused = sample.command(&diff).output().unwrap();
+            assert_eq!(refused.status.code(), Some(1), "{release}: {file}");
+
+            let report = sample.run_json(&format!("{diff} --accept {file}.accepted"));
+            assert_eq!(report["unused_entries"], json!([]), "{release}: {file}");
+        }
     }
+}
+
+/// `conform --format accepted` wrote the file for a mock of another document.
+#[test]
+fn accepted_differences_of_a_server_stay_accepted() {
+    let sample = Sample::open("29a69570", "conform");
+    let mock = sample.serve("counterpart mock served.yaml --listen 127.0.0.1:0", "");
+    let conform = format!("counterpart conform {} documented.yaml --format json", mock.url);
+    assert_eq!(sample.command(&conform).output().unwrap().status.code(), Some(1));
+
+    let report = sample.run_json(&format!("{conform} --accept accepted.txt"));
+    let accepted = report["accepted"].as_array().unwrap();
+    let operations: BTreeSet<&str> =
+        accepted.iter().map(|difference| difference["operation"].as_str().unwrap()).collect();
+    assert_eq!(operations, BTreeSet::from(["GET /health", "GET /owner", "GET /pets"]));
 }

@@ -16,18 +16,43 @@ use serde_json::Value;
 use crate::sample::{Sample, fixture, output};
 
 #[test]
-fn the_script_generates_the_same_interfaces() {
+fn the_scripts_generate_the_same_interfaces() {
     let sample = Sample::copy(&fixture(""));
-    fs::remove_dir_all(sample.path("50d1d47/crates")).unwrap();
-    let mut script = Command::new("/bin/sh");
-    script.arg("generate.sh").current_dir(sample.path("50d1d47/programs"));
-    let path = format!("{}:/usr/bin:/bin", program("counterpart").parent().unwrap().display());
-    output(script.env_clear().env("PATH", path));
+    for release in ["50d1d47", "29a69570"] {
+        let crates = sample.path(release).join("crates");
+        fs::remove_dir_all(&crates).unwrap();
 
-    for entry in fs::read_dir(fixture("50d1d47/crates")).unwrap().map(Result::unwrap) {
+        let mut script = Command::new("/bin/sh");
+        script.arg("generate.sh").current_dir(sample.path(release).join("programs"));
+        let path = format!("{}:/usr/bin:/bin", program("counterpart").parent().unwrap().display());
+        output(script.env_clear().env("PATH", path));
+
+        compare_crates(release, &crates);
+    }
+}
+
+/// The script writes a new `counterpart.toml`, while a user has the one that the release wrote.
+#[test]
+fn stored_options_generate_the_same_interfaces() {
+    let sample = Sample::copy(&fixture("29a69570"));
+    for entry in fs::read_dir(sample.path("crates")).unwrap().map(Result::unwrap) {
+        fs::remove_dir_all(entry.path().join("src")).unwrap();
+        sample
+            .run(&format!("counterpart generate --output crates/{}", entry.file_name().display()));
+    }
+
+    // The code of the owner is not generated.
+    let own_code = sample.read("programs/orchard_extra.rs");
+    fs::write(sample.path("crates/orchard/src/extra.rs"), own_code).unwrap();
+    compare_crates("29a69570", &sample.path("crates"));
+}
+
+/// Checks that a folder has each crate of a release, with all its public items and features.
+fn compare_crates(release: &str, crates: &Path) {
+    for entry in fs::read_dir(fixture(release).join("crates")).unwrap().map(Result::unwrap) {
         let released = entry.path();
-        let present = sample.path("50d1d47/crates").join(entry.file_name());
-        let name = entry.file_name().display().to_string();
+        let present = crates.join(entry.file_name());
+        let name = format!("{release}: {}", entry.file_name().display());
         let promised = Interface::of_crate(&released);
         let offered = Interface::of_crate(&present);
         assert!(!promised.0.is_empty(), "{name}");
@@ -152,7 +177,7 @@ impl Interface {
                 // Private items, and conversions, which the frozen programs check.
                 (["pub", "(", ..] | ["widens", "!"], _) => {}
                 (["pub", "type", ..], _) => {
-                    drop(self.0.insert(format!("{scope}: {}", text(&head))))
+                    self.0.insert(format!("{scope}: {}", text(&head)));
                 }
                 (["pub" | "new", ..], _) => drop(self.0.insert(format!("{scope}: {head_text}"))),
                 (["impl", ..], Some(body)) => {

@@ -4,6 +4,7 @@
 mod command_lines;
 mod contracts;
 mod interfaces;
+mod opentofu;
 mod paths;
 mod programs;
 mod sample;

@@ -4,7 +4,8 @@ use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
-    crates_50d1d47, release_50d1d47, release_58d03e5, release_f3c8d93,
+    crates_29a69570, crates_50d1d47, release_29a69570, release_50d1d47, release_58d03e5,
+    release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -94,25 +95,46 @@ clients_and_servers!(of_58d03e5, release_58d03e5, Unauthenticated);
 clients_and_servers!(of_f3c8d93, release_f3c8d93, Failure<Unauthenticated>);
 clients_and_servers!(on_crates_of_50d1d47, crates_50d1d47, Failure<Unauthenticated>);
 
-/// A file of `50d1d47` with tests, in which `api` is the generated code.
+/// A frozen file with tests, in which `api` is the generated code.
 macro_rules! frozen_tests {
-    ($name:ident, $file:literal, $parent:ident::$generated:ident) => {
+    ($name:ident, $file:literal, $($generated:ident)::+) => {
         mod $name {
-            use super::$parent::$generated as api;
-            include!(concat!("../../fixtures/50d1d47/programs/", $file));
+            use super::$($generated)::+ as api;
+            include!(concat!("../../fixtures/", $file));
         }
     };
 }
 
-frozen_tests!(shop, "shop.rs", release_50d1d47::shop);
-frozen_tests!(shop_on_released_crate, "shop.rs", crates_50d1d47::shop);
-frozen_tests!(till, "till.rs", release_50d1d47::till);
-frozen_tests!(till_on_released_crate, "till.rs", crates_50d1d47::till);
-frozen_tests!(backups, "backups.rs", release_50d1d47::backups);
-frozen_tests!(backups_on_released_crate, "backups.rs", crates_50d1d47::backups);
-frozen_tests!(own_types, "own_types.rs", release_50d1d47::own_types);
-frozen_tests!(own_types_on_released_crate, "own_types.rs", crates_50d1d47::own_types);
-frozen_tests!(backups_v1_on_released_crate, "backups_v1.rs", crates_50d1d47::backups_v1);
+frozen_tests!(shop, "50d1d47/programs/shop.rs", release_50d1d47::shop);
+frozen_tests!(shop_on_released_crate, "50d1d47/programs/shop.rs", crates_50d1d47::shop);
+frozen_tests!(till, "50d1d47/programs/till.rs", release_50d1d47::till);
+frozen_tests!(till_on_released_crate, "50d1d47/programs/till.rs", crates_50d1d47::till);
+frozen_tests!(backups, "50d1d47/programs/backups.rs", release_50d1d47::backups);
+frozen_tests!(backups_on_released_crate, "50d1d47/programs/backups.rs", crates_50d1d47::backups);
+frozen_tests!(own_types, "50d1d47/programs/own_types.rs", release_50d1d47::own_types);
+frozen_tests!(
+    own_types_on_released_crate,
+    "50d1d47/programs/own_types.rs",
+    crates_50d1d47::own_types
+);
+frozen_tests!(
+    backups_v1_on_released_crate,
+    "50d1d47/programs/backups_v1.rs",
+    crates_50d1d47::backups_v1
+);
+
+frozen_tests!(library, "29a69570/programs/library.rs", release_29a69570::library);
+frozen_tests!(library_on_released_crate, "29a69570/programs/library.rs", crates_29a69570::library);
+frozen_tests!(orchard, "29a69570/programs/orchard.rs", release_29a69570::orchard);
+frozen_tests!(orchard_on_released_crate, "29a69570/programs/orchard.rs", crates_29a69570::orchard);
+frozen_tests!(notes, "29a69570/programs/notes.rs", release_29a69570::notes);
+frozen_tests!(notes_on_released_crate, "29a69570/programs/notes.rs", crates_29a69570::notes);
+frozen_tests!(workspace, "29a69570/programs/workspace.rs", release_29a69570);
+frozen_tests!(workspace_on_released_crates, "29a69570/programs/workspace.rs", crates_29a69570);
+
+mod xtask {
+    include!("../../fixtures/29a69570/programs/xtask.rs");
+}
 
 mod libraries {
     include!("../../fixtures/50d1d47/programs/libraries.rs");
@@ -134,4 +156,13 @@ fn types_of_a_released_crate_have_the_traits_of_serde() {
     let payment: counterpart_compatibility::crates_50d1d47::shop::types::OrderPayment =
         serde_json::from_value(json.clone()).unwrap();
     assert_eq!(serde_json::to_value(payment).unwrap(), json);
+}
+
+#[test]
+fn messages_of_a_released_crate_are_written_as_proto_json() {
+    let json = serde_json::json!({ "name": "notes/7", "viewCount": "3", "seal": "AQI=" });
+    let note: crates_29a69570::notes::types::notes::v1::Note =
+        serde_json::from_value(json.clone()).unwrap();
+    assert_eq!(note.view_count, 3);
+    assert_eq!(serde_json::to_value(note).unwrap(), json);
 }

@@ -34,7 +34,7 @@ pub fn output(command: &mut Command) -> String {
 pub struct Sample {
     folder: TempDir,
     /// The environment of its commands.
-    variables: Vec<(&'static str, String)>,
+    variables: Vec<(String, String)>,
 }
 
 impl Sample {
@@ -48,9 +48,19 @@ impl Sample {
         Self { folder, variables: Vec::new() }
     }
 
-    pub fn with_variable(mut self, name: &'static str, value: &str) -> Self {
-        self.variables.push((name, value.to_owned()));
+    pub fn with_variable(mut self, name: &str, value: &str) -> Self {
+        self.variables.push((name.to_owned(), value.to_owned()));
         self
+    }
+
+    /// Starts `counterpart-provisioner`, and lets all later commands of the control plane reach it.
+    ///
+    /// A saved plan has the digest of the catalogue, so the URL in that cannot get the port. A proxy
+    /// can have any.
+    pub fn serve_provisioner(&mut self, arguments: &str, token: &str) -> Server {
+        let provisioner = self.serve(&format!("counterpart-provisioner {arguments}"), token);
+        self.variables.push(("HTTP_PROXY".to_owned(), provisioner.url.clone()));
+        provisioner
     }
 
     /// A server with the database that `pg_dump` wrote to `postgres.sql`. `None` if PostgreSQL is
@@ -86,6 +96,11 @@ impl Sample {
 
     pub fn run(&self, line: &str) -> String {
         output(&mut self.command(line))
+    }
+
+    /// The output of a command that prints one JSON value.
+    pub fn run_json(&self, line: &str) -> Value {
+        serde_json::from_str(&self.run(line)).unwrap()
     }
 
     /// Starts a program that prints `listening on URL`. Requests to it carry the token.

@@ -9,13 +9,22 @@ use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::program;
 use serde_json::{Value, json};
 
-use crate::sample::{Sample, difference};
+use crate::sample::{Sample, Server, difference};
 
 const SERVER: &str = "counterpart-server --config settings.toml";
+pub const PLUGIN_HOST: &str = "counterpart-plugins --trust-root trust-root.json";
+
+/// A saved plan has the digest of the absolute path of its state. The release wrote the plans with
+/// this path, which leads to the file in every copy of a sample.
+pub const APPLY_SAVED_PLAN: &str =
+    "--state /proc/self/cwd/.counterpart/stacks.db apply demo next.plan";
+
+/// The releases whose samples have exports and dumps of PostgreSQL.
+const WITH_DUMPS: [&str; 2] = ["50d1d47", "29a69570"];
 
 #[tokio::test]
 async fn bundle_databases() {
-    for release in ["58d03e5", "f3c8d93", "50d1d47"] {
+    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570"] {
         migrate_bundles(&Sample::open(release, "bundles"));
         // A second copy, which the server has to migrate by itself.
         serve_bundles(&Sample::open(release, "bundles")).await;
@@ -23,14 +32,14 @@ async fn bundle_databases() {
 }
 
 #[tokio::test]
-async fn bundle_database_in_postgres() {
-    let Some((sample, _postgres)) =
-        in_postgres("bundles", "bundles.db", "COUNTERPART_DATABASE_URL")
-    else {
-        return;
-    };
-    migrate_bundles(&sample);
-    serve_bundles(&sample).await;
+async fn bundle_databases_in_postgres() {
+    for release in WITH_DUMPS {
+        let sample = Sample::open(release, "bundles");
+        let opened = in_postgres(sample, "bundles.db", "COUNTERPART_DATABASE_URL");
+        let Some((sample, _postgres)) = opened else { return };
+        migrate_bundles(&sample);
+        serve_bundles(&sample).await;
+    }
 }
 
 fn migrate_bundles(sample: &Sample) {
@@ -46,10 +55,29 @@ fn migrate_bundles(sample: &Sample) {
     let verdict = read();
     sample.run(&format!("{SERVER} migrate"));
     assert_eq!(read(), verdict);
-    sample.run(&format!("{SERVER} audit archive --through 10 first.jsonl"));
-    assert!(
-        sample.run(&format!("{SERVER} audit verify first.jsonl")).contains("archived: 10 rows")
-    );
+
+    if sample.path("1.jsonl").exists() {
+        continue_archives(sample);
+    } else {
+        sample.run(&format!("{SERVER} audit archive --through 10 first.jsonl"));
+        let verdict = sample.run(&format!("{SERVER} audit verify first.jsonl"));
+        assert!(verdict.contains("archived: 10 rows"), "{verdict}");
+    }
+}
+
+/// The release has moved the first 12 rows of the log to two archives, and has revoked some rights.
+fn continue_archives(sample: &Sample) {
+    assert_eq!(sample.run(&format!("{SERVER} relationships revoked")), sample.read("revoked.txt"));
+    let verdict = sample.run(&format!("{SERVER} audit verify 1.jsonl 2.jsonl"));
+    assert_eq!(verdict, sample.read("verdict.txt"));
+
+    sample.run(&format!("{SERVER} audit archive --through 20 3.jsonl"));
+    let verdict = sample.run(&format!("{SERVER} audit verify-archives 1.jsonl 2.jsonl 3.jsonl"));
+    assert!(verdict.starts_with("sound: rows 1 to 20,"), "{verdict}");
+    sample.run(&format!("{SERVER} audit verify 1.jsonl 2.jsonl 3.jsonl"));
+
+    let mut with_gap = sample.command(&format!("{SERVER} audit verify-archives 1.jsonl 3.jsonl"));
+    assert_eq!(with_gap.output().unwrap().status.code(), Some(1));
 }
 
 async fn serve_bundles(sample: &Sample) {
@@ -69,12 +97,7 @@ async fn serve_bundles(sample: &Sample) {
 
 /// A sample whose programs use its dump. The SQLite file has the same data, and is removed so that
 /// it cannot stand in.
-fn in_postgres(
-    name: &str,
-    sqlite_file: &str,
-    variable: &'static str,
-) -> Option<(Sample, Postgres)> {
-    let sample = Sample::open("50d1d47", name);
+fn in_postgres(sample: Sample, sqlite_file: &str, variable: &str) -> Option<(Sample, Postgres)> {
     let postgres = sample.restore_dump()?;
     fs::remove_file(sample.path(sqlite_file)).unwrap();
     Some((sample.with_variable(variable, &postgres.url()), postgres))
@@ -82,8 +105,7 @@ fn in_postgres(
 
 /// A sample whose state is a new file, into which the program has imported the export of the
 /// release.
-fn imported(name: &str, program: &str) -> Sample {
-    let sample = Sample::open("50d1d47", name);
+fn imported(sample: Sample, program: &str) -> Sample {
     fs::remove_dir_all(sample.path(".counterpart")).unwrap();
     sample.run(&format!("{program} state import export.json"));
     sample
@@ -129,7 +151,23 @@ fn drop_imports(value: &mut Value) {
 async fn provisioner_operations() {
     let sample = Sample::open("f3c8d93", "provisioner");
     let provisioner = sample.serve("counterpart-provisioner --config settings.toml serve", "");
-    sample.check_responses("responses.tsv", &provisioner).await;
+    check_operations(&sample, &provisioner).await;
+}
+
+#[tokio::test]
+async fn provisioner_with_a_token_and_a_secret() {
+    let mut sample = Sample::open("29a69570", "provisioner");
+    let token = sample.read("token.txt");
+    let provisioner = sample.serve_provisioner("--config settings.toml serve", &token);
+    check_operations(&sample, &provisioner).await;
+
+    // This fails unless the provisioner finds the directory and the file with its key.
+    let report = sample.run("counterpart-control drift --exit-code");
+    assert!(report.contains("0 of 1 "), "{report}");
+}
+
+async fn check_operations(sample: &Sample, provisioner: &Server) {
+    sample.check_responses("responses.tsv", provisioner).await;
     // The release was killed during this operation. It has to end, with an outcome that depends on
     // its age.
     let ended = json!({ "results": [{ "id": "uploads", "environment": "test" }] });
@@ -137,34 +175,46 @@ async fn provisioner_operations() {
 }
 
 #[test]
-fn control_plane_state() {
+fn control_plane_states() {
     Sample::open("f3c8d93", "control-plane").check_commands("commands.tsv");
-    continue_control_plane(Sample::open("50d1d47", "control-plane"), "apply next.plan");
-    continue_control_plane(imported("control-plane", "counterpart-control"), "apply");
+    for release in WITH_DUMPS {
+        let sample = || Sample::open(release, "control-plane");
+        continue_control_plane(sample(), "apply next.plan");
+        continue_control_plane(imported(sample(), "counterpart-control"), "apply");
+    }
 }
 
 #[test]
-fn control_plane_state_in_postgres() {
-    let opened = in_postgres("control-plane", ".counterpart/control.db", "COUNTERPART_STATE");
-    let Some((sample, _postgres)) = opened else { return };
-    continue_control_plane(sample, "apply");
+fn control_plane_states_in_postgres() {
+    for release in WITH_DUMPS {
+        let sample = Sample::open(release, "control-plane");
+        let opened = in_postgres(sample, ".counterpart/control.db", "COUNTERPART_STATE");
+        let Some((sample, _postgres)) = opened else { return };
+        continue_control_plane(sample, "apply");
+    }
+}
+
+#[test]
+fn the_control_plane_returns_to_a_state_that_the_release_kept() {
+    let sample = Sample::open("29a69570", "control-plane");
+    sample.check_commands("versions.tsv");
+
+    sample.run("counterpart-control state rollback 2 --yes");
+    let expected = json!([{ "id": "pictures", "settings": { "mode": "750" } }]);
+    assert_eq!(difference(&expected, &sample.run_json("counterpart-control status --json")), None);
 }
 
 /// The state has the moved resource `pictures`, and the application file adds `thumbnails`.
-fn continue_control_plane(sample: Sample, apply: &str) {
+fn continue_control_plane(mut sample: Sample, apply: &str) {
     check_state(&sample, "counterpart-control");
-    // A saved plan has the digest of the catalogue, so the URL in that cannot get the port. A proxy
-    // can have any.
-    let provisioner = sample
-        .serve("counterpart-provisioner serve --listen 127.0.0.1:0 --directories folders", "");
-    let sample = sample.with_variable("HTTP_PROXY", &provisioner.url);
+    let _provisioner =
+        sample.serve_provisioner("serve --listen 127.0.0.1:0 --directories folders", "");
+    let status = || sample.run_json("counterpart-control status --json");
+
+    let pictures = status()[0].take();
     sample.run(&format!("counterpart-control {apply}"));
-    let status = serde_json::from_str(&sample.run("counterpart-control status --json")).unwrap();
-    let expected = json!([
-        { "id": "pictures", "action": "created", "progress": "applied" },
-        { "id": "thumbnails", "action": "created", "progress": "applied" },
-    ]);
-    assert_eq!(difference(&expected, &status), None);
+    let thumbnails = json!({ "id": "thumbnails", "action": "created", "progress": "applied" });
+    assert_eq!(difference(&json!([pictures, thumbnails]), &status()), None);
 }
 
 #[test]
@@ -173,6 +223,8 @@ fn plugin_lock_files() {
         ("f3c8d93", "providers.lock.json"),
         ("50d1d47", "providers.lock.json"),
         ("50d1d47", "key.lock.json"),
+        ("29a69570", "providers.lock.json"),
+        ("29a69570", "key.lock.json"),
     ] {
         let text = Sample::open(release, "plugins").read(file);
         let lock_file: LockFile = serde_json::from_str(&text).unwrap();
@@ -199,42 +251,68 @@ fn plugin_state() {
     let site = sample.path(".local/share/counterpart-local/example.demo/site");
     fs::create_dir_all(&site).unwrap();
     fs::write(site.join("notes.txt"), "").unwrap();
-    continue_stack(&sample);
+    continue_stack(&sample, "apply demo");
 }
 
 #[test]
-fn plugin_state_with_backups_and_its_export() {
-    check_state(&imported("plugins", "counterpart-plugins"), "counterpart-plugins");
-    let sample = Sample::open("50d1d47", "plugins");
-    check_state(&sample, "counterpart-plugins");
-    continue_stack(&sample);
+fn plugin_states_with_backups_and_their_exports() {
+    for release in WITH_DUMPS {
+        let sample = || Sample::open(release, "plugins");
+        check_state(&imported(sample(), "counterpart-plugins"), "counterpart-plugins");
+        check_state(&sample(), "counterpart-plugins");
+    }
+    continue_stack(&Sample::open("50d1d47", "plugins"), "apply demo");
+    continue_stack(&Sample::open("29a69570", "plugins"), APPLY_SAVED_PLAN);
 }
 
 #[test]
-fn plugin_state_in_postgres() {
-    let Some((sample, _postgres)) =
-        in_postgres("plugins", ".counterpart/stacks.db", "COUNTERPART_STATE")
-    else {
-        return;
-    };
-    check_state(&sample, "counterpart-plugins");
-    continue_stack(&sample);
+fn plugin_states_in_postgres() {
+    for release in WITH_DUMPS {
+        let sample = Sample::open(release, "plugins");
+        let opened = in_postgres(sample, ".counterpart/stacks.db", "COUNTERPART_STATE");
+        let Some((sample, _postgres)) = opened else { return };
+        check_state(&sample, "counterpart-plugins");
+        continue_stack(&sample, "apply demo");
+    }
 }
 
-fn continue_stack(sample: &Sample) {
-    const HOST: &str = "counterpart-plugins --trust-root trust-root.json";
-    // The executable is too large for a sample, so the present provider is installed over its entry
-    // in the lock file.
-    fs::copy(program("counterpart-plugin-local"), sample.path("local")).unwrap();
-    sample.run(
-        "counterpart-test-sign release@example.com https://accounts.example.com trust-root.json \
-         local",
-    );
+#[test]
+fn the_plugin_host_returns_to_a_state_that_the_release_kept() {
+    let sample = Sample::open("29a69570", "plugins");
+    sample.check_commands("versions.tsv");
+
+    sample.run("counterpart-plugins state rollback old 1 --yes");
+    let stacks = sample.run_json("counterpart-plugins stacks --json");
+    let expected = json!({ "stack": "example.old", "condition": "applied" });
+    assert_eq!(difference(&expected, &stacks["stacks"][2]), None);
+}
+
+/// Installs the present provider over its entry in the lock file, since the released executable is
+/// too large for a sample.
+pub fn install_provider(sample: &Sample, executable: &str, id: &str) {
+    fs::copy(program(executable), sample.path(id)).unwrap();
+    sample.run(&format!(
+        "counterpart-test-sign release@example.com https://accounts.example.com trust-root.json {id}"
+    ));
     let signer = "--identity release@example.com --issuer https://accounts.example.com";
-    sample.run(&format!("{HOST} install ./local {signer} --update"));
-    sample.run(&format!("{HOST} apply demo"));
-    let outputs = sample.command(&format!("{HOST} outputs demo --show-secrets")).output().unwrap();
-    sample.run(&format!("{HOST} destroy demo --yes"));
+    sample.run(&format!("{PLUGIN_HOST} install ./{id} {signer} --update"));
+
+    // A saved plan is for one version of a provider, and this one stands in for the released one.
+    if sample.path("next.plan").exists() {
+        let read = |file| serde_json::from_str::<Value>(&sample.read(file)).unwrap();
+        let version = read("providers.lock.json")["providers"][id]["version"].take();
+        let mut plan = read("next.plan");
+        plan["provider"] = format!("{id} {}", version.as_str().unwrap()).into();
+        fs::write(sample.path("next.plan"), plan.to_string()).unwrap();
+    }
+}
+
+fn continue_stack(sample: &Sample, apply: &str) {
+    install_provider(sample, "counterpart-plugin-local", "local");
+    sample.run(&format!("{PLUGIN_HOST} {apply}"));
+    let mut outputs = sample.command(&format!("{PLUGIN_HOST} outputs demo --show-secrets"));
+    let outputs = outputs.output().unwrap();
+    sample.run(&format!("{PLUGIN_HOST} destroy demo --yes"));
     // The provider chose the password at random, and can only know it from the stored state.
     assert!(
         String::from_utf8_lossy(&outputs.stdout).contains(sample.read("password.txt").trim()),
@@ -243,11 +321,16 @@ fn continue_stack(sample: &Sample) {
 }
 
 #[tokio::test]
-async fn embedded_plane_with_the_objects_of_the_hub() {
+async fn embedded_planes_with_the_objects_of_the_hub() {
+    for release in ["f3c8d93", "29a69570"] {
+        continue_hub(&Sample::open(release, "hub")).await;
+    }
+}
+
+async fn continue_hub(sample: &Sample) {
     const HUB: &str = "counterpart-hub --config settings.toml";
     const GREETINGS: &str = "/clusters/root:kedge:tenants:acme:shop/apis/quickstart.providers.kedge.faros.sh/v1alpha1/greetings";
-    let sample = Sample::open("f3c8d93", "hub");
-    let address = move_to_free_port(&sample);
+    let address = move_to_free_port(sample);
     let files = "--data plane.jsonl --kubeconfig admin.kubeconfig";
     let plane = sample
         .serve(&format!("counterpart-plane --listen {address} --token admin {files}"), "admin");

@@ -103,11 +103,20 @@ fn an_edit_has_one_verdict_in_both_languages() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// `accepted.txt` has the ids that the release `50d1d47` printed for each edit and its way back, in
-/// the order of the table.
 #[test]
-fn accepted_changes_of_a_release_still_match() {
-    let mut lines = include_str!("accepted.txt").lines();
+fn accepted_changes_of_50d1d47_still_match() {
+    check_accepted(include_str!("accepted.txt"));
+}
+
+#[test]
+fn accepted_changes_of_29a69570_still_match() {
+    check_accepted(include_str!("accepted-29a69570.txt"));
+}
+
+/// `ids` has a line with what a release printed for each edit and its way back, in the order of the
+/// table.
+fn check_accepted(ids: &str) {
+    let mut lines = ids.lines();
     for (one, other, _) in EDITS {
         for file in [openapi, definition] {
             let folder = folder_with(&[("one.yaml", &file(one)), ("other.yaml", &file(other))]);

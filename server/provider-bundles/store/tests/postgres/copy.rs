@@ -55,7 +55,7 @@ async fn run(from: &Path, to: &TestDatabase) -> Result<CopyReport, CopyError> {
 
 #[tokio::test]
 async fn the_files_of_releases_are_copied_whole_and_left_unchanged() {
-    for release in ["58d03e5", "f3c8d93", "50d1d47"] {
+    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570"] {
         let Some(database) = TestDatabase::create() else { return };
         let (path, _folder) = released_file(release);
         let bytes = std::fs::read(&path).unwrap();

@@ -27,7 +27,7 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         "--jwt-audience",
         TOKENS[1].1,
     ]);
-    for release in ["58d03e5", "f3c8d93"] {
+    for release in ["58d03e5", "f3c8d93", "50d1d47", "29a69570"] {
         let sample = root().join(format!("tests/compatibility/fixtures/{release}/data/bundles"));
         let read = |name: &str| fs::read_to_string(sample.join(name)).unwrap();
         fs::copy(sample.join("bundles.db"), world.file(&format!("{release}.db"))).unwrap();

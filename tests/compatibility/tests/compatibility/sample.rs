@@ -55,8 +55,8 @@ impl Sample {
 
     /// Starts `counterpart-provisioner`, and lets all later commands of the control plane reach it.
     ///
-    /// A saved plan has the digest of the catalogue, so the URL in that cannot get the port. A proxy
-    /// can have any.
+    /// A saved plan has the digest of the catalogue, so the URL in that cannot get the port. A
+    /// proxy can have any.
     pub fn serve_provisioner(&mut self, arguments: &str, token: &str) -> Server {
         let provisioner = self.serve(&format!("counterpart-provisioner {arguments}"), token);
         self.variables.push(("HTTP_PROXY".to_owned(), provisioner.url.clone()));

@@ -291,10 +291,10 @@ fn the_plugin_host_returns_to_a_state_that_the_release_kept() {
 /// too large for a sample.
 pub fn install_provider(sample: &Sample, executable: &str, id: &str) {
     fs::copy(program(executable), sample.path(id)).unwrap();
-    sample.run(&format!(
-        "counterpart-test-sign release@example.com https://accounts.example.com trust-root.json {id}"
-    ));
-    let signer = "--identity release@example.com --issuer https://accounts.example.com";
+    let identity = "release@example.com";
+    let issuer = "https://accounts.example.com";
+    sample.run(&format!("counterpart-test-sign {identity} {issuer} trust-root.json {id}"));
+    let signer = format!("--identity {identity} --issuer {issuer}");
     sample.run(&format!("{PLUGIN_HOST} install ./{id} {signer} --update"));
 
     // A saved plan is for one version of a provider, and this one stands in for the released one.

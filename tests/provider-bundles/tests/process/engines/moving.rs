@@ -43,7 +43,11 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         for command in [["audit", "export"], ["audit", "verify"], ["relationships", "export"]] {
             let print = |url: &str| world.done(&[command[0], command[1], "--database-url", url]);
             let of_file = print(&from);
-            assert_eq!(print(&to), of_file.split_once("warning: ").unwrap().0);
+            // Only the file has this warning. Both warn if rows are archived.
+            let (warnings, rest): (Vec<_>, Vec<_>) =
+                of_file.lines().partition(|line| line.contains("was copied to"));
+            assert_eq!(warnings.len(), 1, "{of_file}");
+            assert_eq!(Vec::from_iter(print(&to).lines()), rest);
         }
         let (code, text) = world.run(&["migrate-data", "--from", &from, "--to", &to]);
         assert!(code == Some(1) && text.contains("empty"), "{text}");

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_emit::Interface;
 use counterpart_model::Difference;
 
 use crate::build::Build;
@@ -157,6 +156,7 @@ mod tests {
     use counterpart_emit::Sides;
 
     use super::*;
+    use crate::Interface;
 
     const DOCUMENT: &str = "
         openapi: 3.1.0

@@ -23,7 +23,7 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             }
         }
         Publication::Unchanged(path) => {
-            anstream::eprintln!("already published as {}", path.display())
+            anstream::eprintln!("already published as {}", path.display());
         }
         Publication::Rejected => {
             anstream::eprintln!("nothing was published");

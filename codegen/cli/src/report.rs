@@ -49,7 +49,7 @@ fn print_diagnostics(product: &Product, format: Format) {
             render::text(&product.diagnostics, &product.sources, Style::Coloured)
         ),
         Format::Json => {
-            anstream::print!("{}", render::json(&product.diagnostics, &product.sources))
+            anstream::print!("{}", render::json(&product.diagnostics, &product.sources));
         }
     }
 }

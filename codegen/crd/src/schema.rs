@@ -200,7 +200,7 @@ impl Reader<'_> {
             "items" if value.is_object() => schema.items = Some(Box::new(self.schema(value))),
             "properties" | "items" => return None,
             "x-kubernetes-list-type" => {
-                schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems))
+                schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems));
             }
             "x-kubernetes-list-map-keys" => schema.keys = names(value)?,
             "x-kubernetes-map-type" => schema.is_atomic = value.as_str() == Some("atomic"),

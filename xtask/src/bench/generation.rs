@@ -87,7 +87,7 @@ fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
 fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
     let begun = std::time::Instant::now();
     let now = |what: &str| {
-        eprintln!("{}: {what}, {:.0} s so far", subject.name, begun.elapsed().as_secs_f64())
+        eprintln!("{}: {what}, {:.0} s so far", subject.name, begun.elapsed().as_secs_f64());
     };
     now("generating");
     let (found, generated) = match &subject.document {

@@ -122,8 +122,10 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
         match component.find().and_then(|path| std::path::absolute(path).ok()) {
             Some(path) => _ = variables.insert(component.variable, path.into()),
             None => {
-                missing +=
-                    &format!("\n  {} ({}): {}", component.name, component.variable, component.needs)
+                missing += &format!(
+                    "\n  {} ({}): {}",
+                    component.name, component.variable, component.needs
+                );
             }
         }
     }
@@ -133,7 +135,7 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
         (true, false) => return Err(format!("these components are missing:{missing}")),
         (false, true) => {}
         (false, false) => {
-            println!("the tests that need these missing components will be skipped:{missing}")
+            println!("the tests that need these missing components will be skipped:{missing}");
         }
     }
     Ok(variables)

@@ -9,7 +9,7 @@ use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_emit::{File, Interface, Layout, Options, Sides};
+use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::{Contract, Difference, Method, Remainder};
 use counterpart_openapi::PageReport;
 

@@ -279,7 +279,7 @@ fn collect(tree: &UseTree, path: String, found: &mut BTreeMap<String, BTreeSet<S
         UseTree::Name(name) => found.entry(path).or_default().extend([name.ident.to_string()]),
         UseTree::Glob(_) => found.entry(path).or_default().extend(["*".to_owned()]),
         UseTree::Group(group) => {
-            group.items.iter().for_each(|tree| collect(tree, path.clone(), found))
+            group.items.iter().for_each(|tree| collect(tree, path.clone(), found));
         }
         UseTree::Rename(_) => {}
     }

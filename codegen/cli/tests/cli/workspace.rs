@@ -46,7 +46,7 @@ fn the_command_and_the_library_keep_the_files_of_single_runs() {
     );
     let assert_unchanged = || {
         files.iter().for_each(|(path, text)| {
-            assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}")
+            assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}");
         });
     };
     assert_unchanged();

@@ -37,7 +37,7 @@ impl Provenance {
         let mut supplied = HashSet::new();
         for example in hints.all_examples() {
             visit_scalars("", example, &mut |_, value| {
-                supplied.extend(scalar(value).as_deref().map(folded))
+                supplied.extend(scalar(value).as_deref().map(folded));
             });
         }
         let parameters = contract.operations.iter().flat_map(|operation| &operation.parameters);
@@ -69,7 +69,7 @@ impl Provenance {
     /// A response that repeats this value does not show existing data.
     pub(super) fn note_written(&mut self, value: &Value) {
         visit_scalars("", value, &mut |_, value| {
-            self.written.extend(scalar(value).as_deref().map(folded))
+            self.written.extend(scalar(value).as_deref().map(folded));
         });
     }
 
@@ -152,7 +152,7 @@ fn folded(text: &str) -> String {
 fn visit_scalars(name: &str, value: &Value, visit: &mut dyn FnMut(&str, &Value)) {
     match value {
         Value::Object(members) => {
-            members.iter().for_each(|(name, value)| visit_scalars(name, value, visit))
+            members.iter().for_each(|(name, value)| visit_scalars(name, value, visit));
         }
         Value::Array(items) => items.iter().for_each(|item| visit_scalars(name, item, visit)),
         Value::String(_) | Value::Number(_) => visit(name, value),

@@ -419,10 +419,10 @@ impl Resources {
     fn note_values(&mut self, name: &str, value: &Value) {
         match value {
             Value::Object(members) => {
-                members.iter().for_each(|(name, value)| self.note_values(name, value))
+                members.iter().for_each(|(name, value)| self.note_values(name, value));
             }
             Value::Array(items) => {
-                items.iter().take(1).for_each(|item| self.note_values(name, item))
+                items.iter().take(1).for_each(|item| self.note_values(name, item));
             }
             // These values would appear in the command lines of the report.
             _ if name.is_empty() || is_secret(name) => {}

@@ -337,7 +337,7 @@ fn allocations(time: Duration) -> u64 {
     let mut paths = json!({ "/licenses": get(&[]), "/licenses/{id}": get(&["id"]) });
     (0..60).for_each(|kind| {
         paths[format!("/repos/{{owner}}/{{repo}}/k{kind}s/{{key}}")] =
-            get(&["owner", "repo", "key"])
+            get(&["owner", "repo", "key"]);
     });
     let text =
         json!({ "openapi": "3.1.0", "info": { "title": "Test", "version": "1.0.0" }, "paths": paths }).to_string();

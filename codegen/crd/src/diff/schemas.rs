@@ -208,7 +208,7 @@ fn unnamed_properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut 
                 .push(site.change(&rules::UNKNOWN_PRUNED, " no longer keeps unknown properties"));
         }
         (None, Some(_)) => {
-            report.changes.push(site.change(&rules::UNKNOWN_KEPT, " now keeps unknown properties"))
+            report.changes.push(site.change(&rules::UNKNOWN_KEPT, " now keeps unknown properties"));
         }
         (Some(before), Some(after)) if old.others.is_some() || new.others.is_some() => {
             compare(&site.inner(Segment::Others), before, after, report);

@@ -187,7 +187,7 @@ impl<'a> Site<'a> {
             match segment {
                 // Such a name would look like a path.
                 Segment::Property(name) if name.contains(['.', '[', '*']) => {
-                    text.push_str(&format!("[{name:?}]"))
+                    text.push_str(&format!("[{name:?}]"));
                 }
                 Segment::Property(name) if text.is_empty() => text.push_str(name),
                 Segment::Property(name) => text.push_str(&format!(".{name}")),

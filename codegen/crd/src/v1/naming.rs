@@ -30,7 +30,7 @@ pub(super) fn rename(contract: &mut Contract, kind: &str) {
     }
     for id in moved.values() {
         references::in_definition(types.get_mut(*id), &mut |id| {
-            *id = moved.get(id).copied().unwrap_or(*id)
+            *id = moved.get(id).copied().unwrap_or(*id);
         });
     }
     contract.types = types;

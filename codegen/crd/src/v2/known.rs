@@ -74,7 +74,7 @@ impl Table {
                     .offered
                     .extend(words.next().map(|name| Offer { name, hints: words.collect() })),
                 Some(name) => {
-                    _ = table.properties.insert(name, words.map(Property::parse).collect())
+                    _ = table.properties.insert(name, words.map(Property::parse).collect());
                 }
                 None => {}
             }

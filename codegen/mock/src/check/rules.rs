@@ -27,7 +27,7 @@ impl DefinitionRules {
         match &definition.shape {
             Shape::Object(object) => rules.extend(builder.without_fields(object)),
             Shape::Newtype(Type::Tuple(tuple)) => {
-                rules.extend(tuple.max_items.map(|max| Rule::MaxItems(size(max))))
+                rules.extend(tuple.max_items.map(|max| Rule::MaxItems(size(max))));
             }
             Shape::Untagged(union) => {
                 selector = union.selector.as_ref().map(|selector| {

@@ -209,13 +209,13 @@ impl Payload {
                 draft.events(media_type, *plain, &Events::new(Ready(events.into_iter())));
             }
             Data::Items(_, items) => {
-                draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter())))
+                draft.lines(media_type, &Lines::new(Ready(items.clone().into_iter())));
             }
             Data::Parts(parts) => draft.multipart(media_type, |all| {
                 for (name, payload) in parts {
                     match &payload.data {
                         Data::Bytes(bytes) => {
-                            all.file(name, payload.media_type, &Body::from(bytes.clone()))
+                            all.file(name, payload.media_type, &Body::from(bytes.clone()));
                         }
                         _ => all.part(name, |part| payload.write(part)),
                     }

@@ -92,7 +92,7 @@ pub(super) fn offers<'d>(
                     headers: &problem.headers,
                     body: OfferedBody::Problem(problem),
                     ..offer
-                }))
+                }));
             }
         }
     }

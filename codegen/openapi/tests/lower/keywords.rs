@@ -222,7 +222,7 @@ fn with(place: &str, members: &str) -> String {
         let block = BLOCKS.iter().find(|block| line.trim() == format!("‹{block}›"));
         match block {
             Some(block) if *block == place => {
-                text.push_str(&line.replace(&format!("‹{block}›"), members))
+                text.push_str(&line.replace(&format!("‹{block}›"), members));
             }
             Some(_) => continue,
             None => text.push_str(&line.replace(&format!(" ‹{place}›"), &format!(", {members}"))),

@@ -105,7 +105,7 @@ impl Names<'_> {
             Shape::Enum(values) => {
                 let values = values.variants.iter();
                 values.for_each(|value| {
-                    self.add(format!("{owner} value {}: {}", value.value.to_json(), value.rust))
+                    self.add(format!("{owner} value {}: {}", value.value.to_json(), value.rust));
                 });
             }
             Shape::Tagged(union) => self.variants(owner, &union.variants),
@@ -116,7 +116,7 @@ impl Names<'_> {
 
     fn variants(&mut self, owner: &str, variants: &[UnionVariant]) {
         variants.iter().for_each(|variant| {
-            self.place(&format!("{owner} variant {}", variant.rust), &variant.ty)
+            self.place(&format!("{owner} variant {}", variant.rust), &variant.ty);
         });
     }
 
@@ -343,7 +343,7 @@ fn add_fields(value: &mut Value, fields: &BTreeMap<&str, &str>) {
     }
     match value {
         Value::Object(members) => {
-            members.values_mut().for_each(|member| add_fields(member, fields))
+            members.values_mut().for_each(|member| add_fields(member, fields));
         }
         Value::Array(items) => items.iter_mut().for_each(|item| add_fields(item, fields)),
         _ => {}

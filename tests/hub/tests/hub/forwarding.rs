@@ -199,7 +199,7 @@ async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     world.wait_until_ready().await;
     let release = watch::Sender::new(false);
     let wait = async |State(mut release): State<watch::Receiver<bool>>| {
-        drop(release.wait_for(|go| *go).await)
+        drop(release.wait_for(|go| *go).await);
     };
     let slow = serve_with_long_queue(
         Router::new().route("/slow", get(wait)).with_state(release.subscribe()),

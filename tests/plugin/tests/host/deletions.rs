@@ -61,7 +61,7 @@ fn a_broken_configuration_or_a_failed_check_deletes_nothing() {
     {
         world.set("CLOUD_FAULT", &format!("{fault}:refuse"));
         commands.iter().for_each(|command| {
-            world.refuse(command, 1, &["the change was not begun", "the cloud is busy"])
+            world.refuse(command, 1, &["the change was not begun", "the cloud is busy"]);
         });
     }
     world.set("CLOUD_FAULT", "");

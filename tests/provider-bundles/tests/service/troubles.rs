@@ -102,17 +102,17 @@ fn before_the_gate(row: &mut Row) {
 
 fn at_the_gate(row: &mut Row) {
     row.add("nobody answers the gate", "authz_unavailable", &["gate"], |draft, _| {
-        draft.cut_after = Some(0)
+        draft.cut_after = Some(0);
     });
     row.add("eve calls", "permission_denied", &["gate", "caller", "log"], |draft, _| {
-        draft.caller = Some("eve")
+        draft.caller = Some("eve");
     });
 }
 
 fn of_a_body(row: &mut Row) {
     row.add("it is too long", "request_body_too_large", &[], |draft, _| draft.is_padded = true);
     row.add("it is no JSON", "invalid_body", &["media"], |draft, _| {
-        draft.media_type = "text/plain"
+        draft.media_type = "text/plain";
     })
     .saying("application/json");
     row.add("it is encoded", "invalid_body", &["media"], |draft, _| draft.encoding = Some("gzip"))
@@ -135,7 +135,7 @@ fn of_a_creation(row: &mut Row) {
         of_a_named_bundle(row);
     }
     row.add("no change begins", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Begin)
+        draft.fault = Some(Fault::Begin);
     });
     let taken = row.of("provider_bundle_slug_conflict", "cloud_slug_conflict");
     let conflict = row.of("provider_bundle_conflict", "cloud_conflict");
@@ -143,13 +143,13 @@ fn of_a_creation(row: &mut Row) {
         draft.set("slug", if draft.operation.is_of_clouds() { "one" } else { "aws" });
     });
     row.add("the id is taken", conflict, &["last", "store"], |draft, _| {
-        draft.fault = Some(Fault::Conflict)
+        draft.fault = Some(Fault::Conflict);
     });
     if row.operation.is_of_clouds() {
         of_a_bundle(row);
     }
     row.add("it does not last", "internal", &["store", "last"], |draft, _| {
-        draft.fault = Some(Fault::Commit)
+        draft.fault = Some(Fault::Commit);
     });
 }
 
@@ -157,7 +157,7 @@ fn problems_of_patches(row: &mut Row) {
     let is_of_clouds = row.operation.is_of_clouds();
     row.add("it names the slug", "slug_immutable", &["slug"], |draft, _| draft.set("slug", 1));
     row.add("it names the provider", "provider_immutable", &["provider"], |draft, _| {
-        draft.set("provider", 1)
+        draft.set("provider", 1);
     });
     of_a_shape(row);
     row.add(
@@ -169,7 +169,7 @@ fn problems_of_patches(row: &mut Row) {
         },
     );
     row.add("nothing can be read", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Read)
+        draft.fault = Some(Fault::Read);
     });
     of_what_is_gone(row);
     let constraint = row.of("invalid_provider_bundle", "invalid_cloud");
@@ -182,11 +182,11 @@ fn problems_of_patches(row: &mut Row) {
         of_a_named_bundle(row);
     }
     row.add("no change begins", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Begin)
+        draft.fault = Some(Fault::Begin);
     });
     let stale = row.of("provider_bundle_stale", "cloud_stale");
     row.add("somebody was faster", stale, &["store", "last"], |draft, _| {
-        draft.fault = Some(Fault::Stale)
+        draft.fault = Some(Fault::Stale);
     });
     if is_of_clouds {
         of_a_bundle(row);
@@ -201,7 +201,7 @@ fn problems_of_patches(row: &mut Row) {
         );
     }
     row.add("it does not last", "internal", &["store", "last"], |draft, _| {
-        draft.fault = Some(Fault::Commit)
+        draft.fault = Some(Fault::Commit);
     });
 }
 
@@ -263,7 +263,7 @@ fn of_what_is_gone(row: &mut Row) {
 
 fn of_a_deletion(row: &mut Row) {
     row.add("no change begins", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Begin)
+        draft.fault = Some(Fault::Begin);
     });
     of_what_is_gone(row);
     if !row.operation.is_of_clouds() {
@@ -272,22 +272,22 @@ fn of_a_deletion(row: &mut Row) {
         });
     }
     row.add("it does not last", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Commit)
+        draft.fault = Some(Fault::Commit);
     });
 }
 
 fn of_a_read(row: &mut Row) {
     row.add("nothing can be read", "internal", &["store"], |draft, _| {
-        draft.fault = Some(Fault::Read)
+        draft.fault = Some(Fault::Read);
     });
     if row.operation.has_id() {
         of_what_is_gone(row);
     } else {
         row.add("nobody answers for the rows", "authz_unavailable", &[], |draft, _| {
-            draft.cut_after = Some(0)
+            draft.cut_after = Some(0);
         });
     }
     row.add("it cannot be written down", "internal", &["store", "log"], |draft, _| {
-        draft.fault = Some(Fault::Log)
+        draft.fault = Some(Fault::Log);
     });
 }

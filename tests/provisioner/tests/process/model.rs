@@ -176,7 +176,7 @@ impl Model {
                 self.file.moved.push(format!("{{from-environment: {old}, to-environment: {new}}}"));
             }
             (7 | 8, _) => {
-                first.protected = *self.random.one(&[None, Some(false), Some(false), Some(true)])
+                first.protected = *self.random.one(&[None, Some(false), Some(false), Some(true)]);
             }
             _ => first.size += 1,
         }
@@ -205,7 +205,7 @@ impl Model {
                 }
                 // A new disk with this engine could not be corrected if it were protected.
                 3 if self.holdings.values().any(|holding| holding.serial == entry.serial) => {
-                    entry.engine += 100
+                    entry.engine += 100;
                 }
                 _ => file.environments.truncate(1),
             }

@@ -106,7 +106,11 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
     thread::scope(|scope| {
         for first in 0..4 {
             scope.spawn(move || {
-                rules.iter().skip(first).step_by(4).for_each(|rule| check_rule(rule.id, rule.level))
+                rules
+                    .iter()
+                    .skip(first)
+                    .step_by(4)
+                    .for_each(|rule| check_rule(rule.id, rule.level));
             });
         }
     });

@@ -99,8 +99,10 @@ fn every_fixture_causes_only_its_own_diagnostic() {
         for diagnostic in own {
             match place(diagnostic, &product) {
                 Some(place) => {
-                    places +=
-                        &format!("{name}: {} {} at {place}\n", diagnostic.severity, diagnostic.code)
+                    places += &format!(
+                        "{name}: {} {} at {place}\n",
+                        diagnostic.severity, diagnostic.code
+                    );
                 }
                 None => wrong.push(format!("{name}: {} has no place", diagnostic.message)),
             }

@@ -27,7 +27,7 @@ fn the_page_works() {
     for block in blocks(&fs::read_to_string(root().join("docs/guide/workspaces.md")).unwrap()) {
         match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
             ["sh"] => {
-                printed = block.text.lines().map(|line| run_command(&workspace, line)).collect()
+                printed = block.text.lines().map(|line| run_command(&workspace, line)).collect();
             }
             ["text"] => assert!(printed.contains(&block.text), "{printed}"),
             [_, file] => save(&workspace, file, &block.text),
@@ -72,7 +72,7 @@ fn save(workspace: &Path, file: &str, text: &str) {
             }
         }
         "xtask/src/main.rs" => {
-            assert!(include_str!("../../build_script/xtask.rs").ends_with(text), "{text}")
+            assert!(include_str!("../../build_script/xtask.rs").ends_with(text), "{text}");
         }
         "xtask/tests/snapshot.rs" => {
             let program = text.replace("#[test]\nfn generated_code", "fn main");

@@ -54,10 +54,10 @@ fn each(tree: &Literal, at: &mut Pointer, then: &mut dyn FnMut(&str, &Literal, &
     };
     match tree {
         Literal::Object(members) => {
-            members.iter().for_each(|(name, value)| step(name.clone(), value))
+            members.iter().for_each(|(name, value)| step(name.clone(), value));
         }
         Literal::Array(items) => {
-            items.iter().enumerate().for_each(|(index, value)| step(index.to_string(), value))
+            items.iter().enumerate().for_each(|(index, value)| step(index.to_string(), value));
         }
         _ => {}
     }

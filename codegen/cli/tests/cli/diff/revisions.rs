@@ -138,8 +138,8 @@ fn protos_come_with_their_imports() {
     ];
     let check = |code| {
         forms.iter().for_each(|form| {
-            drop(run(&folder, &format!("diff {form} -I vendor -I downloads"), code))
-        })
+            drop(run(&folder, &format!("diff {form} -I vendor -I downloads"), code));
+        });
     };
     check(0);
     write(&folder, &[("vendor/money/money.proto", &money.replace("int64", "string"))]);

@@ -94,7 +94,7 @@ impl Sent {
                 self.without.push(name.clone());
             }
             Edit::AddHeader(name, value) => {
-                self.request.headers.push((name.clone(), value.clone()))
+                self.request.headers.push((name.clone(), value.clone()));
             }
             Edit::RemoveQuery(name) => wire::remove_from_query(&mut self.request, name),
             Edit::AddQuery(name, value) => wire::add_to_query(&mut self.request, name, value),

@@ -85,7 +85,7 @@ impl Cases {
             match response(operation, status).map(|entry| source.follow(entry)) {
                 Some(Some(target)) => declared.entry(target.identity()).or_default().push(site),
                 None if case.needs_declaration => {
-                    undeclared.entry(*identity).or_default().push(site)
+                    undeclared.entry(*identity).or_default().push(site);
                 }
                 _ => {}
             }
@@ -163,7 +163,7 @@ impl Edit<'_> {
         match content.first() {
             None => {}
             Some((_, Literal::Object(medium))) if self.has_schema => {
-                properties.extend(medium.iter().cloned())
+                properties.extend(medium.iter().cloned());
             }
             Some(_) => {
                 properties.retain(|(name, _)| name != "content");

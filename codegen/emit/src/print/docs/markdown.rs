@@ -191,7 +191,8 @@ fn push_paragraph(rows: &[&str], markers: &str, lines: &mut Vec<Line>) {
                 text.push_str(&format!(" {words}"));
             }
             _ => {
-                lines.push(Line::Prose { text: format!("{margin}{words}"), margin: margin.clone() })
+                lines
+                    .push(Line::Prose { text: format!("{margin}{words}"), margin: margin.clone() });
             }
         }
     }

@@ -119,7 +119,7 @@ async fn visit_document(path: &Path, tally: &mut Tally) {
                     (tally.accepted + 1, tally.validated + usize::from(has_schema));
             }
             (Some(fault), Some(excuse)) => {
-                tally.explained.push(format!("{name}: {fault}; {excuse}"))
+                tally.explained.push(format!("{name}: {fault}; {excuse}"));
             }
             (Some(fault), None) => tally.unexplained.push(format!("{name}: {fault}")),
         }
@@ -179,7 +179,8 @@ impl Caller {
                     return Ok(reply);
                 }
                 note => {
-                    reason = format!("rejected with {}: {}", reply.status, note.unwrap_or_default())
+                    reason =
+                        format!("rejected with {}: {}", reply.status, note.unwrap_or_default());
                 }
             }
         }

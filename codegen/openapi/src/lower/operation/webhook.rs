@@ -69,7 +69,7 @@ fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<U
                 Some(known) if known.webhook.callers.contains(&caller) => {}
                 Some(known) => known.webhook.callers.push(caller),
                 None => {
-                    all.push(Unnamed { found, webhook: Webhook { name, callers: vec![caller] } })
+                    all.push(Unnamed { found, webhook: Webhook { name, callers: vec![caller] } });
                 }
             }
         }

@@ -112,7 +112,7 @@ impl Session<'_> {
             match call {
                 Call::Plan => _ = self.planned.insert(change.identity()),
                 Call::Apply => {
-                    _ = self.resources.entry(change.identity()).or_insert(Existence::Requested)
+                    _ = self.resources.entry(change.identity()).or_insert(Existence::Requested);
                 }
             }
         }

@@ -179,7 +179,7 @@ impl Session<'_> {
         for (identity, state) in &sightings {
             match changes.iter().find(|change| change.identity() == *identity) {
                 Some(change) if succeeded(change) == Some(true) => {
-                    self.check_made(change, state.as_ref(), request)
+                    self.check_made(change, state.as_ref(), request);
                 }
                 Some(change) => self.check_survived(change, state.as_ref(), request),
                 None => self.check_unchanged(
@@ -337,7 +337,7 @@ impl Session<'_> {
                 }
                 // A single unusual name can make the whole request fail.
                 Err(_) if group.len() > 1 && self.has_unusual_names => {
-                    groups.extend(group.chunks(1))
+                    groups.extend(group.chunks(1));
                 }
                 Err(_) => {}
             }

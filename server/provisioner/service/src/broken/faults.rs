@@ -19,7 +19,7 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
         ("P-21", "/plan", _) if has_placeholder => return fail(),
         ("P-22", "/plan", "removed") => return refuse(400),
         ("P-23", "/plan", _) => {
-            seen.extend(request.changes().map(|change| change["id"].to_string()))
+            seen.extend(request.changes().map(|change| change["id"].to_string()));
         }
         ("P-23", "/apply", "created") if !seen.contains(&request.change["id"].to_string()) => {
             return fail();
@@ -36,7 +36,7 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
         ("P-32", "/apply", "updated") | ("P-39", "/apply", "removed") => _ = seen.insert(key),
         ("P-32" | "P-39", "/apply", "created") if seen.contains(&key) => return fail(),
         ("P-30" | "P-32", "/apply", "removed") | ("P-31", "/apply", "created") => {
-            _ = seen.remove(&key)
+            _ = seen.remove(&key);
         }
         ("P-33", "/apply", "updated") | ("P-37", "/apply", "removed")
             if request.changes().count() == 1 =>
@@ -123,15 +123,15 @@ pub(super) fn distort(rule: &str, request: &Request, response: &mut Response, se
         }
         ("P-11", _, "failed") => body["outcome"] = json!("succeeded"),
         ("P-35", _, "failed") if count == 1 && is_known(&request.body["resourceType"]) => {
-            *status = 500
+            *status = 500;
         }
         ("P-51", _, "in_progress") => *status = 202,
         ("P-52", _, "in_progress") => body["results"] = json!([{}]),
         ("P-54", _, "succeeded") if is_poll(path) && !seen.insert(path.to_owned()) => {
-            body["outcome"] = json!("failed")
+            body["outcome"] = json!("failed");
         }
         ("P-55", 200, _) if is_poll(path) => {
-            (body["outcome"], body["results"]) = (json!("in_progress"), json!([]))
+            (body["outcome"], body["results"]) = (json!("in_progress"), json!([]));
         }
         ("P-56", 404, _) => *body = json!({ "error": "not found" }),
         ("P-57", 202, _) if seen.is_empty() => _ = seen.insert(operation),

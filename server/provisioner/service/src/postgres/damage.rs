@@ -60,7 +60,7 @@ impl Site<'_> {
     fn damage_for_operator(&self, denied: &[Denied]) -> Vec<String> {
         let mut damage = Vec::new();
         let mut add = |found: &str, remedy: &str| {
-            damage.push(format!("{found} (`apply` leaves this: {remedy})"))
+            damage.push(format!("{found} (`apply` leaves this: {remedy})"));
         };
         if self.survey.role.as_ref().is_some_and(|role| role.is_superuser) {
             add(

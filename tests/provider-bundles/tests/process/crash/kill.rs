@@ -124,7 +124,7 @@ impl Model {
                 }
                 Deed::Publish(_) | Deed::Pin(_) => model.live.get_mut(&object).unwrap().1 += 1,
                 Deed::DeleteBundle | Deed::DeleteCloud => {
-                    assert!(model.live.remove(&object).is_some())
+                    assert!(model.live.remove(&object).is_some());
                 }
             }
         }

@@ -59,7 +59,7 @@ async fn race(ada: &Caller, round: usize, id: &str) -> (bool, usize) {
             (204, _) => gone = true,
             (201, _) => attached += 1,
             (409, "provider_bundle_referenced") => {
-                assert!(answer.json()["referencing_clouds"].as_u64() >= Some(1))
+                assert!(answer.json()["referencing_clouds"].as_u64() >= Some(1));
             }
             (409, "provider_bundle_unavailable") | (403, "permission_denied") => {}
             _ => panic!("{answer:?}"),

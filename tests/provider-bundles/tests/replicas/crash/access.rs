@@ -44,10 +44,10 @@ impl<'a> Rules<'a> {
     pub(super) fn assert_kept(&self, exchange: &Exchange) {
         match self.access(exchange) {
             Some(Access::Revoked) => {
-                assert!(!self.has_passed(exchange), "access without a grant: {exchange:?}")
+                assert!(!self.has_passed(exchange), "access without a grant: {exchange:?}");
             }
             Some(Access::Granted) => {
-                assert!(!self.is_wrongly_denied(exchange), "denied despite a grant: {exchange:?}")
+                assert!(!self.is_wrongly_denied(exchange), "denied despite a grant: {exchange:?}");
             }
             None => {}
         }

@@ -188,7 +188,7 @@ impl<'a> Injector<'a> {
         match fault {
             Fault::Kill(replica) => self.servers[replica].take().unwrap().kill(),
             Fault::Pause(replica) | Fault::LongPause(replica) => {
-                self.signal(replica, Signal::SIGSTOP)
+                self.signal(replica, Signal::SIGSTOP);
             }
             Fault::CrashPostgres => world.postgres().crash(),
             Fault::PauseSpiceDb => world.spicedb().pause(),
@@ -201,7 +201,7 @@ impl<'a> Injector<'a> {
         match fault {
             Fault::Kill(replica) => self.servers[replica] = Some(self.cluster.start(replica)),
             Fault::Pause(replica) | Fault::LongPause(replica) => {
-                self.signal(replica, Signal::SIGCONT)
+                self.signal(replica, Signal::SIGCONT);
             }
             Fault::CrashPostgres => world.postgres().restart(),
             Fault::PauseSpiceDb => world.spicedb().resume(),

@@ -116,7 +116,7 @@ impl Load {
         match action {
             Action::Create => objects.extend(exchange.object().map(str::to_owned)),
             Action::Delete if exchange.outcome() != Outcome::Denied => {
-                objects.retain(|id| Some(id) != target.as_ref())
+                objects.retain(|id| Some(id) != target.as_ref());
             }
             _ => {}
         }

@@ -90,7 +90,7 @@ impl Violations {
                 self.add(at() + "/payment/number", "length");
             }
             Payment::Bank(bank) if bank.iban.chars().count() < 15 => {
-                self.add(at() + "/payment/iban", "minLength")
+                self.add(at() + "/payment/iban", "minLength");
             }
             Payment::Card(_) | Payment::Bank(_) => {}
         }

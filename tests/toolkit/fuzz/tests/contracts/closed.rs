@@ -68,7 +68,7 @@ impl Attempt<'_> {
         match value {
             Value::Object(members) if !all.members().is_empty() => self.object(members, &all),
             Value::String(name) if all.values().is_some_and(|values| values.len() > 1) => {
-                self.choice(name)
+                self.choice(name);
             }
             _ => {}
         }

@@ -148,7 +148,7 @@ fn edit_object(schema: &mut Value, random: &mut Random) {
         0..3 => toggle(schema, "required", json!(name), random),
         3 | 4 => schema["properties"][random.one_of(&NAMES)] = scalar(random),
         5 | 6 if !declared.is_empty() => {
-            drop(schema["properties"].as_object_mut().unwrap().remove(name))
+            drop(schema["properties"].as_object_mut().unwrap().remove(name));
         }
         7 | 8 => set(schema, "additionalProperties", json!(false), random),
         9 => set(schema, "additionalProperties", scalar(random), random),

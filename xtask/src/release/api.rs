@@ -4,8 +4,8 @@
 //! rustdoc describes all crates of a revision in one run, and the tool only compares the
 //! descriptions.
 //!
-//! Older releases are served by hidden aliases, which the tool does not take for API.
-//! `tests/compatibility` covers those.
+//! An item that has a successor stays, but is hidden, and the tool does not take hidden items for
+//! API. So hiding one is no failure here; `tests/compatibility` uses each of them.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -67,8 +67,10 @@ fn is_compatible(library: &str, compare: &mut Command) -> Outcome<bool> {
         .lines()
         .filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next())
         .collect();
-    let has_only_grown = !lints.is_empty() && lints.iter().all(|lint| GROWTH.contains(lint));
-    Ok(output.status.success() || (library == MODEL && has_only_grown))
+    let is_allowed = |lint: &&str| {
+        lint.ends_with("_now_doc_hidden") || library == MODEL && GROWTH.contains(lint)
+    };
+    Ok(output.status.success() || !lints.is_empty() && lints.iter().all(is_allowed))
 }
 
 /// Returns a folder with one description for each published library of a workspace.

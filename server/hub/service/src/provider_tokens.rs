@@ -1,6 +1,7 @@
 //! The tokens of providers' accounts, which the control plane has issued and can verify.
 
 use crate::recent::Recent;
+use crate::tenants::TokenGate;
 use counterpart_hub_protocol::ControlPlane;
 use hub_crds::CatalogEntry;
 use kube::Resource;
@@ -15,7 +16,7 @@ const MEMORY: Duration = Duration::from_secs(5);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Access {
     Granted,
-    /// The token is valid, but for another workspace.
+    /// The token is for another workspace, or claims a reserved name.
     Denied,
     /// The token is not valid at all.
     Invalid,
@@ -25,13 +26,14 @@ pub(crate) enum Access {
 #[derive(Clone)]
 pub(crate) struct ProviderTokens {
     plane: ControlPlane,
+    gate: TokenGate,
     /// Digests of tokens, with the cluster that each has access to.
     granted: Recent<([u8; 32], String), ()>,
 }
 
 impl ProviderTokens {
-    pub(crate) fn new(plane: ControlPlane) -> Self {
-        Self { plane, granted: Recent::new(MEMORY, 10_000) }
+    pub(crate) fn new(plane: ControlPlane, gate: TokenGate) -> Self {
+        Self { plane, gate, granted: Recent::new(MEMORY, 10_000) }
     }
 
     /// Whether the token can read the catalogue entry of a provider in the provider's own
@@ -46,6 +48,10 @@ impl ProviderTokens {
         if self.granted.get(&key).is_some() {
             return Ok(Access::Granted);
         }
+        if self.gate.check(token).is_err() {
+            return Ok(Access::Denied);
+        }
+
         let path = format!("{}/{provider}", CatalogEntry::url_path(&(), None));
         let refusal = match self.plane.get_as(token, cluster, &path).await {
             Ok(_) => {

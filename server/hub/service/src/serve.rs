@@ -9,6 +9,7 @@ use crate::platform::{connect, install};
 use crate::provision::Provisioner;
 use crate::proxy::{Front, PassThrough, Permit};
 use crate::settings::{Options, Settings};
+use crate::tenants::allows_reserved_names;
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer};
@@ -81,16 +82,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let pass_through =
         PassThrough::new(plane.clone(), Permit::held_by(&passed_watches), &settings, &options);
     let front = Front::new(service, pass_through, &settings, &options);
-    if [&options.public_url, &settings.provider_server_url]
-        .into_iter()
-        .flatten()
-        .any(|url| url.starts_with("http://"))
-    {
-        tracing::warn!(
-            "kubeconfigs for an `http://` address have the token in their server URL, since kubectl sends none \
-             without TLS; use `https://` in --public-url and --provider-server-url"
-        );
-    }
+    warn_of_unsafe_settings(&settings, &options);
     let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url)
         .with_options(&options)
         .await?;
@@ -113,12 +105,6 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
         monitor.watches.clone(),
     ));
     background.spawn(monitor.check_control_plane());
-    if !options.closed_backends {
-        tracing::warn!(
-            "backends that list no public paths can be called without a token; --closed-backends \
-             closes them"
-        );
-    }
     tracing::info!(%address, "listening");
     Ok(RunningServer {
         address,
@@ -127,6 +113,32 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
         background,
         candidate,
     })
+}
+
+fn warn_of_unsafe_settings(settings: &Settings, options: &Options) {
+    let mut urls = [&options.public_url, &settings.provider_server_url].into_iter().flatten();
+    if urls.any(|url| url.starts_with("http://")) {
+        tracing::warn!(
+            "kubeconfigs for an `http://` address have the token in their server URL, since \
+             kubectl sends none without TLS; use `https://` in --public-url and \
+             --provider-server-url"
+        );
+    }
+
+    if !options.closed_backends {
+        tracing::warn!(
+            "backends that list no public paths can be called without a token; --closed-backends \
+             closes them"
+        );
+    }
+
+    if allows_reserved_names(&options.groups_prefix) {
+        tracing::warn!(
+            "the issuer can name a group `system:kcp:admin` or `system:masters`; the hub refuses \
+             such a token, but at kcp's own address it administers every workspace; set \
+             --groups-prefix and kcp's --oidc-groups-prefix to the same text, such as `oidc:`"
+        );
+    }
 }
 
 /// Works on the control plane, after everything that all providers need has been created.

@@ -49,6 +49,7 @@ mod rules;
 mod subject;
 mod token;
 mod token_error;
+mod unverified;
 mod verifier;
 
 #[cfg(test)]
@@ -60,4 +61,5 @@ pub use self::mint::{Grant, mint};
 pub use self::rules::{SubjectForm, TokenRules, TokenType};
 pub use self::subject::{decode_subject, encode_subject};
 pub use self::token_error::TokenError;
+pub use self::unverified::unverified_claims;
 pub use self::verifier::{KeySource, Reload, TokenVerifier, VerifiedToken};

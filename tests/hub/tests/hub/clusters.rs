@@ -1,6 +1,8 @@
 //! Requests that the hub passes on to the control plane. `lifecycle/through_hub.rs` covers
 //! `kubectl` and the SDK.
 
+mod reserved;
+
 use crate::forwarding::SecureBackend;
 use crate::proxies::read_until;
 use crate::shards::Shards;

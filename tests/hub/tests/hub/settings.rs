@@ -44,6 +44,22 @@ async fn a_hub_warns_unless_its_backends_are_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_hub_warns_unless_its_groups_have_a_prefix_of_their_own() {
+    let mut world = World::without_hub().await;
+    for (flags, expected) in [
+        (&[][..], true),
+        (&["--groups-prefix", "system"], true),
+        (&["--groups-prefix", "system:oidc:"], true),
+        (&["--groups-prefix", "oidc:"], false),
+    ] {
+        let (_hub, log) = serve(&mut world, flags);
+        let has_warning =
+            log.lines().any(|line| line.contains("WARN") && line.contains("--groups-prefix"));
+        assert_eq!(has_warning, expected, "{flags:?}: {log}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_hub_without_tls_warns_about_tokens_in_addresses() {
     let mut world = World::without_hub().await;
     for (url, has_warning) in [("http://127.0.0.1:1", true), ("https://127.0.0.1:1", false)] {

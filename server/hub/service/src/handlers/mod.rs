@@ -20,7 +20,7 @@ use crate::public_address::PublicAddress;
 use crate::settings::{Options, Settings};
 use crate::sign_in::SignInFlow;
 use crate::signing_keys::SigningKeys;
-use crate::tenants::{Directory, Right, TenantName, Tenants, Verdict};
+use crate::tenants::{Directory, Right, TenantName, Tenants, TokenGate, Verdict};
 use counterpart::server::{Call, Failure, Service};
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{ControlPlane, error_text, is_unavailable};
@@ -70,7 +70,7 @@ impl Handlers {
         Ok(Self {
             directory: Directory::new(tenants.clone()),
             recent_bindings: RecentBindings::new(plane.clone()),
-            provider_tokens: ProviderTokens::new(plane.clone()),
+            provider_tokens: ProviderTokens::new(plane.clone(), TokenGate::new(settings, options)),
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
             sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),

@@ -103,7 +103,8 @@ pub(crate) struct OptionFlags {
     /// Claim that lists the groups of a user, like kcp's `--oidc-groups-claim` [default: groups]
     #[arg(long, env = "COUNTERPART_GROUPS_CLAIM", value_name = "NAME")]
     pub(super) groups_claim: Option<String>,
-    /// Text in front of each group, like kcp's `--oidc-groups-prefix`
+    /// Text in front of each group, like kcp's `--oidc-groups-prefix`. Recommended; without it,
+    /// the issuer can name the groups of kcp's administrators
     #[arg(long, env = "COUNTERPART_GROUPS_PREFIX", value_name = "TEXT")]
     pub(super) groups_prefix: Option<String>,
     /// PEM file with authorities that verify providers at `https://` addresses, in addition to

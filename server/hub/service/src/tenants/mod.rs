@@ -4,11 +4,13 @@
 //! SubjectAccessReview, so a user has the same rights here as with `kubectl`.
 
 mod directory;
+mod reserved;
 mod right;
 mod user;
 mod user_name;
 
 pub(crate) use self::directory::Directory;
+pub(crate) use self::reserved::{TokenGate, allows_reserved_names};
 pub(crate) use self::right::Right;
 pub(crate) use self::user::Groups;
 pub(crate) use self::user_name::UserNameRule;

@@ -1,12 +1,10 @@
 //! A caller, as the control plane knows it.
 
+use super::reserved::is_reserved;
 use counterpart::server::Caller;
 use serde_json::Value;
 use std::sync::Arc;
 
-/// The control plane grants rights to names with these beginnings by itself. An issuer must not be
-/// able to claim them.
-const RESERVED: [&str; 2] = ["system:", "apis.kcp.io:binding:"];
 /// The group to which kcp adds every user with a valid token.
 const AUTHENTICATED: &str = "system:authenticated";
 
@@ -46,10 +44,6 @@ impl User {
             groups: caller.get().cloned().unwrap_or_default(),
         })
     }
-}
-
-fn is_reserved(name: &str) -> bool {
-    RESERVED.iter().any(|beginning| name.starts_with(beginning))
 }
 
 #[cfg(test)]

@@ -9,8 +9,8 @@ const MAX_LENGTH: usize = 1024;
 
 #[derive(Debug, Clone)]
 pub(crate) struct UserNameRule {
-    claim: String,
-    prefix: String,
+    pub(super) claim: String,
+    pub(super) prefix: String,
 }
 
 impl UserNameRule {

@@ -3,7 +3,7 @@
 //!
 //! The control plane authenticates and authorizes each of them by the token of the caller. The hub
 //! adds nothing of its own: these connections have no client certificate, and are not those on
-//! which the hub itself works.
+//! which the hub itself works. It keeps back the tokens that the [`TokenGate`] objects to.
 //!
 //! kcp authorizes a watch only when it begins, and its client chooses how long it lasts. The hub
 //! therefore repeats each `GET` that stays open, and cuts it when kcp refuses the repetition. A
@@ -20,6 +20,7 @@ use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{open_places, silence_timeout};
 use crate::recent::Recent;
 use crate::settings::{Options, Settings};
+use crate::tenants::TokenGate;
 use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart::server::REQUEST_ID;
@@ -40,6 +41,7 @@ const MARK: &str = "x-kedge-pass-through";
 
 pub(crate) struct PassThrough {
     plane: ControlPlane,
+    gate: TokenGate,
     shards: ShardList,
     /// The kubeconfig of the hub can get another authority at any time.
     transports: Recent<Trust, Transport>,
@@ -82,6 +84,7 @@ impl PassThrough {
         Self {
             shards: ShardList::new(plane.clone()),
             plane,
+            gate: TokenGate::new(settings, options),
             transports: Recent::new(Duration::from_hours(1), 8),
             timeout: silence_timeout(settings),
             open: Shares::new(open_places(settings, options)),
@@ -105,7 +108,7 @@ impl PassThrough {
 
     async fn pass(&self, request: Request<Body>) -> Result<Response<Body>, Refusal> {
         let route = Route::parse(request.uri())?;
-        let authorization = credentials(request.headers())?;
+        let authorization = credentials(request.headers(), &self.gate)?;
         let own_place = self.open_by_token.take(&self.hasher.hash_one(&authorization).to_string());
         let too_many = Refusal::new(
             StatusCode::TOO_MANY_REQUESTS,

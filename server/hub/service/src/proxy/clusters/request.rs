@@ -6,15 +6,18 @@
 //! | `/shards/<host>:<port>/services/apiexport/…` | the shard that an endpoint slice names with this host and port |
 
 use super::Refusal;
+use crate::tenants::TokenGate;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use http::header::AUTHORIZATION;
+use http::header::{AUTHORIZATION, SEC_WEBSOCKET_PROTOCOL};
 use http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use percent_encoding::percent_decode_str;
 
 pub(super) const EXPORTS: &str = "/services/apiexport/";
 const CLUSTERS: &str = "/clusters/";
 const SHARDS: &str = "/shards/";
+/// The beginning of a WebSocket subprotocol from which Kubernetes reads a token.
+const TOKEN_PROTOCOL: &str = "base64url.bearer.authorization.k8s.io.";
 
 /// All others are dropped, because the fields in which a front proxy names a user can be configured
 /// to have any name.
@@ -83,16 +86,29 @@ pub(super) fn is_watch(uri: &Uri) -> bool {
 }
 
 /// The value of `Authorization` for the control plane.
-pub(super) fn credentials(headers: &HeaderMap) -> Result<HeaderValue, Refusal> {
+pub(super) fn credentials(headers: &HeaderMap, gate: &TokenGate) -> Result<HeaderValue, Refusal> {
+    const MISSING: Refusal = Refusal::new(
+        StatusCode::UNAUTHORIZED,
+        "the request has no bearer token; kubectl only sends one to an `https://` address, or as \
+         the password in an `http://` address, for local development",
+    );
+    let forbidden = |message| Refusal::new(StatusCode::FORBIDDEN, message);
+
     // If these were only dropped, `kubectl --as` would act with all rights of the caller.
     if headers.keys().any(|name| name.as_str().starts_with("impersonate-")) {
-        return Err(Refusal::new(StatusCode::FORBIDDEN, "the hub does not pass on impersonation"));
+        return Err(forbidden("the hub does not pass on impersonation"));
     }
-    let value =
-        token(headers).and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
-    let message = "the request has no bearer token; kubectl only sends one to an `https://` address, or as the \
-                   password in an `http://` address, for local development";
-    let mut value = value.ok_or(Refusal::new(StatusCode::UNAUTHORIZED, message))?;
+
+    let token = token(headers).ok_or(MISSING)?;
+    gate.check(&token).map_err(|objection| forbidden(objection.message()))?;
+
+    // kcp would try this second token after it has rejected the one that was checked.
+    let mut protocols = headers.get_all(SEC_WEBSOCKET_PROTOCOL).iter();
+    if protocols.any(|value| String::from_utf8_lossy(value.as_bytes()).contains(TOKEN_PROTOCOL)) {
+        return Err(forbidden("the hub does not pass on a token in `Sec-WebSocket-Protocol`"));
+    }
+
+    let mut value = HeaderValue::try_from(format!("Bearer {token}")).map_err(|_| MISSING)?;
     value.set_sensitive(true);
     Ok(value)
 }

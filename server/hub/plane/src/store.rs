@@ -54,6 +54,12 @@ impl Key {
 impl Store {
     /// Reads the data file, and rewrites it without outdated objects.
     pub(crate) fn load(path: &Path) -> io::Result<Self> {
+        // Reading a pipe would never end, and the rewritten file would replace a device.
+        if path.metadata().is_ok_and(|found| !found.is_file()) {
+            let message = format!("`{}` is not a regular file", path.display());
+            return Err(io::Error::new(io::ErrorKind::InvalidInput, message));
+        }
+
         let mut store = Self::default();
         let mut old = open_locked(path)?;
         let mut text = Vec::new();

@@ -28,8 +28,9 @@ impl PartialFile {
             )
         })?;
         let file = Self { path, target: target.to_owned(), is_published: false };
-        // From here on, no other process can publish a file with this name.
-        if target.try_exists()? {
+        // From here on, no other process can publish a file with this name. A link counts even
+        // if it leads nowhere, since the file would replace it instead of reaching its target.
+        if target.is_symlink() || target.try_exists()? {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, "the file already exists"));
         }
         Ok(file)

@@ -129,3 +129,13 @@ async fn stored_values_that_are_now_invalid_do_not_block_updates() {
     }
     admin.post(422, "root", with(&widget, &json!({"metadata": {"name": "two"}}))).await;
 }
+
+#[tokio::test]
+async fn a_pipe_is_no_data_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let pipe = folder.path().join("pipe");
+    assert!(std::process::Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    let settings = Settings { data: Some(pipe), ..Settings::default() };
+    let error = Plane::start(settings).await.map(drop).unwrap_err();
+    assert!(error.to_string().contains("is not a regular file"), "{error}");
+}

@@ -3,7 +3,7 @@
 use super::archive_file::{self, ArchiveWriter, Extent};
 use super::audit::{BATCH, verified_head};
 use super::author::AuthorFlag;
-use super::{change_database, require_database, require_latest_schema};
+use super::{change_database, new_file, require_database, require_latest_schema};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
@@ -19,7 +19,8 @@ pub(super) struct Flags {
     author: AuthorFlag,
     #[command(flatten)]
     selection: Selection,
-    /// File to write; it must not exist yet
+    /// File to write; it must not exist yet, and cannot be `-` or a pipe
+    #[arg(value_parser = new_file::parser())]
     file: PathBuf,
 }
 

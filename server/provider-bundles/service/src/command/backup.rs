@@ -1,6 +1,6 @@
 //! `counterpart-server backup`
 
-use super::read_database;
+use super::{new_file, read_database};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
@@ -11,7 +11,8 @@ use std::path::PathBuf;
 pub(super) struct Flags {
     #[command(flatten)]
     database: DatabaseFlag,
-    /// File to write; it must not exist yet
+    /// File to write; it must not exist yet, and cannot be `-` or a pipe
+    #[arg(value_parser = new_file::parser())]
     file: PathBuf,
 }
 

@@ -8,6 +8,7 @@ mod author;
 mod backup;
 mod migrate_data;
 mod moved;
+mod new_file;
 mod outbox;
 mod relationships;
 mod serve;

@@ -14,7 +14,9 @@ impl Sqlite {
         };
         // SQLite accepts an empty file.
         let partial = PartialFile::create(to).map_err(|error| refused(&error))?;
-        let Some(name) = partial.path().to_str() else {
+        // SQLite would read a name that begins with `file:` as a URI, and write to another place.
+        let path = Path::new(".").join(partial.path());
+        let Some(name) = path.to_str() else {
             return Err(refused(&"the name is not valid Unicode"));
         };
         let mut reader = self.0.readers.get().await?;

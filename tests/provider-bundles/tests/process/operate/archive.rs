@@ -1,6 +1,8 @@
 //! Archives of the audit log.
 
 use std::fs;
+use std::os::unix::fs::symlink;
+use std::process::Command;
 
 use counterpart_provider_bundles_tests::process::{Engines, World};
 
@@ -147,4 +149,40 @@ async fn nothing_is_removed_without_a_sound_archive() {
     assert_fails(&world, &["audit", "archive", "--through", "2", "a"], 1, "the log is broken at 1");
     assert!(!world.file("a").exists() && !world.file("a.partial").exists());
     assert_eq!(world.done(&["audit", "export"]).lines().count(), 3);
+}
+
+#[test]
+fn no_copy_is_written_to_a_stream() {
+    let world = World::new();
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    let rows = world.done(&["audit", "export"]);
+    assert!(Command::new("mkfifo").arg(world.file("pipe")).status().unwrap().success());
+    symlink("unmounted/archive", world.file("link")).unwrap();
+
+    for command in [&["audit", "archive", "--older-than", "0s"][..], &["backup"]] {
+        for (file, code, message) in [
+            ("-", 2, "cannot write to standard output"),
+            ("/dev/stdout", 2, "cannot write to a pipe or a device"),
+            ("pipe", 2, "cannot write to a pipe or a device"),
+            ("link", 1, "already exists"),
+        ] {
+            assert_fails(&world, &[command, &[file]].concat(), code, message);
+        }
+    }
+    assert!(!world.file("-").exists());
+    assert_eq!(world.done(&["audit", "export"]), rows);
+
+    world.done(&["audit", "archive", "--older-than", "0s", "./-"]);
+    assert!(world.done(&["audit", "verify-archives", "./-"]).starts_with("sound: rows 1 to 3"));
+}
+
+#[test]
+fn the_name_of_a_backup_is_no_uri() {
+    let world = World::new();
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    world.done(&["backup", "file:copy"]);
+    assert_eq!(
+        world.done(&["audit", "verify", "--database-url", "sqlite://./file:copy"]),
+        world.done(&["audit", "verify"])
+    );
 }

@@ -9,7 +9,7 @@ use axum::extract::{DefaultBodyLimit, Path, Query, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{any, get};
+use axum::routing::{MethodRouter, any, get};
 use axum::{Json, Router};
 use serde_json::{Value, json};
 
@@ -22,10 +22,8 @@ pub(crate) fn router(shared: Shared) -> Router {
         .route("/{plural}/{name}", any(handle))
         .route("/{plural}/{name}/{subresource}", any(handle));
     let group = objects.clone().nest("/namespaces/{namespace}", objects);
-    let server = Router::new().route("/readyz", get("ok")).route(
-        "/version",
-        get(Json(json!({"major": "1", "minor": "34", "gitVersion": "v1.34.0"}))),
-    );
+    let version = Json(json!({"major": "1", "minor": "34", "gitVersion": "v1.34.0"}));
+    let server = Router::new().route("/readyz", public("ok")).route("/version", public(version));
     let workspace = discovery::router()
         .nest("/api/{version}", group.clone())
         .nest("/apis/{group}/{version}", group);
@@ -40,6 +38,16 @@ pub(crate) fn router(shared: Shared) -> Router {
 
 pub(crate) fn header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
     headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
+}
+
+/// A page that needs no token. As on kcp, a wrong one is still refused.
+fn public(page: impl IntoResponse + Clone + Send + Sync + 'static) -> MethodRouter<Shared> {
+    get(move |State(shared): State<Shared>, headers: HeaderMap| async move {
+        if headers.contains_key("authorization") {
+            shared.lock().authenticate(&headers)?;
+        }
+        Ok::<_, Failure>(page)
+    })
 }
 
 /// Responds to a request about objects, after the built-in controllers have done all work that it

@@ -20,6 +20,8 @@ publicUrl: ""
 publicAuthority: ""
 # The beginning of the `type` of problems, such as https://docs.example.org/problems/.
 problemTypeBase: ""
+# Whether the hub passes /clusters/ and the endpoints of exports on to kcp, for kubectl and for `providers.throughHub`.
+passThrough: true
 
 issuer:
   # Required: the OpenID Connect issuer of users' tokens, as in their claim `iss`.
@@ -40,6 +42,7 @@ issuer:
   scopes: []
   kubectlClientId: ""
   usernameClaim: ""
+  # Set both prefixes, such as "oidc:", and the same in kcp. Otherwise, the issuer can name kcp's administrators.
   usernamePrefix: ""
   groupsClaim: ""
   groupsPrefix: ""

@@ -2,6 +2,7 @@
 
 import { attempt, byId, element, update } from "/portal/dom.js";
 import { request, session } from "/portal/session.js";
+import { hasPassThrough } from "/portal/settings.js";
 
 const hasTls = location.protocol === "https:";
 // The kinds of each version of a provider. The list is empty while it is being loaded.
@@ -67,3 +68,6 @@ function kubelogin(login) {
 
 byId("with-kubelogin").onclick = () => download(kubelogin);
 byId("with-own-token").onclick = () => download(() => ({ token: session.token }));
+
+// The kubeconfigs name the hub as their server.
+if (!hasPassThrough) document.querySelectorAll("#kubectl .download").forEach((part) => part.remove());

@@ -91,6 +91,7 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
             "closedBackends": true, "throughHub": true,
         },
         "publicAuthority": "-----BEGIN CERTIFICATE-----",
+        "passThrough": false,
         "requestTimeout": "1m",
         "toolTimeout": "2m",
     }));
@@ -111,6 +112,19 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
     );
     assert_eq!(release.find("Role"), None, "the providers run in another cluster");
     assert_eq!(release.pod()["automountServiceAccountToken"], false);
+}
+
+#[test]
+fn only_the_value_false_turns_the_pass_through_off() {
+    let Some(helm) = Helm::find() else { return };
+    for (values, is_off) in [
+        (json!({}), false),
+        (json!({ "passThrough": null }), false),
+        (json!({ "passThrough": false }), true),
+    ] {
+        let release = helm.render(&hub(&values)).unwrap();
+        assert_eq!(variables(&release).contains("COUNTERPART_NO_PASS_THROUGH"), is_off, "{values}");
+    }
 }
 
 #[test]

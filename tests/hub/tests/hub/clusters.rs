@@ -135,6 +135,54 @@ async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn only_the_api_of_kubernetes_is_passed_on() {
+    let mut world = World::without_hub().await;
+    let echo = Backend::start().await;
+    restart_with(&mut world, json!({ "server": echo.url }), json!({ "token": "of-the-hub" })).await;
+    let status = async |path: &str| world.get(path, Some("own")).await.status;
+
+    for workspace in ["/clusters/root:a", "/services/apiexport/root/widgets/clusters/*"] {
+        for (rest, expected) in [
+            ("/api", 200),
+            ("/api/v1/namespaces/debug/configmaps/metrics", 200),
+            ("/apis/", 200),
+            ("/openapi/v3/apis/a/v1?hash=1", 200),
+            ("/version?timeout=32s", 200),
+            ("", 404),
+            ("/", 404),
+            ("/debug/pprof/heap", 404),
+            ("/debug/flags/v?/api", 404),
+            ("/%64ebug/pprof/", 404),
+            ("/metrics/slis", 404),
+            ("/readyz?verbose", 404),
+            ("/statusz", 404),
+            ("/logs/", 404),
+            ("/apiserver", 404),
+            ("/api;/", 404),
+            ("/clusters/root/api", 404),
+            ("/services/cache/shards/root/clusters/*/api", 404),
+            ("/api/../debug/pprof/", 400),
+            ("/api/%2e%2E/debug/pprof/", 400),
+            ("/api/..%2Fdebug/pprof/", 400),
+            ("%2Fdebug%2Fpprof/api", 400),
+            ("//api", 400),
+        ] {
+            assert_eq!(status(&format!("{workspace}{rest}")).await, expected, "{workspace}{rest}");
+        }
+    }
+
+    for path in [
+        "/clusters/",
+        "/clusters/api",
+        "/services/apiexport/root/widgets/api",
+        "/services/apiexport/root/widgets/debug/pprof/api",
+        "/shards/127.0.0.1:1/services/apiexport/root/widgets/clusters/*/metrics",
+    ] {
+        assert_eq!(status(path).await, 404, "{path}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_watches_of_one_caller_leave_room_for_others() {
     let mut world = World::without_hub().await;
     world.options.provider_requests = 1;
@@ -142,7 +190,7 @@ async fn the_watches_of_one_caller_leave_room_for_others() {
         std::future::ready(Body::from_stream(futures::stream::pending::<std::io::Result<Bytes>>()))
     };
     let routes = Router::new()
-        .route("/clusters/a/watch", axum::routing::get(endless))
+        .route("/clusters/a/apis", axum::routing::get(endless))
         .fallback(async || "other");
     let plane = Backend::serve(routes).await;
     restart_with(&mut world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" }))
@@ -150,7 +198,7 @@ async fn the_watches_of_one_caller_leave_room_for_others() {
     let mut watch = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
     watch
         .write_all(
-            b"GET /clusters/a/watch HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n",
+            b"GET /clusters/a/apis HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer ada\r\n\r\n",
         )
         .await
         .unwrap();

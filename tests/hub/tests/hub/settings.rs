@@ -1,10 +1,11 @@
 //! Settings of the program `counterpart-hub serve`.
 
-use crate::clusters::kubeconfig;
+use crate::browser::Browser;
+use crate::clusters::{admin_token, kubeconfig};
 use crate::proxies::read_until;
 use axum::Router;
 use axum::body::{Body, Bytes};
-use counterpart_hub_tests::{Backend, World};
+use counterpart_hub_tests::{Backend, PROVIDERS, World, token};
 use counterpart_test_support::programs::{Program, program};
 use serde_json::json;
 use std::fs::File;
@@ -66,6 +67,33 @@ async fn a_hub_without_tls_warns_about_tokens_in_addresses() {
         let (_hub, log) = serve(&mut world, &["--public-url", url]);
         assert_eq!(log.contains("the token in their server URL"), has_warning, "{log}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_flag_turns_the_pass_through_off() {
+    let mut world = World::without_hub().await;
+    let (_hub, _) = serve(&mut world, &["--no-pass-through"]);
+    world.wait_until_ready().await;
+
+    let export = "/services/apiexport/root/widgets/clusters/*/api";
+    for path in [PROVIDERS, export, &format!("/shards/127.0.0.1:1{export}")] {
+        let reply = world.get(path, Some(&admin_token(&world))).await;
+        assert!(reply.status == 403 && reply.text.contains("passes no requests on"), "{reply:?}");
+    }
+
+    world.add_tenant(("acme", "shop"), "ada").await;
+    let Some(browser) = Browser::start().await else { return };
+    browser.open(&format!("{}/#token={}&org=acme&workspace=shop", world.url, token("ada"))).await;
+    browser.sees("#kubectl:not(:has(button)) .names code", "ada").await;
+}
+
+#[test]
+fn providers_cannot_be_sent_to_a_pass_through_that_is_off() {
+    let mut command = Command::new(program("counterpart-hub"));
+    command.args(["serve", "--public-url", "https://hub.example", "--kubeconfigs-through-hub"]);
+    let output = command.env_clear().env("COUNTERPART_NO_PASS_THROUGH", "true").output().unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.code() == Some(2) && errors.contains("turns off"), "{errors}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -23,6 +23,19 @@ async fn a_token_works_in_one_workspace_until_its_account_is_deleted() {
 }
 
 #[tokio::test]
+async fn what_a_public_kcp_turns_off_is_missing() {
+    let (_plane, admin) = start(Settings::default()).await;
+    admin.get(404, &format!("{WORKSPACES}/~")).await;
+    admin.get(404, "/clusters/root/debug/pprof/").await;
+
+    let robot = admin.account("root").await;
+    robot.get(200, "/clusters/root/version").await;
+    admin.delete(200, "/clusters/root/api/v1/namespaces/default/serviceaccounts/robot").await;
+    robot.get(401, "/clusters/root/version").await;
+    robot.get(401, "/readyz").await;
+}
+
+#[tokio::test]
 async fn only_a_new_account_gets_a_new_token() {
     let (_plane, admin) = start(Settings::default()).await;
     let robot = admin.account("root").await;

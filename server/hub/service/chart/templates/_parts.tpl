@@ -27,6 +27,10 @@ COUNTERPART_PUBLIC_URL: {{ .Values.publicUrl | quote }}
 COUNTERPART_REQUEST_TIMEOUT: {{ .Values.requestTimeout | quote }}
 COUNTERPART_TOOL_TIMEOUT: {{ .Values.toolTimeout | quote }}
 COUNTERPART_LOG: {{ .Values.log | quote }}
+{{- /* After `helm upgrade --reuse-values`, the value can be missing. */}}
+{{- if eq (toString .Values.passThrough) "false" }}
+COUNTERPART_NO_PASS_THROUGH: "true"
+{{- end }}
 
 COUNTERPART_JWT_ISSUER: {{ required "set issuer.url to the OpenID Connect issuer of your users" $issuer.url | quote }}
 COUNTERPART_JWT_AUDIENCE: {{ $issuer.audience | quote }}

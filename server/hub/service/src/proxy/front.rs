@@ -4,7 +4,7 @@
 use super::clusters::{PassThrough, is_for_control_plane};
 use crate::handlers::Services;
 use crate::mcp::ProtectedResource;
-use crate::portal;
+use crate::portal::PortalFiles;
 use crate::settings::{Options, Settings};
 use axum::body::Body;
 use axum::response::IntoResponse;
@@ -50,13 +50,14 @@ impl Mount {
 pub(crate) struct Front {
     service: Service,
     portal: Service,
+    files: PortalFiles,
     pass_through: PassThrough,
     resource: ProtectedResource,
 }
 
 impl Operations for Front {
     async fn handle(&self, mut request: Request<Body>) -> Response<Body> {
-        if let Some(file) = portal::response(&request) {
+        if let Some(file) = self.files.response(&request) {
             return file;
         }
         // HTTP/2 has the host in the URI, which handlers do not see.
@@ -95,7 +96,13 @@ impl Front {
         options: &Options,
     ) -> Self {
         let Services { hub: service, portal } = services;
-        Self { service, portal, pass_through, resource: ProtectedResource::new(settings, options) }
+        Self {
+            service,
+            portal,
+            files: PortalFiles::new(options),
+            pass_through,
+            resource: ProtectedResource::new(settings, options),
+        }
     }
 
     /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no

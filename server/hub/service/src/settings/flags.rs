@@ -70,6 +70,10 @@ pub(crate) struct OptionFlags {
     /// paths. Recommended; without it, anyone can call such a backend
     #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS")]
     pub(super) closed_backends: bool,
+    /// Refuse `/clusters/`, `/services/apiexport/` and `/shards/` instead of passing them on to the
+    /// control plane. `kubectl` and providers then need its own address
+    #[arg(long, env = "COUNTERPART_NO_PASS_THROUGH")]
+    pub(super) no_pass_through: bool,
     /// Name the public URL in the kubeconfigs of providers, so that they need not reach the control
     /// plane
     #[arg(long, env = "COUNTERPART_KUBECONFIGS_THROUGH_HUB")]

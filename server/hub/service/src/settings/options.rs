@@ -51,6 +51,8 @@ pub struct Options {
     /// Whether a backend that lists no public paths has none. Otherwise, all of its paths are
     /// public.
     pub closed_backends: bool,
+    /// Whether the hub passes the requests of `kubectl` and of controllers on to the control plane.
+    pub pass_through: bool,
     /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then
     /// be set, instead of the control plane.
     pub kubeconfigs_through_hub: bool,
@@ -85,6 +87,7 @@ impl Default for Options {
             pod_namespace: None,
             pod_kubeconfig: None,
             closed_backends: false,
+            pass_through: true,
             kubeconfigs_through_hub: false,
             public_ca_file: None,
             access_check_interval: Duration::from_secs(10),

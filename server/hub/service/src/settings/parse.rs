@@ -46,13 +46,19 @@ impl ServeFlags {
 
     fn check_server_of_providers(&self) -> Result<(), String> {
         const THROUGH_HUB: &str = "COUNTERPART_KUBECONFIGS_THROUGH_HUB (--kubeconfigs-through-hub)";
-        let OptionFlags { kubeconfigs_through_hub, public_url, .. } = &self.options;
+        let OptionFlags { kubeconfigs_through_hub, no_pass_through, public_url, .. } =
+            &self.options;
         if *kubeconfigs_through_hub && public_url.is_none() {
             Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
         } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
             Err(format!(
                 "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of \
                  providers; remove one"
+            ))
+        } else if *kubeconfigs_through_hub && *no_pass_through {
+            Err(format!(
+                "{THROUGH_HUB} needs the pass-through, which COUNTERPART_NO_PASS_THROUGH \
+                 (--no-pass-through) turns off; remove one"
             ))
         } else {
             Ok(())
@@ -106,6 +112,7 @@ impl OptionFlags {
             pod_namespace,
             pod_kubeconfig: pod_kubeconfig?,
             closed_backends: self.closed_backends,
+            pass_through: !self.no_pass_through,
             kubeconfigs_through_hub: self.kubeconfigs_through_hub,
             public_ca_file: public_ca_file?,
             access_check_interval: default.access_check_interval,

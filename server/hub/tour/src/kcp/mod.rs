@@ -16,6 +16,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+/// The flags of `docs/hub/kcp.md` that need no issuer, so that tests meet the kcp that operators run.
+pub const PUBLIC_FLAGS: [&str; 3] =
+    ["--anonymous-auth=false", "--enable-home-workspaces=false", "--profiling=false"];
+
 /// A start takes seconds, but much longer on a busy machine.
 const START_TIMEOUT: Duration = Duration::from_mins(5);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -122,6 +126,7 @@ impl Kcp {
         command
             .args(["start", "--bind-address=127.0.0.1", "--v=0", "--root-directory"])
             .arg(self.process.folder());
+        command.args(PUBLIC_FLAGS);
         command.arg(format!("--secure-port={}", self.ports.api));
         command.arg(format!("--embedded-etcd-client-port={}", self.ports.etcd_client));
         command.arg(format!("--embedded-etcd-peer-port={}", self.ports.etcd_peer));

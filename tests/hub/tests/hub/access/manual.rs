@@ -1,8 +1,9 @@
 //! Executes `docs/hub/access.md` with an issuer that signs with ES256: the settings, the roles and
 //! the kubeconfigs.
 //!
-//! With `KCP_BIN`, the test starts a kcp of its own with the settings of the page. The embedded
-//! control plane knows no issuer, so `kubectl` gets the administrator's token there.
+//! With `KCP_BIN`, the test starts a kcp of its own with the command line of `docs/hub/kcp.md`, and
+//! the settings of the page behind it. The embedded control plane knows no issuer, so `kubectl`
+//! gets the administrator's token there.
 
 use super::{MANUAL, SHOP, tls};
 use crate::browser::Browser;
@@ -19,6 +20,7 @@ use std::process::Command;
 use std::time::UNIX_EPOCH;
 use tempfile::TempDir;
 
+const KCP_PAGE: &str = include_str!("../../../../../docs/hub/kcp.md");
 const KIND: &str = "quickstart.example.com/v1";
 /// The embedded control plane reads no protobuf, which `kubectl create` sends.
 const CREATE_AS_JSON: &str = r#"kubectl() {
@@ -30,6 +32,21 @@ const PLUGIN: &str = r#"#!/bin/sh
 echo "$@" > plugin-arguments
 printf '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "%s"}}' "$TOKEN"
 "#;
+
+#[test]
+fn the_documented_kcp_is_that_of_the_tests_and_has_the_prefixes_of_the_hub() {
+    let documented = words_of_command("kcp start");
+    let is_of_machine_or_issuer =
+        |flag: &&String| flag.starts_with("--root-directory=") || flag.starts_with("--oidc-");
+    let others: Vec<_> = documented.iter().filter(|flag| !is_of_machine_or_issuer(flag)).collect();
+    assert_eq!(others, kcp::PUBLIC_FLAGS);
+
+    let hub = words_of_command("counterpart-hub serve").join(" ");
+    for name in ["username-prefix", "groups-prefix"] {
+        assert!(documented.contains(&format!("--oidc-{name}=oidc:")), "{documented:?}");
+        assert!(hub.contains(&format!("--{name} oidc: ")), "{hub}");
+    }
+}
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_page_leads_from_the_issuer_to_kubectl() {
@@ -77,6 +94,15 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
         eventually("the role is in force", async || list().await["mayEnable"] == may_enable).await;
     }
 
+    // kcp would refuse any token of the issuer with 401 before it has read the keys.
+    let secrets = format!("/clusters/{cluster}/api/v1/secrets");
+    let intruder = token("eve", &["system:kcp:admin", "system:masters"]);
+    let refusal = if matches!(plane, ControlPlane::Kcp(_)) { 403 } else { 401 };
+    eventually("the groups have no rights", async || {
+        world.get(&secrets, Some(&intruder)).await.status == refusal
+    })
+    .await;
+
     let hub_url = tls::put_in_front(&hub.url, &identity).await;
     shell.variables = vec![("HUB", hub_url.clone()), ("TOKEN", plane.token_for(&linus))];
     // kcp reads the keys of the issuer some seconds after its start.
@@ -106,7 +132,7 @@ async fn use_kubeconfigs_of_portal(
     plane: &ControlPlane,
     issuer: &str,
 ) {
-    browser.sees("#kubectl .names code", "linus").await;
+    browser.sees("#kubectl .names code", "oidc:linus").await;
     browser.sees("#kinds", "greetings.quickstart.example.com").await;
     shell.install("kubectl-oidc_login", PLUGIN).await;
     shell.write("plugin", &browser.download("#with-kubelogin", "acme-shop.kubeconfig").await);
@@ -125,7 +151,7 @@ async fn use_kubeconfigs_of_portal(
         let name = shell
             .run("kubectl --kubeconfig own auth whoami -o 'jsonpath={.status.userInfo.username}'")
             .await;
-        assert_eq!(name, "linus", "kcp reads the same name as the hub");
+        assert_eq!(name, "oidc:linus", "kcp reads the same name as the hub");
     }
     assert!(shell.run("kubectl --kubeconfig own api-resources").await.contains(KIND));
 }
@@ -134,7 +160,13 @@ fn block(beginning: &str) -> String {
     blocks(MANUAL).into_iter().find(|block| block.text.starts_with(beginning)).unwrap().text
 }
 
-#[derive(Default)]
+/// The arguments of a command in `kcp.md`.
+fn words_of_command(command: &str) -> Vec<String> {
+    let blocks = blocks(KCP_PAGE);
+    let arguments = blocks.iter().find_map(|block| block.text.strip_prefix(command)).unwrap();
+    arguments.split_whitespace().filter(|word| *word != "\\").map(str::to_owned).collect()
+}
+
 struct Flags {
     hub: Vec<String>,
     kcp: Vec<String>,
@@ -147,9 +179,8 @@ impl Flags {
             "FILE" => authority.display().to_string(),
             "ID" => "hub".to_owned(),
             "CLAIM" => "login".to_owned(),
-            "PREFIX" => "-".to_owned(),
+            "PREFIX" | "TEXT" => "oidc:".to_owned(),
             "NAME" => "teams".to_owned(),
-            "TEXT" => String::new(),
             other => other.to_owned(),
         };
         let flags_in = |cell: &str| -> Vec<String> {
@@ -157,7 +188,9 @@ impl Flags {
             let pairs = spans.filter_map(|span| span.split_once([' ', '=']));
             pairs.map(|(flag, value)| format!("{flag}={}", fill(value))).collect()
         };
-        let mut flags = Self::default();
+        // `Kcp` sets the other flags of the command. Of two values for a flag, kcp takes the later.
+        let mut flags = Self { hub: Vec::new(), kcp: words_of_command("kcp start") };
+        flags.kcp.retain(|flag| flag.starts_with("--oidc-"));
         for row in MANUAL
             .split_once("| hub | kcp |\n")
             .unwrap()

@@ -40,6 +40,7 @@ pub(super) use self::request::is_for_control_plane;
 const MARK: &str = "x-kedge-pass-through";
 
 pub(crate) struct PassThrough {
+    is_on: bool,
     plane: ControlPlane,
     gate: TokenGate,
     shards: ShardList,
@@ -82,6 +83,7 @@ impl PassThrough {
         options: &Options,
     ) -> Self {
         Self {
+            is_on: options.pass_through,
             shards: ShardList::new(plane.clone()),
             plane,
             gate: TokenGate::new(settings, options),
@@ -107,6 +109,13 @@ impl PassThrough {
     }
 
     async fn pass(&self, request: Request<Body>) -> Result<Response<Body>, Refusal> {
+        // Not 404, after which a controller would take its objects for deleted.
+        if !self.is_on {
+            let message = "this hub passes no requests on to its control plane; use the address \
+                           of the control plane itself";
+            return Err(Refusal::new(StatusCode::FORBIDDEN, message));
+        }
+
         let route = Route::parse(request.uri())?;
         let authorization = credentials(request.headers(), &self.gate)?;
         let own_place = self.open_by_token.take(&self.hasher.hash_one(&authorization).to_string());

@@ -4,6 +4,9 @@
 //! |---|---|
 //! | `/clusters/…`, `/services/apiexport/…` | the server in the kubeconfig of the hub |
 //! | `/shards/<host>:<port>/services/apiexport/…` | the shard that an endpoint slice names with this host and port |
+//!
+//! kcp serves pages about its whole process below each workspace, such as `/debug/pprof`, and the
+//! role `cluster-admin` of any tenant covers them. So only the roots of the Kubernetes API pass.
 
 use super::Refusal;
 use crate::tenants::TokenGate;
@@ -16,6 +19,8 @@ use percent_encoding::percent_decode_str;
 pub(super) const EXPORTS: &str = "/services/apiexport/";
 const CLUSTERS: &str = "/clusters/";
 const SHARDS: &str = "/shards/";
+/// What clients of Kubernetes request below the address of a workspace.
+const API_ROOTS: [&str; 4] = ["api", "apis", "openapi", "version"];
 /// The beginning of a WebSocket subprotocol from which Kubernetes reads a token.
 const TOKEN_PROTOCOL: &str = "base64url.bearer.authorization.k8s.io.";
 
@@ -72,6 +77,11 @@ impl Route {
             }
             None => (None, path),
         };
+        if !is_for_api(rest) {
+            let message = "the hub only passes on `api`, `apis`, `openapi` and `version` below \
+                           the address of a workspace";
+            return Err(Refusal::new(StatusCode::NOT_FOUND, message));
+        }
         Ok(Self {
             shard,
             target: uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}")),
@@ -134,6 +144,17 @@ fn token(headers: &HeaderMap) -> Option<String> {
     };
     // kcp ignores what follows a space, so one token could pass for many.
     Some(token).filter(|token| !token.is_empty() && !token.contains(char::is_whitespace))
+}
+
+/// Takes a path of plain segments, so the receiver splits it in the same places.
+fn is_for_api(path: &str) -> bool {
+    let segments: Vec<_> = path.split('/').skip(1).collect();
+    match segments.as_slice() {
+        ["clusters", _, root, ..] | ["services", "apiexport", _, _, "clusters", _, root, ..] => {
+            API_ROOTS.contains(root)
+        }
+        _ => false,
+    }
 }
 
 /// Whether no server on the way can resolve a segment to another path. Kubernetes allows neither

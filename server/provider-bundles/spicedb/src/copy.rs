@@ -191,10 +191,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// A change that SpiceDB would refuse is skipped, since it would block all later ones,
     /// including revocations.
     fn update(&self, change: &RelationshipChange) -> Option<api::Update> {
-        let parsed = change.relationship.parse::<Relationship>().ok();
-        let Some(relationship) =
-            parsed.filter(|relationship| self.schema.validate(relationship).is_ok())
-        else {
+        let Some(relationship) = self.parse_valid(&change.relationship) else {
             tracing::error!(
                 sequence = change.sequence,
                 "a relationship in the database is invalid and has no effect"
@@ -206,6 +203,10 @@ impl<R: RelationshipLog> SpiceDb<R> {
             action: action.into(),
             relationship: Some(messages::relationship(&relationship)),
         })
+    }
+
+    pub(crate) fn parse_valid(&self, text: &str) -> Option<Relationship> {
+        text.parse().ok().filter(|relationship| self.schema.validate(relationship).is_ok())
     }
 
     /// Copies everything that is in the database now. The limit lets a server stop during a long

@@ -25,6 +25,12 @@ pub struct Comparison {
     pub only_in_spicedb: Vec<String>,
     /// Sorted. After a restore, these include what was revoked since the backup.
     pub only_in_database: Vec<String>,
+    /// Those of `only_in_database` that SpiceDB has had, so a later state of the database has
+    /// revoked them or deleted their objects. A take-over puts them in force again.
+    pub probably_revoked: Vec<String>,
+    /// The objects of `probably_revoked` that have no relationship left in SpiceDB, such as
+    /// `cloud:1`. Sorted.
+    pub vanished_objects: Vec<String>,
     marker: Marker,
 }
 
@@ -68,15 +74,53 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// installation's SpiceDB.
     pub async fn compare(&self) -> Result<Comparison, Error> {
         or_empty(self.refuse_other_owner().await)?;
+        // Read before SpiceDB, so that it includes no change that arrives there in the meantime.
+        let progress = self.log.log_state().await?.copy;
         let marker = or_empty(Marker::read(&self.client).await)?;
         let is_behind = !self.is_recorded_or_own(&marker).await?;
         let copied = self.read_all().await?;
         let stored = BTreeSet::from_iter(self.log.load().await?);
+
         let only_in_spicedb =
             copied.keys().filter(|text| !stored.contains(*text)).cloned().collect();
-        let only_in_database =
+        let only_in_database: Vec<_> =
             stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
-        Ok(Comparison { is_behind, only_in_spicedb, only_in_database, marker })
+
+        // With another marker of this database, SpiceDB was emptied or restored, and what it lacks
+        // is no sign of a revocation.
+        let probably_revoked = if is_behind || marker.0 == progress.marker {
+            self.copied_up_to(progress.position, &only_in_database).await?
+        } else {
+            Vec::new()
+        };
+        let vanished_objects = vanished_objects(&probably_revoked, &copied);
+
+        Ok(Comparison {
+            is_behind,
+            only_in_spicedb,
+            only_in_database,
+            probably_revoked,
+            vanished_objects,
+            marker,
+        })
+    }
+
+    /// Those of the stored relationships that the copy had written when it was at this position.
+    async fn copied_up_to(&self, position: i64, stored: &[String]) -> Result<Vec<String>, Error> {
+        // The copy skips invalid ones.
+        let mut copied: BTreeSet<_> =
+            stored.iter().filter(|text| self.parse_valid(text).is_some()).cloned().collect();
+
+        let mut after = position;
+        while !copied.is_empty() {
+            let later = self.log.changes(after, BATCH).await?;
+            let Some(last) = later.last() else { break };
+            after = last.sequence;
+            for change in &later {
+                copied.remove(&change.relationship);
+            }
+        }
+        Ok(copied.into_iter().collect())
     }
 
     async fn plan_take_over(&self, agreed: &Comparison) -> Result<Plan, Error> {
@@ -149,6 +193,21 @@ impl<R: RelationshipLog> SpiceDb<R> {
         }
         Ok(all)
     }
+}
+
+fn vanished_objects(
+    missing: &[String],
+    copied: &BTreeMap<String, api::Relationship>,
+) -> Vec<String> {
+    fn object(relationship: &str) -> &str {
+        relationship.split_once('#').map_or(relationship, |(object, _)| object)
+    }
+
+    let mut objects: BTreeSet<_> = missing.iter().map(|text| object(text)).collect();
+    for text in copied.keys() {
+        objects.remove(object(text));
+    }
+    objects.into_iter().map(str::to_owned).collect()
 }
 
 /// A definition that SpiceDB lacks has no relationships.

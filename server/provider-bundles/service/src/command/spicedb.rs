@@ -8,7 +8,7 @@ use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_process::settings::{InvalidSettings, SettingsCheck};
 use counterpart_spicedb::{Comparison, Options, SpiceDb};
-use counterpart_store::Database;
+use counterpart_store::{AccessChange, Database};
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
 
@@ -29,21 +29,34 @@ pub(super) struct TakeOverFlags {
     engines: Flags,
     #[command(flatten)]
     author: AuthorFlag,
+    /// Revoke what SpiceDB lacks although the database had copied it there. Recommended; without
+    /// it, rights that were revoked since the backup are in force again
+    #[arg(long)]
+    keep_revocations: bool,
     /// Do not ask for confirmation
     #[arg(long, short = 'y')]
     yes: bool,
+}
+
+/// What a take-over does with the relationships that were probably revoked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Revocations {
+    Keep,
+    Undo,
 }
 
 pub(super) fn compare(Flags { database, spicedb }: Flags) -> CommandResult {
     let options = required_options(spicedb)?;
     read_database(database, async |store| {
         let comparison = client(&options, &store).await?.compare().await?;
-        print(&describe(&comparison))?;
+        print(&describe(&comparison, Revocations::Undo))?;
         Ok(if comparison.has_differences() { ExitCode::from(DIFFERENT) } else { ExitCode::SUCCESS })
     })
 }
 
-pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -> CommandResult {
+pub(super) fn take_over(flags: TakeOverFlags) -> CommandResult {
+    let TakeOverFlags { engines, author, keep_revocations, yes } = flags;
+    let revocations = if keep_revocations { Revocations::Keep } else { Revocations::Undo };
     let options = required_options(engines.spicedb)?;
     let location = engines.database.into_database()?;
     let actor = author.into_actor("TakeOverSpiceDb");
@@ -53,13 +66,20 @@ pub(super) fn take_over(TakeOverFlags { engines, author, yes }: TakeOverFlags) -
         require_latest_schema(store).await?;
         let spicedb = client(&options, store).await?;
         let comparison = spicedb.compare().await?;
-        print(&describe(&comparison))?;
+        print(&describe(&comparison, revocations))?;
         if !comparison.has_differences() {
             return Ok(ExitCode::SUCCESS);
         }
         if !yes {
+            let question = question(&comparison, revocations);
             // Connections have to answer their peers while the operator reads.
-            tokio::task::spawn_blocking(confirm).await??;
+            tokio::task::spawn_blocking(move || confirm(&question)).await??;
+        }
+
+        // This comes first, so that the rights are not in force for a moment, and stay revoked if
+        // the take-over is interrupted.
+        if revocations == Revocations::Keep {
+            store.change_access(AccessChange::Revoke(&comparison.probably_revoked), &actor).await?;
         }
         spicedb.take_over(&comparison, &actor).await.map_err(|error| {
             Failure::new(format!("the take-over is not complete, and has to be run again: {error}"))
@@ -80,26 +100,78 @@ async fn client(options: &Options, store: &Database) -> Result<SpiceDb<Database>
     Ok(SpiceDb::new(&options, store.clone(), schema()?)?)
 }
 
-fn describe(comparison: &Comparison) -> String {
+fn describe(comparison: &Comparison, revocations: Revocations) -> String {
     if !comparison.has_differences() {
         return "the database and SpiceDB agree\n".to_owned();
     }
-    let surplus = &comparison.only_in_spicedb;
-    let missing = &comparison.only_in_database;
-    let mut text = String::new();
-    surplus
-        .iter()
-        .for_each(|relationship| text.push_str(&format!("only in SpiceDB: {relationship}\n")));
-    missing
-        .iter()
-        .for_each(|relationship| text.push_str(&format!("only in the database: {relationship}\n")));
+    let Comparison { only_in_spicedb, only_in_database, probably_revoked, .. } = comparison;
+
+    let mut lines = Vec::new();
+    lines.extend(only_in_spicedb.iter().map(|text| format!("only in SpiceDB: {text}")));
+    lines.extend(only_in_database.iter().map(|text| format!("only in the database: {text}")));
+    lines.extend(probably_revoked.iter().map(|text| format!("probably revoked: {text}")));
     if comparison.is_behind {
-        text.push_str("the database is behind SpiceDB, so its servers do not serve\n");
+        lines.push("the database is behind SpiceDB, so its servers do not serve".to_owned());
     }
-    format!("{text}a take-over deletes {} and adds {} in SpiceDB\n", surplus.len(), missing.len())
+
+    let kept = if revocations == Revocations::Keep { probably_revoked.len() } else { 0 };
+    lines.push(format!(
+        "a take-over deletes {} and adds {} in SpiceDB",
+        only_in_spicedb.len(),
+        only_in_database.len() - kept
+    ));
+    lines.extend(effects_on_rights(comparison, revocations));
+    if revocations == Revocations::Keep {
+        lines.extend(comparison.vanished_objects.iter().filter_map(|object| orphan_hint(object)));
+    }
+    lines.join("\n") + "\n"
 }
 
-fn confirm() -> Result<(), Failure> {
+fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<String> {
+    let mut effects = Vec::new();
+
+    let revoked = comparison.probably_revoked.len();
+    if revoked > 0 {
+        let effect = match revocations {
+            Revocations::Keep => "stay revoked",
+            Revocations::Undo => {
+                "will be in force again, unless `take-over` gets `--keep-revocations`"
+            }
+        };
+        effects.push(format!("the relationships that were probably revoked ({revoked}) {effect}"));
+    }
+
+    let uncopied = comparison.only_in_database.len() - revoked;
+    if comparison.is_behind && uncopied > 0 {
+        effects.push(format!(
+            "the relationships that the database has not copied yet ({uncopied}) will be in \
+             force; if one was revoked, run `relationships delete` first"
+        ));
+    }
+    effects
+}
+
+/// A restore brings back the bundles and Clouds that were deleted since the backup. In SpiceDB,
+/// such a deletion looks like the revocation of all of their relationships.
+fn orphan_hint(object: &str) -> Option<String> {
+    let is_stored = object.starts_with("provider_bundle:") || object.starts_with("cloud:");
+    is_stored.then(|| {
+        format!(
+            "`{object}` was probably deleted, and will have no administrator; `relationships \
+             touch` grants its relationships again"
+        )
+    })
+}
+
+/// Repeats the effects, since a long list of differences can precede it.
+fn question(comparison: &Comparison, revocations: Revocations) -> String {
+    let mut effects =
+        vec!["servers on any other copy of this database will stop serving".to_owned()];
+    effects.extend(effects_on_rights(comparison, revocations));
+    format!("After a take-over:\n- {}\nTake SpiceDB over? [y/N] ", effects.join("\n- "))
+}
+
+fn confirm(question: &str) -> Result<(), Failure> {
     let input = std::io::stdin();
     let mut output = std::io::stderr();
     if !input.is_terminal() {
@@ -107,10 +179,7 @@ fn confirm() -> Result<(), Failure> {
             "nothing was changed, since there is no terminal to ask on; confirm with `--yes`",
         ));
     }
-    write!(
-        output,
-        "Servers on any other copy of this database will stop serving. Take SpiceDB over? [y/N] "
-    )?;
+    write!(output, "{question}")?;
     let mut answer = String::new();
     input.read_line(&mut answer)?;
     let agrees = matches!(answer.trim().to_ascii_lowercase().as_str(), "y" | "yes");

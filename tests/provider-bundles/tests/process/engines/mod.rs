@@ -5,6 +5,7 @@ mod moving;
 mod outages;
 mod replicas;
 mod revocation;
+mod take_over;
 
 use counterpart_provider_bundles_tests::process::{Caller, Server, World, eventually};
 use nix::sys::signal::Signal;
@@ -37,4 +38,12 @@ async fn metric(server: &Server, name: &str) -> u64 {
 
 async fn is_ready(server: &Server) -> bool {
     server.caller().get("/readyz").await.status == 200
+}
+
+/// Waits until a caller gets a decision again, which has to be the right one.
+async fn recovers_to(caller: &Caller, id: &str, expected: u16) {
+    let status = eventually("a decision", async || {
+        Some(read_status(caller, id).await).filter(|status| *status < 500)
+    });
+    assert_eq!(status.await, expected);
 }

@@ -1,20 +1,8 @@
 //! Engines that fail and return.
 
-use std::process::Stdio;
+use counterpart_provider_bundles_tests::process::{Engines, World, bundle, eventually, run};
 
-use counterpart_provider_bundles_tests::process::{
-    Caller, Engines, World, bundle, eventually, run,
-};
-
-use super::{BUNDLES, change, is_ready, read_status, reload};
-
-/// Waits until a caller gets a decision again, which has to be the right one.
-async fn recovers_to(caller: &Caller, id: &str, expected: u16) {
-    let status = eventually("a decision", async || {
-        Some(read_status(caller, id).await).filter(|status| *status < 500)
-    });
-    assert_eq!(status.await, expected);
-}
+use super::{BUNDLES, change, is_ready, read_status, recovers_to, reload};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn without_spicedb_nothing_is_decided_until_it_returns() {
@@ -84,62 +72,6 @@ async fn without_postgres_requests_fail_until_it_returns() {
         server.stop().await;
         assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
     }
-}
-
-/// Runs a command of `relationships` with the settings of the server, on this database.
-fn relationships(world: &World, database: &str, arguments: &[&str]) -> (Option<i32>, String) {
-    let serving = world.serving();
-    let mut command = world.bare(&["relationships"]);
-    command.envs(serving.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    run(command.env("COUNTERPART_DATABASE_URL", database).args(arguments).stdin(Stdio::null()))
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_restored_database_serves_again_after_a_take_over() {
-    const RESTORED: &str = "sqlite://backup.db";
-    const DIFFERENCES: &str = "only in SpiceDB: platform:plexsphere#admin@user:eve\n\
-        the database is behind SpiceDB, so its servers do not serve\n\
-        a take-over deletes 1 and adds 0 in SpiceDB\n";
-    let Some(world) = World::on(Engines::SPICEDB) else { return };
-    let server = world.serve();
-    let id = world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await;
-    world.done(&["backup", "backup.db"]);
-    change(&world, "touch", "platform:plexsphere#admin@user:eve");
-    assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 200);
-    server.stop().await;
-
-    let server = world.serve_with(&[("DATABASE_URL", RESTORED)]);
-    let [ada, eve] = ["ada", "eve"].map(|who| world.caller(&server, who));
-    assert_eq!(relationships(&world, RESTORED, &["compare"]), (Some(3), DIFFERENCES.to_owned()));
-    let (code, text) = relationships(&world, RESTORED, &["take-over"]);
-    assert!(code == Some(1) && text.starts_with(DIFFERENCES) && text.contains("--yes"), "{text}");
-    assert_eq!(relationships(&world, "sqlite://misspelt.db", &["take-over", "--yes"]).0, Some(1));
-    assert!(!world.file("misspelt.db").exists());
-    assert_eq!(world.run(&["relationships", "compare"]).0, Some(2));
-    assert_eq!([read_status(&ada, &id).await, read_status(&eve, &id).await], [503; 2]);
-    let ready = server.caller().get("/readyz").await;
-    assert!(
-        ready.status == 503 && ready.text.contains("relationships take-over"),
-        "{}",
-        ready.text
-    );
-    assert!(server.said().contains("relationships take-over"));
-
-    let (code, text) =
-        relationships(&world, RESTORED, &["take-over", "--yes", "--author", "grace"]);
-    assert!(code == Some(0) && text.starts_with(DIFFERENCES), "{text}");
-    let log = world.done(&["audit", "list", "--database-url", RESTORED]);
-    assert!(log.contains("relationship.take_over\toperator:grace\tspicedb\t"), "{log}");
-    assert!(
-        log.contains("relationship.revoke\toperator:grace\tplatform:plexsphere#admin@user:eve\t"),
-        "{log}"
-    );
-    assert_eq!(log.matches("operator:grace").count(), 2, "{log}");
-    recovers_to(&eve, &id, 403).await;
-    recovers_to(&ada, &id, 200).await;
-    eventually("the server is ready", async || is_ready(&server).await).await;
-    assert_eq!(relationships(&world, RESTORED, &["compare"]).0, Some(0));
-    server.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

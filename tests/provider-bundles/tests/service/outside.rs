@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use counterpart_provider_bundles_tests::service::{UNKNOWN, World, bundle, check_problem};
+use counterpart_provider_bundles_tests::service::{UNKNOWN, World, bundle, check_problem, own};
 use counterpart_test_http::{HttpMessage, exchange};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -103,15 +103,20 @@ async fn a_connection_whose_body_was_read_stays_open() {
 async fn unknown_paths_and_methods() {
     let world = World::new().await;
     let server = world.serve();
+    world.forget();
     for (method, target, code, allow) in [
         ("GET", "/", "route_not_found", None),
         ("GET", "/v1", "route_not_found", None),
         ("GET", "/v1/provider-bundles/", "route_not_found", None),
+        ("GET", "/v2/clouds", "route_not_found", None),
+        ("GET", "/v1/clouds/", "route_not_found", None),
         ("GET", "/v1/Clouds", "route_not_found", None),
         ("GET", "/v1/clouds/x/versions", "route_not_found", None),
         ("POST", "/v1/provider-bundles/x/clouds/y", "route_not_found", None),
         ("PUT", "/v1/clouds", "method_not_allowed", Some("POST, GET, HEAD")),
         ("POST", "/v1/provider-bundles/x", "method_not_allowed", Some("GET, HEAD, PATCH, DELETE")),
+        ("POST", "/v1/clouds/x", "method_not_allowed", Some("GET, HEAD, PATCH, DELETE")),
+        ("DELETE", "/v1/provider-bundles/x/clouds", "method_not_allowed", Some("GET, HEAD")),
         ("DELETE", "/v1/provider-bundles/x/versions", "method_not_allowed", Some("GET, HEAD")),
     ] {
         for who in [None, Some("ada")] {
@@ -129,6 +134,7 @@ async fn unknown_paths_and_methods() {
     let answer = exchange(server, &world.request("ada", "GET", &long)).await;
     check_problem("a long target", &answer, "/v1/clouds", "uri_too_long");
     assert!(world.log().await.is_empty(), "nothing of it is written down");
+    assert!(world.store.taken().is_empty(), "no handler has run");
 }
 
 #[tokio::test]
@@ -137,8 +143,10 @@ async fn a_body_that_does_not_arrive_times_out() {
     let mut options = counterpart::server::Options::default();
     options.body_timeout = Duration::from_millis(50);
     let server = counterpart_test_http::serve(world.service.clone().with_options(options));
-    let request =
-        world.request("ada", "POST", "/v1/clouds").with("Content-Type", "application/json");
-    let answer = raw(server, &request.with("Content-Length", "100"), "{").await;
-    check_problem("a slow body", &answer, "/v1/clouds", "request_timeout");
+    let cloud = format!("/v1/clouds/{}", world.cloud(own("slow")).await);
+    for (method, path, beginning) in [("POST", "/v1/clouds", "{"), ("PATCH", &cloud, "")] {
+        let request = world.request("ada", method, path).with("Content-Type", "application/json");
+        let answer = raw(server, &request.with("Content-Length", "100"), beginning).await;
+        check_problem("a slow body", &answer, path, "request_timeout");
+    }
 }

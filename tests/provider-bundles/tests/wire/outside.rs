@@ -1,6 +1,4 @@
-//! Requests that belong to no operation, and header fields that every response has.
-
-use std::time::Duration;
+//! Responses that no handler writes, and header fields that every response has.
 
 use counterpart::server::{CursorKeys, Unimplemented};
 use counterpart_test_http::{HttpMessage, exchange, serve};
@@ -10,43 +8,6 @@ use crate::journal::Journal;
 use crate::people::{Backend, People, Relations};
 use crate::proxy::Behavior;
 use crate::scene::{Scene, good};
-
-#[tokio::test]
-async fn unknown_paths_and_methods() {
-    let scene = Scene::success("GetCloud");
-    for (method, target, status, code, allow) in [
-        ("GET", "/v2/clouds", 404, "route_not_found", None),
-        ("GET", "/v1/clouds/", 404, "route_not_found", None),
-        ("GET", "/v1/clouds/x/versions", 404, "route_not_found", None),
-        ("PUT", "/v1/clouds", 405, "method_not_allowed", Some("POST, GET, HEAD")),
-        ("POST", "/v1/clouds/x", 405, "method_not_allowed", Some("GET, HEAD, PATCH, DELETE")),
-        ("DELETE", "/v1/provider-bundles/x/clouds", 405, "method_not_allowed", Some("GET, HEAD")),
-    ] {
-        let answer = scene.send(&HttpMessage::request(method, target)).await;
-        assert_eq!((answer.status(), &*answer.code()), (status, code), "{method} {target}");
-        assert_eq!(
-            answer.header("content-type"),
-            Some("application/problem+json"),
-            "{method} {target}"
-        );
-        assert_eq!(answer.header("allow"), allow, "{method} {target}");
-        assert_eq!(answer.json()["instance"], target, "{method} {target}");
-    }
-    let answer = scene
-        .send(&HttpMessage::request("GET", &format!("/v1/clouds?x={}", "x".repeat(9000))))
-        .await;
-    assert_eq!((answer.status(), &*answer.code()), (414, "uri_too_long"));
-    assert!(scene.origin.requests().is_empty());
-}
-
-#[tokio::test]
-async fn a_body_that_does_not_arrive_times_out() {
-    let mut scene = Scene::success("PatchCloud");
-    scene.options.body_timeout = Duration::from_millis(20);
-    let request = good("PatchCloud").with_body("").with("Content-Length", "9");
-    let answer = scene.send(&request).await;
-    assert_eq!((answer.status(), &*answer.code()), (408, "request_timeout"));
-}
 
 #[tokio::test]
 async fn problems_for_layers_before_the_router() {

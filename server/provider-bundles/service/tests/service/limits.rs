@@ -1,6 +1,6 @@
-//! Limits on connections, requests and headers.
+//! The limits in the settings reach the server. The tests of the program cover their defaults.
 
-use crate::support::{World, bundle, check, connect, get, request, rest, send, some};
+use crate::support::{World, bundle, check, connect, get, request, send, some};
 use counterpart_test_support::wait::eventually;
 use std::time::Duration;
 use tokio::io::AsyncWriteExt;
@@ -28,37 +28,6 @@ async fn every_response_has_the_id_of_its_request() {
                 .await;
         assert_eq!(answer.matches("x-request-id: ").count(), 1, "{answer}");
         assert!(!answer.contains("a b"), "{answer}");
-    }
-    running.stop().await;
-}
-
-#[tokio::test]
-async fn large_headers_and_targets_are_rejected() {
-    let world = World::new();
-    let close = "Connection: close\r\n";
-    let running = world.start().await;
-    let address = running.address();
-    let long = format!("X-Long: {}\r\n{close}", "x".repeat(17 << 10));
-    check(
-        &send(address, &request("GET /v1/clouds", "ada", &long, "")).await,
-        431,
-        "headers_too_large",
-    );
-    let many = format!("{}{close}", "X-Many: x\r\n".repeat(101));
-    check(
-        &send(address, &request("GET /v1/clouds", "ada", &many, "")).await,
-        431,
-        "headers_too_large",
-    );
-    let target = format!("GET /v1/clouds?x={}", "x".repeat(9 << 10));
-    check(&send(address, &request(&target, "ada", close, "")).await, 414, "uri_too_long");
-    for beyond in ["x".repeat(200 << 10), "x\r\nY: ".repeat(1000)] {
-        let beyond = format!("X-Long: {beyond}\r\n");
-        assert!(
-            send(address, &request("GET /v1/clouds", "ada", &beyond, ""))
-                .await
-                .starts_with("HTTP/1.1 431 ")
-        );
     }
     running.stop().await;
 }
@@ -115,29 +84,5 @@ async fn operations_on_excess_connections_get_503() {
     drop(first);
     let is_served = async || get(address, "/v1/clouds", "ada").await.starts_with("HTTP/1.1 200 ");
     eventually("the closed connection no longer counts", is_served).await;
-    running.stop().await;
-}
-
-#[tokio::test]
-async fn ambiguous_framing_closes_the_connection() {
-    let world = World::new();
-    let running = world.start().await;
-    let body = bundle("framed");
-    let chunked = format!("{:x}\r\n{body}\r\n0\r\n\r\n", body.len());
-    for order in [
-        "Content-Length: 5\r\nTransfer-Encoding: chunked",
-        "Transfer-Encoding: chunked\r\nContent-Length: 5",
-    ] {
-        let more = format!("{order}\r\nContent-Type: application/json\r\n");
-        let head = request("POST /v1/provider-bundles", "ada", &more, "");
-        let mut stream = connect(running.address()).await;
-        stream.write_all(format!("{head}{chunked}").as_bytes()).await.unwrap();
-        let answer = rest(&mut stream).await;
-        assert!(answer.contains("connection: close\r\n"), "{answer}");
-        assert!(
-            answer.starts_with("HTTP/1.1 201 ") || answer.starts_with("HTTP/1.1 409 "),
-            "{answer}"
-        );
-    }
     running.stop().await;
 }

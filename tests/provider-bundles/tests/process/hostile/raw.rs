@@ -59,4 +59,5 @@ pub(super) fn check(answer: &str, status: u16, code: &str) {
     assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{answer}");
     assert!(answer.contains(&format!(r#""code":"{code}""#)), "{answer}");
     assert!(answer.contains("\r\nx-request-id: "), "{answer}");
+    assert!(answer.contains("\r\ncontent-type: application/problem+json\r\n"), "{answer}");
 }

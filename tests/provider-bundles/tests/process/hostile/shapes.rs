@@ -12,15 +12,18 @@ async fn heads_and_targets_are_limited() {
     let server = world.serve();
     let sized = |length| format!("X-Long: {}\r\n{CLOSE}", "x".repeat(length));
     check(
-        &send(&server, &head(&world, "GET /v1/clouds", &sized(20_000))).await,
+        &send(&server, &head(&world, "GET /v1/clouds", &sized(17 << 10))).await,
         431,
         "headers_too_large",
     );
-    let answer = send(&server, &head(&world, "GET /v1/clouds", &sized(100_000))).await;
-    assert!(answer.starts_with("HTTP/1.1 431 "), "{answer}");
-    let many = format!("{}{CLOSE}", "X-Many: x\r\n".repeat(200));
+    // The server does not read these to their end, so the response is no problem document.
+    for beyond in [sized(100_000), sized(200 << 10), "Y: x\r\n".repeat(1001)] {
+        let answer = send(&server, &head(&world, "GET /v1/clouds", &beyond)).await;
+        assert!(answer.starts_with("HTTP/1.1 431 "), "{answer}");
+    }
+    let many = format!("{}{CLOSE}", "X-Many: x\r\n".repeat(101));
     check(&send(&server, &head(&world, "GET /v1/clouds", &many)).await, 431, "headers_too_large");
-    let target = format!("GET /v1/clouds?cursor={}", "x".repeat(10_000));
+    let target = format!("GET /v1/clouds?cursor={}", "x".repeat(9 << 10));
     check(&send(&server, &head(&world, &target, CLOSE)).await, 414, "uri_too_long");
     let target = format!("GET /v1/clouds?cursor={}", "x".repeat(100_000));
     let answer = send(&server, &head(&world, &target, CLOSE)).await;
@@ -42,10 +45,11 @@ async fn request_smuggling_is_rejected() {
     let smuggled = "GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n";
     let chunked = format!("{:x}\r\n{body}\r\n0\r\n\r\n{smuggled}", body.len());
     let json = "Content-Type: application/json\r\n";
-    for framing in [
-        "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n",
-        "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n",
-        "Content-Length: 5\r\nTransfer-Encoding: gzip, chunked\r\n",
+    for (framing, status) in [
+        ("Content-Length: 5\r\nTransfer-Encoding: chunked\r\n", Some(201)),
+        // The slug is taken by now.
+        ("Transfer-Encoding: chunked\r\nContent-Length: 5\r\n", Some(409)),
+        ("Content-Length: 5\r\nTransfer-Encoding: gzip, chunked\r\n", None),
     ] {
         let whole =
             head(&world, "POST /v1/provider-bundles", &format!("{framing}{json}")) + &chunked;
@@ -53,6 +57,9 @@ async fn request_smuggling_is_rejected() {
         assert_eq!(answer.matches("HTTP/1.1 ").count(), 1, "{framing}: {answer}");
         assert!(answer.contains("connection: close\r\n"), "{framing}: {answer}");
         assert!(!answer.contains("alive"), "{framing}: {answer}");
+        if let Some(status) = status {
+            assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{framing}: {answer}");
+        }
     }
     for framing in [
         "Content-Length: 5\r\nContent-Length: 6\r\n",

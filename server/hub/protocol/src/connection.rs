@@ -7,7 +7,8 @@
 
 use crate::errors::{invalid_uri, is_tls_failure};
 use crate::kubeconfig::{InvalidKubeconfig, has_credentials, is_same_access, read_kubeconfig};
-use crate::pace::{WatchPace, is_watch};
+use crate::pace::WatchPace;
+use crate::watch::is_watch;
 use http::{Method, Request, Response, StatusCode};
 use kube::client::Body;
 use kube::config::AuthInfo;

@@ -34,4 +34,4 @@ pub use self::endpoints::VirtualWorkspace;
 pub use self::errors::{error_text, is_unavailable};
 pub use self::kubeconfig::InvalidKubeconfig;
 pub use self::public_paths::{PUBLIC_PATHS, open_backend_warning};
-pub use self::watch::{watch_config, watch_objects};
+pub use self::watch::{is_watch, watch_config, watch_objects};

@@ -29,7 +29,3 @@ impl WatchPace {
         *lock(&self.0) = Some(Instant::now());
     }
 }
-
-pub(crate) fn is_watch(url: &http::Uri) -> bool {
-    url.query().is_some_and(|query| query.split('&').any(|parameter| parameter == "watch=true"))
-}

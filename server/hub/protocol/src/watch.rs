@@ -19,6 +19,14 @@ const PAGE_TIMEOUT: Duration = Duration::from_mins(1);
 const FIRST_PAUSE: Duration = Duration::from_millis(125);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 
+/// Whether the query of a request asks for a watch. Kubernetes takes any value of the parameter
+/// `watch` for yes, except `0` and `false`.
+pub fn is_watch(uri: &http::Uri) -> bool {
+    let mut parameters = uri.query().unwrap_or_default().split('&');
+    let value = parameters.find_map(|parameter| parameter.strip_prefix("watch="));
+    value.is_some_and(|value| value != "0" && !value.eq_ignore_ascii_case("false"))
+}
+
 /// Settings for watches and controllers, with which a connection that has died silently is replaced
 /// within 25 seconds.
 pub fn watch_config() -> Config {

@@ -12,7 +12,7 @@
 mod request;
 mod shards;
 
-use self::request::{Route, credentials, is_watch, keep_known_fields};
+use self::request::{Route, credentials, keep_known_fields};
 use self::shards::ShardList;
 use super::permit::{Access, Lapse, Permit, Renewal};
 use super::shares::Shares;
@@ -24,7 +24,7 @@ use crate::tenants::TokenGate;
 use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart::server::REQUEST_ID;
-use counterpart_hub_protocol::{ControlPlane, error_text};
+use counterpart_hub_protocol::{ControlPlane, error_text, is_watch};
 use http::header::{AUTHORIZATION, CONTENT_TYPE, RETRY_AFTER};
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, Uri};
 use kube::Config;

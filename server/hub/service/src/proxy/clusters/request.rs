@@ -89,12 +89,6 @@ impl Route {
     }
 }
 
-pub(super) fn is_watch(uri: &Uri) -> bool {
-    let value =
-        uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("watch="));
-    value.is_some_and(|value| value != "0" && !value.eq_ignore_ascii_case("false"))
-}
-
 /// The value of `Authorization` for the control plane.
 pub(super) fn credentials(headers: &HeaderMap, gate: &TokenGate) -> Result<HeaderValue, Refusal> {
     const MISSING: Refusal = Refusal::new(

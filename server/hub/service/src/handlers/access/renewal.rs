@@ -57,8 +57,11 @@ impl Handlers {
         Permit::UNLIMITED.and_renewed(self.renewal, check, move |reason| logged.log_lapse(reason))
     }
 
-    /// A provider that is not ready keeps its open requests. One that was created again under its
-    /// name does not, and neither does such a workspace.
+    /// Checks the token and the caller's right again. It does not check whether the provider is
+    /// ready, so a missed heartbeat ends no request.
+    ///
+    /// The provider and the workspace are compared by their logical clusters. If either was deleted
+    /// and then created with the same name, it is another one, and the request ends.
     async fn confirm(&self, request: &OpenRequest) -> Result<(), Failure<Problem>> {
         let OpenRequest { call, provider, tenant, path } = request;
         if !call.caller().is_anonymous() && !self.has_valid_token(call).await.map_err(failure)? {

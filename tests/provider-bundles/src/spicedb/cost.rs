@@ -5,17 +5,17 @@
 
 use std::collections::HashMap;
 
-use crate::spicedb::world::{Member, Term, World};
+use crate::spicedb::model::{Member, Model, Term};
 
 pub struct Cost<'a> {
-    world: &'a World,
+    model: &'a Model,
     known: HashMap<(String, String, u8), u64>,
 }
 
 impl<'a> Cost<'a> {
     #[must_use]
-    pub fn new(world: &'a World) -> Self {
-        Self { world, known: HashMap::new() }
+    pub fn new(model: &'a Model) -> Self {
+        Self { model, known: HashMap::new() }
     }
 
     /// The number of steps within SpiceDB's depth limit.
@@ -42,7 +42,7 @@ impl<'a> Cost<'a> {
     fn next(&self, object: &str, name: &str) -> Vec<(String, String)> {
         let of = object.split(':').next().unwrap_or_default();
         let mut found = Vec::new();
-        match self.world.types.member(of, name) {
+        match self.model.types.member(of, name) {
             Some(Member::Relation(_)) => {
                 let through = self.row(object, name).iter().filter_map(|one| one.split_once('#'));
                 found.extend(through.map(|(object, name)| (object.to_owned(), name.to_owned())));
@@ -54,7 +54,7 @@ impl<'a> Cost<'a> {
     }
 
     fn row(&self, object: &str, relation: &str) -> &'a [String] {
-        self.world.written.get(&(object.to_owned(), relation.to_owned())).map_or(&[], Vec::as_slice)
+        self.model.written.get(&(object.to_owned(), relation.to_owned())).map_or(&[], Vec::as_slice)
     }
 
     fn parts(&self, object: &str, term: &Term, found: &mut Vec<(String, String)>) {

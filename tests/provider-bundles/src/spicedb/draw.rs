@@ -3,7 +3,7 @@
 
 use counterpart_test_support::random::Random;
 
-use crate::spicedb::world::{Member, Term, Type, Types, World};
+use crate::spicedb::model::{Member, Model, Term, Type, Types};
 
 /// Types with relations and permissions.
 const TYPES: [&str; 3] = ["group", "folder", "document"];
@@ -91,19 +91,19 @@ pub const OBJECTS: usize = 3;
 
 /// Adds random relationships. Some graphs also get a chain that is as long as SpiceDB's depth
 /// limit, or slightly longer.
-pub fn fill(random: &mut Random, types: Types) -> World {
-    let mut world = World { types, ..World::default() };
-    let relations = relations(&world.types);
+pub fn fill(random: &mut Random, types: Types) -> Model {
+    let mut model = Model { types, ..Model::default() };
+    let relations = relations(&model.types);
     for _ in 0..12 + random.below(50) {
         let (of, relation, subjects) = random.one(&relations).clone();
         let object = format!("{of}:o{}", random.below(OBJECTS));
         let subject = subject(random, &subjects);
-        world.write(&object, &relation, &subject);
+        model.write(&object, &relation, &subject);
     }
     if random.percent(60) {
-        chain(random, &mut world, &relations);
+        chain(random, &mut model, &relations);
     }
-    world
+    model
 }
 
 /// Type, name and allowed subjects of all relations.
@@ -132,7 +132,7 @@ fn subject(random: &mut Random, subjects: &[String]) -> String {
 }
 
 /// Adds a chain of objects through relations that can follow each other, with a user at its end.
-fn chain(random: &mut Random, world: &mut World, relations: &Relations) {
+fn chain(random: &mut Random, model: &mut Model, relations: &Relations) {
     let mut at = format!("{}:o0", random.one(&TYPES));
     let length = 20 + random.below(34);
     for step in 0..length {
@@ -151,22 +151,22 @@ fn chain(random: &mut Random, world: &mut World, relations: &Relations) {
             .split_once('#')
             .map_or((shape.as_str(), String::new()), |(of, name)| (of, format!("#{name}")));
         let next = format!("{next}:c{step}");
-        world.write(&at, relation, &format!("{next}{tail}"));
+        model.write(&at, relation, &format!("{next}{tail}"));
         at = next;
     }
     let of = at.split(':').next().unwrap_or_default().to_owned();
     for (own, relation, subjects) in relations {
         if *own == of && subjects.iter().any(|subject| subject == "user") {
-            world.write(&at, relation, "user:o0");
+            model.write(&at, relation, "user:o0");
         }
     }
 }
 
 /// Subjects to check: users, among them an unknown one, and subjects of relations.
-pub fn askers(random: &mut Random, world: &World) -> Vec<String> {
+pub fn askers(random: &mut Random, model: &Model) -> Vec<String> {
     let mut all = vec!["user:o0".to_owned(), "user:o1".to_owned(), "user:nobody".to_owned()];
     for _ in 0..3 {
-        let of = random.one(&world.types.0);
+        let of = random.one(&model.types.0);
         let id = random.below(OBJECTS + 1);
         let tail = if of.members.is_empty() || random.percent(30) {
             String::new()
@@ -180,10 +180,10 @@ pub fn askers(random: &mut Random, world: &World) -> Vec<String> {
 }
 
 /// Relationships, most of which the schema does not allow.
-pub fn lines(random: &mut Random, world: &World) -> Vec<String> {
+pub fn lines(random: &mut Random, model: &Model) -> Vec<String> {
     let mut all = Vec::new();
     for _ in 0..10 {
-        let [of, by] = [0, 1].map(|_| random.one(&world.types.0).clone());
+        let [of, by] = [0, 1].map(|_| random.one(&model.types.0).clone());
         let [relation, tail] = [&of, &by].map(|of| match of.members.as_slice() {
             [] => "nothing".to_owned(),
             members => random.one(members).0.clone(),
@@ -196,9 +196,9 @@ pub fn lines(random: &mut Random, world: &World) -> Vec<String> {
 }
 
 /// Checks of all relations and permissions for some objects.
-pub fn questions(random: &mut Random, world: &World) -> Vec<(String, String)> {
+pub fn questions(random: &mut Random, model: &Model) -> Vec<(String, String)> {
     let mut all = Vec::new();
-    for of in &world.types.0 {
+    for of in &model.types.0 {
         for (name, _) in &of.members {
             all.extend((0..=OBJECTS).map(|id| (format!("{}:o{id}", of.name), name.clone())));
             if random.percent(30) {

@@ -4,7 +4,7 @@
 //! Up to version 1.56 the structure lacks the exclusion of a group in parentheses: `a - (b & c)`
 //! and `a & (b & c)` share their results too, and the first check decides for both.
 
-use crate::spicedb::world::{Member, Term, Type, Types};
+use crate::spicedb::model::{Member, Term, Type, Types};
 
 /// Schemas whose permissions have more different parts than this are skipped.
 const PARTS: usize = 12;

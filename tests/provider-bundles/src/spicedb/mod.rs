@@ -4,6 +4,6 @@
 pub mod cost;
 pub mod draw;
 pub mod mixed;
+pub mod model;
 pub mod plain;
 pub mod server;
-pub mod world;

@@ -89,12 +89,12 @@ impl Term {
 pub type Written = BTreeMap<(String, String), Vec<String>>;
 
 #[derive(Debug, Clone, Default)]
-pub struct World {
+pub struct Model {
     pub types: Types,
     pub written: Written,
 }
 
-impl World {
+impl Model {
     /// Adds a relationship unless it exists.
     pub fn write(&mut self, object: &str, relation: &str, subject: &str) {
         let row = self.written.entry((object.to_owned(), relation.to_owned())).or_default();

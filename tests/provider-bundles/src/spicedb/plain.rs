@@ -6,7 +6,7 @@
 
 use std::collections::HashMap;
 
-use crate::spicedb::world::{Member, Term, World};
+use crate::spicedb::model::{Member, Model, Term};
 
 /// The result of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -28,7 +28,7 @@ pub enum Rule {
 
 /// Checks one subject, `type:id` or `type:id#relation`.
 pub struct Plain<'a> {
-    world: &'a World,
+    model: &'a Model,
     subject: &'a str,
     rule: Rule,
     known: HashMap<(String, String, u8), Answer>,
@@ -36,8 +36,8 @@ pub struct Plain<'a> {
 
 impl<'a> Plain<'a> {
     #[must_use]
-    pub fn new(world: &'a World, subject: &'a str, rule: Rule) -> Self {
-        Self { world, subject, rule, known: HashMap::new() }
+    pub fn new(model: &'a Model, subject: &'a str, rule: Rule) -> Self {
+        Self { model, subject, rule, known: HashMap::new() }
     }
 
     /// Whether the subject has this relation or permission on the object.
@@ -57,7 +57,7 @@ impl<'a> Plain<'a> {
         if let Some(known) = self.known.get(&key) {
             return *known;
         }
-        let answer = match self.world.types.member(kind(object), &name) {
+        let answer = match self.model.types.member(kind(object), &name) {
             Some(Member::Relation(_)) => self.relation(object, &name, depth),
             Some(Member::Permission(term)) => self.term(object, term, depth),
             None => Answer::No,
@@ -70,7 +70,7 @@ impl<'a> Plain<'a> {
     fn meant(&self, object: &str, name: &str) -> String {
         let mut name = name.to_owned();
         while let Some(Member::Permission(Term::Name(other))) =
-            self.world.types.member(kind(object), &name)
+            self.model.types.member(kind(object), &name)
             && kind(object) != kind(self.subject)
         {
             name.clone_from(other);
@@ -79,7 +79,7 @@ impl<'a> Plain<'a> {
     }
 
     fn relation(&mut self, object: &str, name: &str, depth: u8) -> Answer {
-        let Some(row) = self.world.written.get(&(object.to_owned(), name.to_owned())) else {
+        let Some(row) = self.model.written.get(&(object.to_owned(), name.to_owned())) else {
             return Answer::No;
         };
         let everyone = format!("{}:*", kind(self.subject));
@@ -97,7 +97,7 @@ impl<'a> Plain<'a> {
             Term::Nil => Answer::No,
             Term::Name(name) => self.next(object, name, depth),
             Term::Arrow(relation, name) => {
-                let Some(row) = self.world.written.get(&(object.to_owned(), relation.clone()))
+                let Some(row) = self.model.written.get(&(object.to_owned(), relation.clone()))
                 else {
                     return Answer::No;
                 };
@@ -134,7 +134,7 @@ impl<'a> Plain<'a> {
         if self.subject == format!("{object}#{name}") {
             return Answer::Yes;
         }
-        if self.world.types.member(kind(object), name).is_none() {
+        if self.model.types.member(kind(object), name).is_none() {
             return Answer::No;
         }
         self.step(object, name, depth - 1)

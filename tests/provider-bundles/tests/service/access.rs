@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use crate::draft::{Draft, OPERATIONS};
-use crate::stage::Stage;
+use crate::samples::Samples;
 
 /// A bundle and a Cloud: path, body, and object type in the graph.
 fn kinds() -> [(&'static str, Value, &'static str); 2] {
@@ -87,12 +87,12 @@ async fn deleted_objects_are_not_found_until_their_relationships_are_deleted() {
 
 #[tokio::test]
 async fn listings_are_never_denied() {
-    let stage = Stage::new().await;
+    let samples = Samples::new().await;
     for path in ["/v1/provider-bundles", "/v1/clouds"] {
-        let page = stage.world.get("eve", path).await;
+        let page = samples.world.get("eve", path).await;
         assert_eq!((slugs(&page), page.json().get("next_cursor")), (0, None), "{path}");
         // A page may be short or empty without being the last one.
-        let first = stage.world.get("eve", &format!("{path}?limit=1")).await;
+        let first = samples.world.get("eve", &format!("{path}?limit=1")).await;
         assert_eq!((slugs(&first), first.json()["next_cursor"].is_string()), (0, true), "{path}");
     }
     let empty = World::new().await;
@@ -101,28 +101,28 @@ async fn listings_are_never_denied() {
         assert_eq!(slugs(&empty.get("eve", path).await), 0, "nobody is asked about no rows");
         assert!(empty.checker.taken().is_empty());
     }
-    stage.world.checker.set_unavailable(true);
+    samples.world.checker.set_unavailable(true);
     for path in ["/v1/provider-bundles?limit=200", "/v1/clouds?limit=1"] {
-        let answer = stage.world.get("ada", path).await;
+        let answer = samples.world.get("ada", path).await;
         assert_eq!((answer.status(), &*answer.code()), (503, "authz_unavailable"), "{path}");
     }
 }
 
 #[tokio::test]
 async fn operations_can_be_disabled() {
-    let stage = Stage::new().await;
-    let dark = stage.world.dark();
+    let samples = Samples::new().await;
+    let dark = samples.world.dark();
     for operation in OPERATIONS {
         let code = if operation.is_of_clouds() {
             "clouds_not_provisioned"
         } else {
             "provider_bundles_not_provisioned"
         };
-        let draft = Draft::new(operation, &stage);
+        let draft = Draft::new(operation, &samples);
         for who in ["ada", "eve"] {
             let request = draft
-                .request(&stage)
-                .with("Authorization", &format!("Bearer {}", stage.world.people.token(who)));
+                .request(&samples)
+                .with("Authorization", &format!("Bearer {}", samples.world.people.token(who)));
             let answer = send(&dark, &request).await;
             check_problem(operation.name, &answer, &draft.path(), code);
             assert!(
@@ -131,7 +131,7 @@ async fn operations_can_be_disabled() {
                     .is_some_and(|detail| detail.contains(operation.name))
             );
         }
-        let nobody = send(&dark, &draft.request(&stage).without("Authorization")).await;
+        let nobody = send(&dark, &draft.request(&samples).without("Authorization")).await;
         assert_eq!(nobody.status(), 401, "{}", operation.name);
     }
     assert_eq!(send(&dark, &HttpMessage::request("GET", "/v1/other")).await.status(), 404);

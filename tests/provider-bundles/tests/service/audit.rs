@@ -5,7 +5,7 @@ use counterpart_store::{AuditLog, AuditRow, Decision, Outbox, Store, Verdict};
 use serde_json::{Value, json};
 
 use crate::draft::{Draft, OPERATIONS};
-use crate::stage::Stage;
+use crate::samples::Samples;
 use crate::troubles::troubles;
 
 /// Everything that a change would write.
@@ -20,16 +20,16 @@ async fn kept(world: &World) -> String {
 
 #[tokio::test]
 async fn failed_requests_change_nothing_and_only_denials_are_logged() {
-    let stage = Stage::new().await;
-    let before = kept(&stage.world).await;
+    let samples = Samples::new().await;
+    let before = kept(&samples.world).await;
     let mut denials = 0;
     for operation in OPERATIONS {
         for trouble in troubles(operation) {
-            let mut draft = Draft::new(operation, &stage);
-            (trouble.spoil)(&mut draft, &stage);
-            let length = stage.world.log().await.len();
-            let answer = stage.send(&draft).await;
-            let rows = stage.world.log().await.split_off(length);
+            let mut draft = Draft::new(operation, &samples);
+            (trouble.spoil)(&mut draft, &samples);
+            let length = samples.world.log().await.len();
+            let answer = samples.send(&draft).await;
+            let rows = samples.world.log().await.split_off(length);
             let name = format!("{} where {}", operation.name, trouble.name);
             if trouble.code != "permission_denied" {
                 assert!(rows.is_empty(), "{name}: {rows:?}");
@@ -49,12 +49,12 @@ async fn failed_requests_change_nothing_and_only_denials_are_logged() {
             assert!(row.fields.is_empty(), "{name}");
             denials += 1;
         }
-        assert_eq!(kept(&stage.world).await, before, "{}", operation.name);
+        assert_eq!(kept(&samples.world).await, before, "{}", operation.name);
     }
     // Ten authorization checks. In addition, two operations can each name a denied bundle in two
     // ways.
     assert_eq!(denials, 10 + 4);
-    assert!(matches!(stage.world.database().verify().await, Ok(Verdict::Sound(_))));
+    assert!(matches!(samples.world.database().verify().await, Ok(Verdict::Sound(_))));
 }
 
 fn shown(row: &AuditRow) -> (String, String, String, Option<i64>, String) {

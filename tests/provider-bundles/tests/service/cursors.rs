@@ -9,7 +9,7 @@ use counterpart_test_support::random::{Random, sample_or_all};
 use serde_json::json;
 
 use crate::draft::{Draft, OPERATIONS, Operation};
-use crate::stage::Stage;
+use crate::samples::Samples;
 
 /// Another key with the same name as the valid one.
 const FALSE_KEY: &str = "k1:HxweHRsaGRgXFhUUExIREA8ODQwLCgkIBwYFBAMCAQA";
@@ -123,9 +123,9 @@ async fn minted(service: &Service, world: &World, who: &str, path: &str) -> Stri
 }
 
 /// Prepares forged cursors for a listing that Ada requests.
-async fn forge(stage: &Stage, operation: Operation) -> Forge {
-    let world = &stage.world;
-    let path = operation.path(&stage.bundle);
+async fn forge(samples: &Samples, operation: Operation) -> Forge {
+    let world = &samples.world;
+    let path = operation.path(&samples.bundle);
     let mut own = Vec::new();
     let mut foreign = Vec::new();
     let false_key = world.with_keys(FALSE_KEY);
@@ -142,28 +142,28 @@ async fn forge(stage: &Stage, operation: Operation) -> Forge {
         for who in ["ada", "zoe"] {
             // If both the operation and the caller are wrong, the operation decides about the code.
             foreign.push((
-                minted(&world.service, world, who, &other.path(&stage.bundle)).await,
+                minted(&world.service, world, who, &other.path(&samples.bundle)).await,
                 "invalid_cursor",
             ));
         }
     }
     if operation.has_id() {
         for who in ["ada", "zoe"] {
-            let draft = Draft { id: stage.gone.clone(), ..Draft::new(operation, stage) };
-            foreign.push((stage.cursor(who, &draft), "invalid_cursor"));
+            let draft = Draft { id: samples.gone.clone(), ..Draft::new(operation, samples) };
+            foreign.push((samples.cursor(who, &draft), "invalid_cursor"));
         }
     }
     Forge { numbers: Random::new(operation.name.len() as u64), own, foreign }
 }
 
 async fn tried(name: &str) {
-    let stage = Stage::new().await;
+    let samples = Samples::new().await;
     let operation =
         OPERATIONS.into_iter().find(|operation| operation.name == name).expect("an operation");
-    let path = operation.path(&stage.bundle);
-    let mut forge = forge(&stage, operation).await;
-    let request = stage.world.request("ada", "GET", &path);
-    stage.world.forget();
+    let path = operation.path(&samples.bundle);
+    let mut forge = forge(&samples, operation).await;
+    let request = samples.world.request("ada", "GET", &path);
+    samples.world.forget();
     let mut tries = 0;
     let mut foreign = 0;
     while tries < forgeries() {
@@ -172,7 +172,8 @@ async fn tried(name: &str) {
             continue;
         }
         let answer =
-            send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
+            send(&samples.world.service, &request.clone().to(&format!("{path}?cursor={text}")))
+                .await;
         let status = if code == "invalid_cursor" { 400 } else { 403 };
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{name}: {text}");
         tries += 1;
@@ -180,12 +181,13 @@ async fn tried(name: &str) {
     }
     assert!(foreign > forgeries() / 100, "{foreign}");
     assert!(
-        stage.world.store.taken().is_empty() && stage.world.checker.taken().is_empty(),
+        samples.world.store.taken().is_empty() && samples.world.checker.taken().is_empty(),
         "nothing was looked for"
     );
     for text in &forge.own {
         let answer =
-            send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;
+            send(&samples.world.service, &request.clone().to(&format!("{path}?cursor={text}")))
+                .await;
         assert_eq!(answer.status(), 200, "{name}: what was minted holds");
     }
 }
@@ -212,14 +214,14 @@ async fn forged_cursors_of_clouds_are_rejected() {
 
 #[tokio::test]
 async fn a_cursor_can_be_used_again() {
-    let stage = Stage::new().await;
+    let samples = Samples::new().await;
     for operation in OPERATIONS.into_iter().filter(|operation| operation.is_list()) {
-        let path = operation.path(&stage.bundle);
-        let cursor = minted(&stage.world.service, &stage.world, "ada", &path).await;
-        let page = stage.world.get("ada", &format!("{path}?cursor={cursor}&limit=1")).await;
+        let path = operation.path(&samples.bundle);
+        let cursor = minted(&samples.world.service, &samples.world, "ada", &path).await;
+        let page = samples.world.get("ada", &format!("{path}?cursor={cursor}&limit=1")).await;
         for limit in ["1", "2", "200"] {
             let again =
-                stage.world.get("ada", &format!("{path}?limit={limit}&cursor={cursor}")).await;
+                samples.world.get("ada", &format!("{path}?limit={limit}&cursor={cursor}")).await;
             assert_eq!(
                 (again.status(), &again.json()["items"][0]),
                 (200, &page.json()["items"][0]),
@@ -227,23 +229,23 @@ async fn a_cursor_can_be_used_again() {
             );
         }
         // IDs are compared without regard to case.
-        let upper = operation.path(&stage.bundle.to_uppercase());
+        let upper = operation.path(&samples.bundle.to_uppercase());
         assert_eq!(
-            stage.world.get("ada", &format!("{upper}?cursor={cursor}")).await.status(),
+            samples.world.get("ada", &format!("{upper}?cursor={cursor}")).await.status(),
             200,
             "{upper}"
         );
         for query in
             ["cursor=", "cursor", &format!("cursor={cursor}&cursor={cursor}"), "cursor=&cursor="]
         {
-            let answer = stage.world.get("ada", &format!("{path}?{query}")).await;
+            let answer = samples.world.get("ada", &format!("{path}?{query}")).await;
             assert_eq!(
                 (answer.status(), &*answer.code()),
                 (400, "invalid_cursor"),
                 "{path} {query}"
             );
         }
-        let foreign = stage.world.get("zoe", &format!("{path}?cursor={cursor}")).await;
+        let foreign = samples.world.get("zoe", &format!("{path}?cursor={cursor}")).await;
         assert_eq!(
             (foreign.status(), foreign.json().get("reason")),
             (403, None),

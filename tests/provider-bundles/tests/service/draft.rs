@@ -4,7 +4,7 @@ use counterpart_provider_bundles_tests::service::{Fault, MEDIA_TYPE, attached, b
 use counterpart_test_http::HttpMessage;
 use serde_json::{Map, Value, json};
 
-use crate::stage::Stage;
+use crate::samples::Samples;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Operation {
@@ -94,17 +94,17 @@ pub(crate) struct Draft {
 
 impl Draft {
     /// A successful request.
-    pub(crate) fn new(operation: Operation, stage: &Stage) -> Self {
+    pub(crate) fn new(operation: Operation, samples: &Samples) -> Self {
         let body = match operation.name {
             "CreateProviderBundle" => bundle("new"),
-            "CreateCloud" => attached("new", &stage.bundle),
+            "CreateCloud" => attached("new", &samples.bundle),
             _ if operation.method == "PATCH" => json!({ "display_name": "Renamed" }),
             _ => json!({}),
         };
         let id = match operation.name {
-            "DeleteProviderBundle" => &stage.free,
-            _ if operation.is_of_clouds() => &stage.cloud,
-            _ => &stage.bundle,
+            "DeleteProviderBundle" => &samples.free,
+            _ if operation.is_of_clouds() => &samples.cloud,
+            _ => &samples.bundle,
         };
         Self {
             operation,
@@ -131,14 +131,14 @@ impl Draft {
         self.operation.path(&self.id)
     }
 
-    pub(crate) fn request(&self, stage: &Stage) -> HttpMessage {
+    pub(crate) fn request(&self, samples: &Samples) -> HttpMessage {
         let cursor = self.cursor.as_ref().map(|cursor| format!("cursor={cursor}"));
         let query: Vec<_> =
             self.limit.map(|limit| format!("limit={limit}")).into_iter().chain(cursor).collect();
         let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
         let target = format!("{}{query}", self.path());
         let request = match self.caller {
-            Some(caller) => stage.world.request(caller, self.operation.method, &target),
+            Some(caller) => samples.world.request(caller, self.operation.method, &target),
             None => HttpMessage::request(self.operation.method, &target),
         };
         if self.operation.has_body() { self.with_body(request) } else { request }

@@ -13,6 +13,6 @@ mod pairs;
 mod postgres;
 mod precedence;
 mod races;
-mod stage;
+mod samples;
 mod troubles;
 mod values;

@@ -7,7 +7,7 @@ use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
 
 use crate::draft::{Draft, OPERATIONS};
-use crate::stage::Stage;
+use crate::samples::Samples;
 use crate::troubles::troubles;
 
 #[tokio::test]
@@ -26,12 +26,12 @@ async fn every_problem_of_every_operation() {
 }
 
 async fn provoke() {
-    let stage = Stage::new().await;
+    let samples = Samples::new().await;
     for operation in OPERATIONS {
         for trouble in troubles(operation) {
-            let mut draft = Draft::new(operation, &stage);
-            (trouble.spoil)(&mut draft, &stage);
-            let answer = stage.exchange(&draft).await;
+            let mut draft = Draft::new(operation, &samples);
+            (trouble.spoil)(&mut draft, &samples);
+            let answer = samples.exchange(&draft).await;
             let name = format!("{} where {}", operation.name, trouble.name);
             check_problem(&name, &answer, &draft.path(), trouble.code);
             let detail = answer.json()["detail"].as_str().unwrap_or_default().to_owned();

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::draft::{Draft, OPERATIONS, Operation};
 
-pub(crate) struct Stage {
+pub(crate) struct Samples {
     pub(crate) world: World,
     /// A bundle with three versions and two Clouds.
     pub(crate) bundle: String,
@@ -33,7 +33,7 @@ pub(crate) struct Stage {
     dark: SocketAddr,
 }
 
-impl Stage {
+impl Samples {
     pub(crate) async fn new() -> Self {
         let world = World::new().await;
         let bundle_id = history(&world, "aws").await;

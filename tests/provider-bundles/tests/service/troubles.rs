@@ -4,7 +4,7 @@
 use counterpart_provider_bundles_tests::service::{Fault, UNKNOWN};
 
 use crate::draft::{Draft, Operation};
-use crate::stage::Stage;
+use crate::samples::Samples;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Trouble {
@@ -16,7 +16,7 @@ pub(crate) struct Trouble {
     /// The parts of the request that the problem needs. Problems that need the same part cannot be
     /// combined.
     takes: &'static [&'static str],
-    pub(crate) spoil: fn(&mut Draft, &Stage),
+    pub(crate) spoil: fn(&mut Draft, &Samples),
 }
 
 impl Trouble {
@@ -37,7 +37,7 @@ impl Row {
         name: &'static str,
         code: &'static str,
         takes: &'static [&'static str],
-        spoil: fn(&mut Draft, &Stage),
+        spoil: fn(&mut Draft, &Samples),
     ) -> &mut Self {
         self.troubles.push(Trouble { name, code, says: "", takes, spoil });
         self
@@ -90,12 +90,12 @@ fn before_the_gate(row: &mut Row) {
     }
     if row.operation.is_list() {
         row.add("the limit is none", "invalid_limit", &[], |draft, _| draft.limit = Some("0"));
-        row.add("the cursor was altered", "invalid_cursor", &["cursor"], |draft, stage| {
-            let cursor = stage.cursor("ada", draft);
+        row.add("the cursor was altered", "invalid_cursor", &["cursor"], |draft, samples| {
+            let cursor = samples.cursor("ada", draft);
             draft.cursor = Some(format!("{}{}", &cursor[1..], &cursor[..1]));
         });
-        row.add("the cursor is zoe's", "cursor_binding_mismatch", &["cursor"], |draft, stage| {
-            draft.cursor = Some(stage.cursor("zoe", draft));
+        row.add("the cursor is zoe's", "cursor_binding_mismatch", &["cursor"], |draft, samples| {
+            draft.cursor = Some(samples.cursor("zoe", draft));
         });
     }
 }
@@ -175,8 +175,8 @@ fn problems_of_patches(row: &mut Row) {
     let constraint = row.of("invalid_provider_bundle", "invalid_cloud");
     row.add("the name is empty", constraint, &["name"], |draft, _| draft.set("display_name", ""));
     if is_of_clouds {
-        row.add("there is nothing to pin", "invalid_cloud", &["id", "source"], |draft, stage| {
-            draft.id.clone_from(&stage.inline);
+        row.add("there is nothing to pin", "invalid_cloud", &["id", "source"], |draft, samples| {
+            draft.id.clone_from(&samples.inline);
             draft.set("provider_bundle_version", 1);
         });
         of_a_named_bundle(row);
@@ -211,16 +211,16 @@ fn of_a_named_bundle(row: &mut Row) {
         "nobody answers for the bundle",
         "authz_unavailable",
         &["gate", "source"],
-        |draft, stage| {
-            draft.set("provider_bundle_id", &*stage.bundle);
+        |draft, samples| {
+            draft.set("provider_bundle_id", &*samples.bundle);
             draft.cut_after = Some(1);
         },
     );
     row.add("the bundle is unknown", "permission_denied", &["source"], |draft, _| {
         draft.set("provider_bundle_id", UNKNOWN);
     });
-    row.add("the bundle is hidden", "permission_denied", &["source"], |draft, stage| {
-        draft.set("provider_bundle_id", &*stage.hidden);
+    row.add("the bundle is hidden", "permission_denied", &["source"], |draft, samples| {
+        draft.set("provider_bundle_id", &*samples.hidden);
     });
 }
 
@@ -230,24 +230,24 @@ fn of_a_bundle(row: &mut Row) {
         "the bundle is gone",
         "provider_bundle_unavailable",
         &["source", "last"],
-        |draft, stage| {
-            draft.set("provider_bundle_id", &*stage.gone);
+        |draft, samples| {
+            draft.set("provider_bundle_id", &*samples.gone);
         },
     );
     row.add(
         "the bundle is of another provider",
         "provider_mismatch",
         &["source", "last"],
-        |draft, stage| {
-            draft.set("provider_bundle_id", &*stage.other);
+        |draft, samples| {
+            draft.set("provider_bundle_id", &*samples.other);
         },
     );
     row.add(
         "no such version",
         "provider_bundle_version_unknown",
         &["source", "last"],
-        |draft, stage| {
-            draft.set("provider_bundle_id", &*stage.bundle);
+        |draft, samples| {
+            draft.set("provider_bundle_id", &*samples.bundle);
             draft.set("provider_bundle_version", 4);
         },
     );
@@ -255,8 +255,8 @@ fn of_a_bundle(row: &mut Row) {
 
 fn of_what_is_gone(row: &mut Row) {
     let code = row.of("provider_bundle_not_found", "cloud_not_found");
-    row.add("it is gone", code, &["id"], |draft, stage| {
-        let gone = if draft.operation.is_of_clouds() { &stage.gone_cloud } else { &stage.gone };
+    row.add("it is gone", code, &["id"], |draft, samples| {
+        let gone = if draft.operation.is_of_clouds() { &samples.gone_cloud } else { &samples.gone };
         draft.id.clone_from(gone);
     });
 }
@@ -267,8 +267,8 @@ fn of_a_deletion(row: &mut Row) {
     });
     of_what_is_gone(row);
     if !row.operation.is_of_clouds() {
-        row.add("Clouds reference it", "provider_bundle_referenced", &["id"], |draft, stage| {
-            draft.id.clone_from(&stage.bundle);
+        row.add("Clouds reference it", "provider_bundle_referenced", &["id"], |draft, samples| {
+            draft.id.clone_from(&samples.bundle);
         });
     }
     row.add("it does not last", "internal", &["store"], |draft, _| {

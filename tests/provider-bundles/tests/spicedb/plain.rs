@@ -4,24 +4,24 @@
 use std::sync::Arc;
 
 use counterpart_provider_bundles_tests::spicedb::draw;
+use counterpart_provider_bundles_tests::spicedb::model::Model;
 use counterpart_provider_bundles_tests::spicedb::plain::{Answer, Plain, Rule};
-use counterpart_provider_bundles_tests::spicedb::world::World;
 use counterpart_relationships::{Decision, Graph, Schema, check, check_bulk, document};
 use counterpart_test_support::random::Random;
 
 /// A random graph with a valid schema.
-fn world(random: &mut Random) -> (World, Graph) {
+fn model(random: &mut Random) -> (Model, Graph) {
     loop {
         let types = draw::types(random);
         let Ok(schema) = Schema::parse(&types.to_string()) else { continue };
-        let world = draw::fill(random, types);
+        let model = draw::fill(random, types);
         let mut graph = Graph::new(Arc::new(schema));
-        for line in world.lines() {
+        for line in model.lines() {
             let new =
                 graph.touch(&line.parse().expect("a relationship")).expect("the schema admits it");
             assert!(new, "{line}");
         }
-        return (world, graph);
+        return (model, graph);
     }
 }
 
@@ -38,11 +38,11 @@ fn the_checks_follow_the_rules() {
     let mut counts = [0_usize; 3];
     for seed in 0..30 {
         let mut random = Random::new(seed);
-        let (world, graph) = world(&mut random);
-        for asker in draw::askers(&mut random, &world) {
+        let (model, graph) = model(&mut random);
+        for asker in draw::askers(&mut random, &model) {
             let subject = asker.parse().expect("a subject");
-            let mut plain = Plain::new(&world, &asker, Rule::Decides);
-            for (object, name) in draw::questions(&mut random, &world) {
+            let mut plain = Plain::new(&model, &asker, Rule::Decides);
+            for (object, name) in draw::questions(&mut random, &model) {
                 let key = object.parse().expect("an object");
                 let expected = plain.ask(&object, &name);
                 let found =
@@ -51,8 +51,8 @@ fn the_checks_follow_the_rules() {
                     found,
                     expected,
                     "{asker} {name} {object}, seed {seed}\n{}\n{:#?}",
-                    world.types,
-                    world.lines()
+                    model.types,
+                    model.lines()
                 );
                 counts[expected as usize] += 1;
                 let in_bulk = check_bulk(&graph, &subject, &[key.clone(), key.clone()], &name)
@@ -68,7 +68,7 @@ fn the_checks_follow_the_rules() {
 #[test]
 fn printed_schemas_and_graphs_can_be_parsed() {
     for seed in 0..60 {
-        let (_, graph) = world(&mut Random::new(seed));
+        let (_, graph) = model(&mut Random::new(seed));
         let printed = graph.schema().to_string();
         assert_eq!(Schema::parse(&printed).as_ref(), Ok(&**graph.schema()), "{printed}");
         let text = format!(

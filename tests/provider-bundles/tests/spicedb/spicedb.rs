@@ -7,9 +7,9 @@ use std::time::Duration;
 use counterpart_provider_bundles_tests::spicedb::cost::Cost;
 use counterpart_provider_bundles_tests::spicedb::draw;
 use counterpart_provider_bundles_tests::spicedb::mixed::mixes_up;
+use counterpart_provider_bundles_tests::spicedb::model::Model;
 use counterpart_provider_bundles_tests::spicedb::plain::{Answer, Plain, Rule};
 use counterpart_provider_bundles_tests::spicedb::server::{Question, Server};
-use counterpart_provider_bundles_tests::spicedb::world::World;
 use counterpart_relationships::{Decision, Graph, Schema, check};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::Random;
@@ -25,7 +25,7 @@ const WORLDS: u64 = 80;
 const STEPS: u64 = 2000;
 
 /// SpiceDB 1.56 lets equal checks wait for each other, so two that enter a cycle at different
-/// objects can block for ever. That depends on timing, so the world is repeated. The patience grows
+/// objects can block for ever. That depends on timing, so the model is repeated. The patience grows
 /// with each attempt, in case the machine is busy.
 const PATIENCE: Duration = Duration::from_secs(5);
 const ATTEMPTS: u32 = 15;
@@ -105,12 +105,12 @@ async fn compare_world(server: &mut Server, seed: u64, mut tally: Tally) -> Tall
         *tally.schemas.entry("mixed up").or_default() += 1;
         return tally;
     }
-    let mut world = draw::fill(&mut random, types);
+    let mut model = draw::fill(&mut random, types);
     let mut graph = Graph::new(Arc::new(schema));
-    write(server, &mut random, &mut world, &mut graph, &mut tally).await;
-    compare(server, &mut random, &world, &graph, &mut tally).await;
-    delete(server, &mut world, &mut graph).await;
-    compare(server, &mut random, &world, &graph, &mut tally).await;
+    write(server, &mut random, &mut model, &mut graph, &mut tally).await;
+    compare(server, &mut random, &model, &graph, &mut tally).await;
+    delete(server, &mut model, &mut graph).await;
+    compare(server, &mut random, &model, &graph, &mut tally).await;
     tally
 }
 
@@ -118,16 +118,16 @@ async fn compare_world(server: &mut Server, seed: u64, mut tally: Tally) -> Tall
 async fn write(
     server: &mut Server,
     random: &mut Random,
-    world: &mut World,
+    model: &mut Model,
     graph: &mut Graph,
     tally: &mut Tally,
 ) {
-    let lines = world.lines();
+    let lines = model.lines();
     for line in &lines {
         graph.touch(&line.parse().expect("a relationship")).expect("the schema admits it");
     }
     server.touch(&parts(&lines)).await.expect("SpiceDB admits them");
-    for line in draw::lines(random, world) {
+    for line in draw::lines(random, model) {
         let ours = line.parse().map_err(|error| format!("{error}"));
         let ours = ours.and_then(|line| graph.touch(&line).map_err(|refused| refused.to_string()));
         let question = parts(std::slice::from_ref(&line));
@@ -136,36 +136,36 @@ async fn write(
             ours.is_ok(),
             theirs.is_ok(),
             "{line}: {ours:?}, SpiceDB {theirs:?}\n{}",
-            world.types
+            model.types
         );
         *tally.relationships.entry(ours.is_ok()).or_default() += 1;
         if ours.is_ok() {
-            question.iter().for_each(|one| world.write(&one.object, &one.name, &one.subject));
+            question.iter().for_each(|one| model.write(&one.object, &one.name, &one.subject));
         }
     }
 }
 
 /// Deletes the same objects on both sides.
-async fn delete(server: &mut Server, world: &mut World, graph: &mut Graph) {
+async fn delete(server: &mut Server, model: &mut Model, graph: &mut Graph) {
     for of in TYPES {
         let object = format!("{of}:o1");
         server.delete_object(&object).await;
         graph.delete_object(&object.parse().expect("an object"));
-        world.written.retain(|(own, _), _| *own != object);
+        model.written.retain(|(own, _), _| *own != object);
     }
-    assert_eq!(graph.len(), world.lines().len());
+    assert_eq!(graph.len(), model.lines().len());
 }
 
 async fn compare(
     server: &mut Server,
     random: &mut Random,
-    world: &World,
+    model: &Model,
     graph: &Graph,
     tally: &mut Tally,
 ) {
     let mut questions = Vec::new();
-    for subject in draw::askers(random, world) {
-        let asked = draw::questions(random, world).into_iter();
+    for subject in draw::askers(random, model) {
+        let asked = draw::questions(random, model).into_iter();
         questions.extend(asked.map(|(object, name)| Question {
             object,
             name,
@@ -173,7 +173,7 @@ async fn compare(
         }));
     }
     let all = questions.len();
-    let mut cost = Cost::new(world);
+    let mut cost = Cost::new(model);
     questions.retain(|question| cost.of(&question.object, &question.name) <= STEPS);
     tally.avoided += all - questions.len();
     let theirs = server.ask_all(&questions).await;
@@ -187,7 +187,7 @@ async fn compare(
             *tally.same.entry(ours).or_default() += 1;
             continue;
         }
-        let strictly = Plain::new(world, &question.subject, Rule::Spoils)
+        let strictly = Plain::new(model, &question.subject, Rule::Spoils)
             .ask(&question.object, &question.name);
         // SpiceDB can deny without following a long chain, such as one of groups that admit no
         // folders when the subject is a folder. Access is denied on both sides.
@@ -199,8 +199,8 @@ async fn compare(
         assert!(
             explained,
             "{question:?}: {ours:?}, SpiceDB {theirs:?}, strictly {strictly:?}\n{}\n{:#?}",
-            world.types,
-            world.lines()
+            model.types,
+            model.lines()
         );
         tally.spoiled += 1;
     }

@@ -14,7 +14,7 @@ use provider_bundles::version::V1_0_0;
 use serde_json::json;
 
 use crate::proxy::Behavior;
-use crate::scene::{BUNDLE, CLOUD, EXAMPLES, Scene, id};
+use crate::stub_server::{BUNDLE, CLOUD, EXAMPLES, StubServer, id};
 
 fn cloud() -> GetCloudRequest {
     GetCloudRequest { id: id(CLOUD) }
@@ -31,13 +31,13 @@ fn found() -> HttpMessage {
 #[tokio::test]
 async fn responses_have_typed_header_fields() {
     let example = EXAMPLES.success("CreateProviderBundle");
-    let scene = Scene::success("CreateProviderBundle");
+    let stub = StubServer::success("CreateProviderBundle");
     let body = counterpart::decode(&example.request.body).expect("the example's request");
     let outcome =
-        scene.client_of("ada").create_provider_bundle(&CreateProviderBundleRequest { body }).await;
+        stub.client_of("ada").create_provider_bundle(&CreateProviderBundleRequest { body }).await;
     let CreateProviderBundleResponse::Created { location, body } = outcome.expect("a bundle");
     assert_eq!(location, format!("/v1/provider-bundles/{}", body.id.get()));
-    let outcome = Scene::success("DeleteProviderBundle")
+    let outcome = StubServer::success("DeleteProviderBundle")
         .client_of("ada")
         .delete_provider_bundle(&bundle())
         .await;
@@ -49,10 +49,10 @@ async fn problems_are_variants_with_properties() {
     for (case, clouds) in
         [("provider_bundle_referenced", Some(2)), ("provider_bundle_referenced_late", None)]
     {
-        let scene = Scene::new(Origin::always(example_response(
+        let stub = StubServer::new(Origin::always(example_response(
             EXAMPLES.get("DeleteProviderBundle", case),
         )));
-        let outcome = scene.client_of("ada").delete_provider_bundle(&bundle()).await;
+        let outcome = stub.client_of("ada").delete_provider_bundle(&bundle()).await;
         let Err(CallError::Problem(DeleteProviderBundleError::ProviderBundleReferenced(problem))) =
             outcome
         else {
@@ -64,14 +64,14 @@ async fn problems_are_variants_with_properties() {
             (409, "provider_bundle_referenced")
         );
     }
-    let outcome = Scene::success("GetCloud").client_of("mallory").get_cloud(&cloud()).await;
+    let outcome = StubServer::success("GetCloud").client_of("mallory").get_cloud(&cloud()).await;
     assert!(
         matches!(outcome, Err(CallError::Problem(GetCloudError::Unauthenticated(_)))),
         "{outcome:?}"
     );
-    let mut scene = Scene::success("GetCloud");
-    scene.behavior = Behavior::Panics;
-    let outcome = scene.client_of("ada").get_cloud(&cloud()).await;
+    let mut stub = StubServer::success("GetCloud");
+    stub.behavior = Behavior::Panics;
+    let outcome = stub.client_of("ada").get_cloud(&cloud()).await;
     let Err(CallError::Problem(GetCloudError::Internal(problem))) = outcome else {
         panic!("{outcome:?}")
     };
@@ -136,11 +136,11 @@ async fn responses_that_violate_the_contract() {
 
 #[tokio::test]
 async fn timeouts_and_missing_servers() {
-    let mut scene = Scene::success("GetCloud");
-    scene.behavior = Behavior::Sleeps;
+    let mut stub = StubServer::success("GetCloud");
+    stub.behavior = Behavior::Sleeps;
     let mut options = ClientOptions::default();
     options.timeout = Some(Duration::from_millis(50));
-    let outcome = scene.client_of("ada").with_options(options).get_cloud(&cloud()).await;
+    let outcome = stub.client_of("ada").with_options(options).get_cloud(&cloud()).await;
     assert!(matches!(outcome, Err(CallError::Transport(TransportError::TimedOut))), "{outcome:?}");
     // The listener is closed at the end of this statement, so no server listens on its port.
     let port = std::net::TcpListener::bind("127.0.0.1:0")

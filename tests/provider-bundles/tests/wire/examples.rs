@@ -13,7 +13,7 @@ use counterpart_test_support::root;
 use serde_json::{Value, json};
 
 use crate::people::Backend;
-use crate::scene::{EXAMPLES, Scene, good, minted};
+use crate::stub_server::{EXAMPLES, StubServer, good, minted};
 
 /// The examples contain this cursor; real ones are encrypted.
 const CURSOR: &str = "AQFrMWJ0c2x1Zy1wYWdlLTI";
@@ -39,19 +39,19 @@ fn is_fault(example: &Example) -> bool {
     }
 }
 
-fn scene(example: &Example) -> Scene {
-    let mut scene = if is_fault(example) {
-        Scene::success(&example.operation)
+fn stub(example: &Example) -> StubServer {
+    let mut stub = if is_fault(example) {
+        StubServer::success(&example.operation)
     } else {
-        Scene::new(Origin::always(example_response(example)))
+        StubServer::new(Origin::always(example_response(example)))
     };
     match code(example) {
-        "authz_unavailable" => scene.backend = Backend::Down,
-        "provider_bundles_not_provisioned" => scene.disabled = Some("provider-bundles"),
-        "clouds_not_provisioned" => scene.disabled = Some("clouds"),
+        "authz_unavailable" => stub.backend = Backend::Down,
+        "provider_bundles_not_provisioned" => stub.disabled = Some("provider-bundles"),
+        "clouds_not_provisioned" => stub.disabled = Some("clouds"),
         _ => {}
     }
-    scene
+    stub
 }
 
 /// The request of an example, with a valid cursor of Ada's.
@@ -94,9 +94,9 @@ fn normalized(example: &Example) -> (String, Option<Value>) {
 
 /// Sends the example's request to the server, compares the response, and returns it.
 async fn check_server(example: &Example) -> HttpMessage {
-    let scene = scene(example);
-    let response = scene.send(&request_with_cursor(example).await).await;
-    let requests = scene.origin.requests();
+    let stub = stub(example);
+    let response = stub.send(&request_with_cursor(example).await).await;
+    let requests = stub.origin.requests();
     let has_rows = matches!(&*example.operation, "ListProviderBundles" | "ListClouds");
     if is_fault(example) {
         check_response(example, &response, Tolerance::Texts);
@@ -122,14 +122,14 @@ async fn check_server(example: &Example) -> HttpMessage {
 
 /// Has the client decode the example's response, and compares what the server encodes from it.
 async fn check_client(example: &Example) {
-    let scene = Scene::new(Origin::always(example_response(example)));
+    let stub = StubServer::new(Origin::always(example_response(example)));
     let request = good(&example.operation);
     let mut example = example.clone();
     if let Some(body) = example.response.json.as_mut().filter(|body| body["instance"].is_string()) {
         body["instance"] = json!(request.path());
     }
-    check_response(&example, &scene.send(&request).await, Tolerance::Cursors);
-    assert_eq!(scene.origin.requests().len(), 1, "{}/{}", example.operation, example.case);
+    check_response(&example, &stub.send(&request).await, Tolerance::Cursors);
+    assert_eq!(stub.origin.requests().len(), 1, "{}/{}", example.operation, example.case);
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use crate::people::Backend;
 use crate::proxy::Behavior;
-use crate::scene::{Scene, good, minted};
+use crate::stub_server::{StubServer, good, minted};
 
 /// A reason why generated code responds without the handler.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,9 +43,9 @@ fn json_of(request: HttpMessage, body: &serde_json::Value) -> HttpMessage {
     request.with_json("application/json", body)
 }
 
-/// A scene and a request with this problem and no other. `None` if the operation cannot have it.
-async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> {
-    let mut scene = Scene::success(operation);
+/// A stub and a request with this problem and no other. `None` if the operation cannot have it.
+async fn provoke(operation: &str, cause: Cause) -> Option<(StubServer, HttpMessage)> {
+    let mut stub = StubServer::success(operation);
     let request = good(operation);
     let is_patch = request.method() == "PATCH";
     let request = match cause {
@@ -58,7 +58,7 @@ async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> 
         Cause::Fault(fault) => match fault {
             Fault::Unauthenticated => request.with("Authorization", "Bearer mallory"),
             Fault::NotProvisioned => {
-                scene.disabled =
+                stub.disabled =
                     Some(if operation.contains("Bundle") { "provider-bundles" } else { "clouds" });
                 request
             }
@@ -67,7 +67,7 @@ async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> 
                 .with("Authorization", "Bearer grace"),
             Fault::Denied => request.with("Authorization", "Bearer eve"),
             Fault::GateUnavailable => {
-                scene.backend = Backend::Down;
+                stub.backend = Backend::Down;
                 request
             }
             Fault::MediaType => request.with("Content-Encoding", "gzip"),
@@ -77,27 +77,27 @@ async fn provoke(operation: &str, cause: Cause) -> Option<(Scene, HttpMessage)> 
             Fault::Constraint if is_patch => json_of(request, &json!({ "display_name": "" })),
             Fault::Constraint => json_of(request, &json!({})),
             Fault::Timeout => {
-                scene.options.deadline = Some(Duration::from_millis(20));
-                scene.behavior = Behavior::Sleeps;
+                stub.options.deadline = Some(Duration::from_millis(20));
+                stub.behavior = Behavior::Sleeps;
                 request
             }
             Fault::Panic => {
-                scene.behavior = Behavior::Panics;
+                stub.behavior = Behavior::Panics;
                 request
             }
             // Only responses with a header field can contain a value that HTTP does not allow.
             Fault::Answer if operation.starts_with("Create") => {
-                scene.behavior = Behavior::InvalidHeader;
+                stub.behavior = Behavior::InvalidHeader;
                 request
             }
             Fault::Answer | Fault::Parameter | Fault::NotAcceptable => return None,
         },
     };
-    Some((scene, request))
+    Some((stub, request))
 }
 
 fn surface() -> &'static Surface {
-    let service: Service = Scene::success("GetCloud").service();
+    let service: Service = StubServer::success("GetCloud").service();
     service.surface()
 }
 
@@ -127,11 +127,11 @@ async fn every_documented_failure_can_be_provoked() {
     for operation in surface().operations {
         for (cause, index) in causes(operation) {
             let name = format!("{} {cause:?}", operation.id);
-            let Some((scene, request)) = provoke(operation.id, cause).await else {
+            let Some((stub, request)) = provoke(operation.id, cause).await else {
                 left.push((operation.id, cause));
                 continue;
             };
-            let answer = scene.send(&request).await;
+            let answer = stub.send(&request).await;
             check(&name, &answer, &surface().responses[index], request.path());
             provoked += 1;
         }

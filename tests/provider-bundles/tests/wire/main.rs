@@ -16,4 +16,4 @@ mod phases;
 mod policies;
 mod proxy;
 mod retries;
-mod scene;
+mod stub_server;

@@ -7,11 +7,11 @@ use provider_bundles::server::Router;
 use crate::journal::Journal;
 use crate::people::{Backend, People, Relations};
 use crate::proxy::Behavior;
-use crate::scene::{Scene, good};
+use crate::stub_server::{StubServer, good};
 
 #[tokio::test]
 async fn problems_for_layers_before_the_router() {
-    let service = Scene::success("GetCloud").service();
+    let service = StubServer::success("GetCloud").service();
     for (error, index) in service.surface().service_errors {
         let prepared = service.surface().responses[*index];
         let answer = service.error_response(*error, "/v1/clouds", "it is what it is");
@@ -36,19 +36,19 @@ async fn problems_for_layers_before_the_router() {
 
 #[tokio::test]
 async fn responses_have_the_request_id() {
-    let mut scene = Scene::success("GetCloud");
+    let mut stub = StubServer::success("GetCloud");
     let request = good("GetCloud").with("X-Request-Id", "a-1");
-    let journal = scene.journal.clone();
+    let journal = stub.journal.clone();
     for (behavior, request) in [
         (Behavior::Normal, request.clone()),
         (Behavior::Panics, request.clone()),
         (Behavior::Normal, request.clone().without("Authorization")),
         (Behavior::Normal, request.clone().to("/v2")),
     ] {
-        scene.behavior = behavior;
-        let answer = scene.send(&request).await;
+        stub.behavior = behavior;
+        let answer = stub.send(&request).await;
         assert_eq!(answer.header("x-request-id"), Some("a-1"), "{answer:?}");
-        let own = scene.send(&request.with("X-Request-Id", "not an id")).await;
+        let own = stub.send(&request.with("X-Request-Id", "not an id")).await;
         assert_eq!(own.header("x-request-id").map(str::len), Some(32), "{own:?}");
     }
     journal.rows(|rows| assert_eq!(rows.by_adapter[0].request_id, "a-1"));

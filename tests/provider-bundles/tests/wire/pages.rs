@@ -9,7 +9,7 @@ use provider_bundles::operations::{
 use serde_json::{Value, json};
 
 use crate::people::HETZNER;
-use crate::scene::{BUNDLE, EXAMPLES, Scene, id};
+use crate::stub_server::{BUNDLE, EXAMPLES, StubServer, id};
 
 /// A server that cuts pages from a list. The cursor is the key of the last item.
 fn catalogue(items: Vec<Value>, key: &'static str) -> Origin {
@@ -56,8 +56,8 @@ fn bundles() -> Vec<Value> {
 
 /// The slugs that a user sees, and the number of requested pages.
 async fn seen_by(name: &str, limit: u32) -> (Vec<String>, usize) {
-    let scene = Scene::new(catalogue(bundles(), "slug"));
-    let client = scene.client_of(name);
+    let stub = StubServer::new(catalogue(bundles(), "slug"));
+    let client = stub.client_of(name);
     let mut pages = client.list_provider_bundles_pages(ListProviderBundlesRequest {
         limit: Some(limit),
         cursor: None,
@@ -67,7 +67,7 @@ async fn seen_by(name: &str, limit: u32) -> (Vec<String>, usize) {
         slugs.push(item.expect("a bundle").slug.as_str().to_owned());
     }
     assert!(pages.next().await.is_none(), "a stream that has ended stays ended");
-    (slugs, scene.origin.requests().len())
+    (slugs, stub.origin.requests().len())
 }
 
 #[tokio::test]
@@ -93,7 +93,7 @@ async fn the_other_pages() {
         item["slug"] = json!(format!("cloud-{index}"));
         item["id"] = nth(index);
     });
-    let client = Scene::new(catalogue(clouds, "slug")).client_of("ada");
+    let client = StubServer::new(catalogue(clouds, "slug")).client_of("ada");
     let mut pages = client.list_clouds_pages(ListCloudsRequest { limit: Some(2), cursor: None });
     for index in 0..5 {
         let cloud = pages.next().await.expect("another one").expect("a Cloud");
@@ -102,7 +102,7 @@ async fn the_other_pages() {
     assert!(pages.next().await.is_none());
 
     let roster = items("ListProviderBundleClouds", 3, |item, index| item["cloud_id"] = nth(index));
-    let client = Scene::new(catalogue(roster, "cloud_id")).client_of("ada");
+    let client = StubServer::new(catalogue(roster, "cloud_id")).client_of("ada");
     let request = ListProviderBundleCloudsRequest { id: id(BUNDLE), limit: Some(1), cursor: None };
     let mut pages = client.list_provider_bundle_clouds_pages(request);
     for index in 0..3 {
@@ -113,7 +113,7 @@ async fn the_other_pages() {
 
     let history =
         items("ListProviderBundleVersions", 3, |item, index| item["version"] = json!(3 - index));
-    let client = Scene::new(catalogue(history, "version")).client_of("ada");
+    let client = StubServer::new(catalogue(history, "version")).client_of("ada");
     let request =
         ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
     let mut pages = client.list_provider_bundle_versions_pages(request);
@@ -128,7 +128,7 @@ async fn the_other_pages() {
 
 #[tokio::test]
 async fn the_stream_of_pages_ends_with_the_first_problem() {
-    let client = Scene::new(catalogue(bundles(), "slug")).client_of("eve");
+    let client = StubServer::new(catalogue(bundles(), "slug")).client_of("eve");
     let request =
         ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
     let mut pages = client.list_provider_bundle_versions_pages(request);

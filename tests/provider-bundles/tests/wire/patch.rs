@@ -8,7 +8,7 @@ use provider_bundles::operations::{
 use provider_bundles::types::{DisplayName, ProviderBundlePatchRequest};
 use serde_json::json;
 
-use crate::scene::{BUNDLE, EXAMPLES, Scene, good, id};
+use crate::stub_server::{BUNDLE, EXAMPLES, StubServer, good, id};
 
 fn patch(body: ProviderBundlePatchRequest) -> PatchProviderBundleRequest {
     PatchProviderBundleRequest { id: id(BUNDLE), body: body.into() }
@@ -17,43 +17,43 @@ fn patch(body: ProviderBundlePatchRequest) -> PatchProviderBundleRequest {
 #[tokio::test]
 async fn absent_properties_are_not_sent() {
     let example = EXAMPLES.get("PatchProviderBundle", "renamed");
-    let scene = Scene::new(Origin::always(example_response(example)));
+    let stub = StubServer::new(Origin::always(example_response(example)));
     let name = DisplayName::new("  AWS Europe, all regions ").expect("a name");
     let body = ProviderBundlePatchRequest {
         display_name: Some(name),
         provider_packages: None,
         provider_config_api_version: None,
     };
-    let outcome = scene.client_of("ada").patch_provider_bundle(&patch(body)).await;
+    let outcome = stub.client_of("ada").patch_provider_bundle(&patch(body)).await;
     let PatchProviderBundleResponse::Ok(bundle) = outcome.expect("the bundle");
     assert_eq!(bundle.display_name.as_str(), "AWS Europe, all regions");
     assert_eq!(
-        scene.origin.requests()[0].json(),
+        stub.origin.requests()[0].json(),
         json!({ "display_name": "AWS Europe, all regions" })
     );
 }
 
 #[tokio::test]
 async fn empty_patches_are_rejected() {
-    let scene = Scene::success("PatchProviderBundle");
+    let stub = StubServer::success("PatchProviderBundle");
     let body = ProviderBundlePatchRequest {
         display_name: None,
         provider_packages: None,
         provider_config_api_version: None,
     };
-    let outcome = scene.client_of("ada").patch_provider_bundle(&patch(body)).await;
+    let outcome = stub.client_of("ada").patch_provider_bundle(&patch(body)).await;
     let Err(counterpart::client::CallError::Problem(PatchProviderBundleError::EmptyPatch(problem))) =
         outcome
     else {
         panic!("{outcome:?}");
     };
     assert!(!problem.detail.is_empty());
-    assert!(scene.origin.requests().is_empty());
+    assert!(stub.origin.requests().is_empty());
 }
 
 #[tokio::test]
 async fn null_is_rejected_for_every_property() {
-    let scene = Scene::success("PatchCloud");
+    let stub = StubServer::success("PatchCloud");
     for member in [
         "display_name",
         "provider_bundle_id",
@@ -62,18 +62,18 @@ async fn null_is_rejected_for_every_property() {
         "provider_config_api_version",
     ] {
         let request = good("PatchCloud").with_json("application/json", &json!({ member: null }));
-        let answer = scene.send(&request).await;
+        let answer = stub.send(&request).await;
         assert_eq!((answer.status(), &*answer.code()), (400, "invalid_body"), "{member}");
     }
-    assert!(scene.origin.requests().is_empty());
+    assert!(stub.origin.requests().is_empty());
 }
 
 #[tokio::test]
 async fn all_violated_constraints_are_in_one_response() {
     let example = EXAMPLES.get("PatchProviderBundle", "invalid_provider_bundle");
-    let scene = Scene::success("PatchProviderBundle");
+    let stub = StubServer::success("PatchProviderBundle");
     let request = example_request(example);
-    let answer = scene.send(&request).await;
+    let answer = stub.send(&request).await;
     check_response(example, &answer, Tolerance::Texts);
     let detail = answer.json()["detail"].as_str().unwrap_or_default().to_owned();
     // The problems are in the order of the body. The empty name breaks two rules.

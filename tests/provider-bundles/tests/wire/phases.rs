@@ -6,15 +6,15 @@
 use counterpart_test_http::HttpMessage;
 
 use crate::people::Backend;
-use crate::scene::{Scene, good, minted};
+use crate::stub_server::{StubServer, good, minted};
 
 /// The caller, the fix, and the expected status and code.
-type Step = (&'static str, fn(&mut Scene, HttpMessage) -> HttpMessage, u16, &'static str);
+type Step = (&'static str, fn(&mut StubServer, HttpMessage) -> HttpMessage, u16, &'static str);
 
-async fn climb(mut scene: Scene, mut request: HttpMessage, steps: &[Step]) {
+async fn climb(mut stub: StubServer, mut request: HttpMessage, steps: &[Step]) {
     for (name, mend, status, code) in steps {
-        request = mend(&mut scene, request);
-        let answer = scene.send(&request).await;
+        request = mend(&mut stub, request);
+        let answer = stub.send(&request).await;
         assert_eq!((answer.status(), &*answer.code()), (*status, *code), "{name}: {answer:?}");
     }
 }
@@ -25,9 +25,9 @@ fn body(text: &'static str) -> impl Fn(HttpMessage) -> HttpMessage {
 
 #[tokio::test]
 async fn problems_of_patches() {
-    let mut scene = Scene::success("PatchProviderBundle");
-    scene.disabled = Some("provider-bundles");
-    scene.backend = Backend::Down;
+    let mut stub = StubServer::success("PatchProviderBundle");
+    stub.disabled = Some("provider-bundles");
+    stub.backend = Backend::Down;
     let request = good("PatchProviderBundle");
     let path = request.path().to_owned();
     let request = request
@@ -45,12 +45,12 @@ async fn problems_of_patches() {
         ),
         (
             "it is provisioned",
-            |scene, request| unlit(scene, request),
+            |stub, request| unlit(stub, request),
             400,
             "invalid_provider_bundle_id",
         ),
         ("the id is one", |_, request| request.to(PATH), 503, "authz_unavailable"),
-        ("the gate answers", |scene, request| up(scene, request), 403, "permission_denied"),
+        ("the gate answers", |stub, request| up(stub, request), 403, "permission_denied"),
         (
             "ada calls",
             |_, request| request.with("Authorization", "Bearer ada"),
@@ -97,18 +97,18 @@ async fn problems_of_patches() {
         ("a name", |_, request| body("{\"display_name\": \"AWS\"}")(request), 200, ""),
     ];
     assert_eq!(path, PATH);
-    climb(scene, request, steps).await;
+    climb(stub, request, steps).await;
 }
 
 const PATH: &str = "/v1/provider-bundles/0198c2f4-7a10-7c3e-9b2a-4f1d2e3c5a60";
 
-fn unlit(scene: &mut Scene, request: HttpMessage) -> HttpMessage {
-    scene.disabled = None;
+fn unlit(stub: &mut StubServer, request: HttpMessage) -> HttpMessage {
+    stub.disabled = None;
     request
 }
 
-fn up(scene: &mut Scene, request: HttpMessage) -> HttpMessage {
-    scene.backend = Backend::Up;
+fn up(stub: &mut StubServer, request: HttpMessage) -> HttpMessage {
+    stub.backend = Backend::Up;
     request
 }
 
@@ -116,8 +116,8 @@ fn up(scene: &mut Scene, request: HttpMessage) -> HttpMessage {
 async fn problems_of_pages() {
     let cursor = minted("ListProviderBundleVersions").await;
     let page = good("ListProviderBundleVersions").path().to_owned();
-    let mut scene = Scene::success("ListProviderBundleVersions");
-    scene.backend = Backend::Down;
+    let mut stub = StubServer::success("ListProviderBundleVersions");
+    stub.backend = Backend::Down;
     let altered = format!("{}x", &cursor[1..]);
     for (caller, target, backend, status, code) in [
         // Parameters are checked in the order of the contract: ID, limit, cursor.
@@ -150,10 +150,10 @@ async fn problems_of_pages() {
             "invalid_cursor",
         ),
     ] {
-        scene.backend = backend;
+        stub.backend = backend;
         let request =
             HttpMessage::request("GET", &target).with("Authorization", &format!("Bearer {caller}"));
-        let answer = scene.send(&request).await;
+        let answer = stub.send(&request).await;
         assert_eq!((answer.status(), &*answer.code()), (status, code), "{caller} {target}");
     }
 }

@@ -5,13 +5,13 @@ use counterpart::server::AuditOutcome;
 
 use crate::journal::Journal;
 use crate::people::Backend;
-use crate::scene::{BUNDLE, CLOUD, Scene, good};
+use crate::stub_server::{BUNDLE, CLOUD, StubServer, good};
 
 async fn journal(operation: &str) -> Journal {
-    let scene = Scene::success(operation);
-    let answer = scene.send(&good(operation)).await;
+    let stub = StubServer::success(operation);
+    let answer = stub.send(&good(operation)).await;
     assert!(answer.status() < 300, "{answer:?}");
-    scene.journal
+    stub.journal
 }
 
 #[tokio::test]
@@ -72,9 +72,9 @@ async fn reads_are_logged_before_the_response() {
             assert_eq!(audit.context.as_raw(), context, "{operation}");
             assert!(rows.in_transaction.is_empty(), "{operation}");
         });
-        let mut scene = Scene::success(operation);
-        scene.journal.is_lost = true;
-        let answer = scene.send(&good(operation)).await;
+        let mut stub = StubServer::success(operation);
+        stub.journal.is_lost = true;
+        let answer = stub.send(&good(operation)).await;
         assert_eq!(
             (answer.status(), &*answer.code()),
             (500, "internal"),
@@ -85,24 +85,23 @@ async fn reads_are_logged_before_the_response() {
 
 #[tokio::test]
 async fn audit_entries_count_the_filtered_rows() {
-    let scene = Scene::success("ListProviderBundles");
+    let stub = StubServer::success("ListProviderBundles");
     let answer =
-        scene.send(&good("ListProviderBundles").with("Authorization", "Bearer grace")).await;
+        stub.send(&good("ListProviderBundles").with("Authorization", "Bearer grace")).await;
     let items = answer.json()["items"].as_array().map_or(0, Vec::len);
     assert_eq!((answer.status(), items), (200, 1));
     assert!(answer.json()["next_cursor"].is_string(), "the next cursor stays");
-    scene
-        .journal
+    stub.journal
         .rows(|rows| assert_eq!(rows.by_adapter[0].context.as_raw(), r#"{"item_count":1}"#));
 }
 
 #[tokio::test]
 async fn the_row_filter_decides_about_every_row() {
-    let mut scene = Scene::success("ListClouds");
-    scene.backend = Backend::Forgetful;
-    let answer = scene.send(&good("ListClouds")).await;
+    let mut stub = StubServer::success("ListClouds");
+    stub.backend = Backend::Forgetful;
+    let answer = stub.send(&good("ListClouds")).await;
     assert_eq!((answer.status(), &*answer.code()), (503, "authz_unavailable"));
-    scene.journal.rows(|rows| assert!(rows.by_adapter.is_empty(), "nothing was read"));
+    stub.journal.rows(|rows| assert!(rows.by_adapter.is_empty(), "nothing was read"));
 }
 
 #[tokio::test]
@@ -110,10 +109,10 @@ async fn denials_are_logged_without_context() {
     for (operation, relation) in
         [("DeleteProviderBundle", "provider_bundle.delete"), ("GetCloud", "cloud.read")]
     {
-        let scene = Scene::success(operation);
-        let answer = scene.send(&good(operation).with("Authorization", "Bearer eve")).await;
+        let stub = StubServer::success(operation);
+        let answer = stub.send(&good(operation).with("Authorization", "Bearer eve")).await;
         assert_eq!(answer.status(), 403, "{operation}");
-        scene.journal.rows(|rows| {
+        stub.journal.rows(|rows| {
             let [audit] = &*rows.by_adapter else { panic!("{operation}: {rows:?}") };
             assert_eq!((audit.relation, audit.outcome), (relation, AuditOutcome::Failed(403)));
             assert_eq!(

@@ -7,25 +7,25 @@ use std::time::Duration;
 use counterpart_test_http::{HttpMessage, Origin, example_response};
 use tokio::time::Instant;
 
-use crate::scene::{EXAMPLES, Scene, good};
+use crate::stub_server::{EXAMPLES, StubServer, good};
 
 /// Calls the service without a network, so that the test can pause the clock.
-async fn ask(scene: &Scene, request: &HttpMessage) -> u16 {
+async fn ask(stub: &StubServer, request: &HttpMessage) -> u16 {
     let mut http = http::Request::builder().method(request.method()).uri(request.target());
     for (name, value) in &request.headers {
         http = http.header(name, value);
     }
     let body = axum::body::Body::from(request.body.clone());
-    let Ok(response) = scene.service().handle(http.body(body).expect("a request")).await;
+    let Ok(response) = stub.service().handle(http.body(body).expect("a request")).await;
     response.status().as_u16()
 }
 
-fn scene(origin: Origin) -> Scene {
-    let mut scene = Scene::new(origin);
-    scene.client.retries = true;
+fn stub(origin: Origin) -> StubServer {
+    let mut stub = StubServer::new(origin);
+    stub.client.retries = true;
     // With a paused clock, a timeout would end every network request at once.
-    scene.client.timeout = None;
-    scene
+    stub.client.timeout = None;
+    stub
 }
 
 #[tokio::test(start_paused = true)]
@@ -41,11 +41,11 @@ async fn only_retryable_problems_are_retried() {
         if !tried.insert((&*example.operation, code)) {
             continue;
         }
-        let scene = scene(Origin::always(example_response(example)));
+        let stub = stub(Origin::always(example_response(example)));
         let start = Instant::now();
-        let status = ask(&scene, &good(&example.operation)).await;
+        let status = ask(&stub, &good(&example.operation)).await;
         assert_eq!(status, example.status, "{}/{}", example.operation, example.case);
-        let times = scene.origin.requests().len();
+        let times = stub.origin.requests().len();
         let waited = start.elapsed();
         let expected = if code == "authz_unavailable" {
             (4, Duration::from_secs(3))
@@ -68,21 +68,21 @@ async fn retries_stop_at_the_first_other_response() {
     let count = std::sync::atomic::AtomicUsize::new(0);
     let unavailable = example_response(EXAMPLES.get("GetCloud", "authz_unavailable"));
     let found = example_response(EXAMPLES.get("GetCloud", "found"));
-    let scene = scene(Origin::new(move |_| {
+    let stub = stub(Origin::new(move |_| {
         match count.fetch_add(1, std::sync::atomic::Ordering::Relaxed) {
             0 | 1 => unavailable.clone(),
             _ => found.clone(),
         }
     }));
-    assert_eq!(ask(&scene, &good("GetCloud")).await, 200);
-    assert_eq!(scene.origin.requests().len(), 3);
+    assert_eq!(ask(&stub, &good("GetCloud")).await, 200);
+    assert_eq!(stub.origin.requests().len(), 3);
 }
 
 #[tokio::test(start_paused = true)]
 async fn no_retry_if_the_server_asks_for_a_longer_delay_than_the_timeout() {
     let answer =
         example_response(EXAMPLES.get("GetCloud", "authz_unavailable")).with("Retry-After", "3600");
-    let scene = scene(Origin::always(answer));
-    assert_eq!(ask(&scene, &good("GetCloud")).await, 503);
-    assert_eq!(scene.origin.requests().len(), 1);
+    let stub = stub(Origin::always(answer));
+    assert_eq!(ask(&stub, &good("GetCloud")).await, 503);
+    assert_eq!(stub.origin.requests().len(), 1);
 }

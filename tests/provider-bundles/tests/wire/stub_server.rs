@@ -26,11 +26,11 @@ pub(crate) const BUNDLE: &str = "0198c2f4-7a10-7c3e-9b2a-4f1d2e3c5a60";
 /// The ID of the Cloud in the examples.
 pub(crate) const CLOUD: &str = "0198c2f9-1b44-7e02-8d6f-2a9c0b7e4d15";
 
-/// All scenes share this key, so a cursor of one is valid in the others.
+/// All stub servers share this key, so a cursor of one is valid in the others.
 const KEY: &str = "k1:AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";
 
 #[derive(Debug, Clone)]
-pub(crate) struct Scene {
+pub(crate) struct StubServer {
     pub(crate) origin: Origin,
     pub(crate) behavior: Behavior,
     pub(crate) backend: Backend,
@@ -42,7 +42,7 @@ pub(crate) struct Scene {
     pub(crate) client: ClientOptions,
 }
 
-impl Scene {
+impl StubServer {
     /// A setup without failures.
     pub(crate) fn new(origin: Origin) -> Self {
         let mut client = ClientOptions::default();
@@ -110,6 +110,6 @@ pub(crate) fn good(operation: &str) -> HttpMessage {
 
 /// A valid cursor of Ada's, from the first page of an operation.
 pub(crate) async fn minted(operation: &str) -> String {
-    let page = Scene::success(operation).send(&good(operation)).await;
+    let page = StubServer::success(operation).send(&good(operation)).await;
     page.json()["next_cursor"].as_str().expect("the first page is not the last one").to_owned()
 }

@@ -2,33 +2,18 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use crate::support::ServerFiles;
 use counterpart_test_support::programs::Program;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
-use tempfile::TempDir;
 
-/// A directory with the files that the command needs.
-struct World(TempDir);
-
-impl World {
-    fn new() -> Self {
-        let world = Self(tempfile::tempdir().unwrap());
-        fs::write(world.file("secret"), "a secret of more than thirty-two bytes\n").unwrap();
-        let relationships = "relationships: |-\n  platform:plexsphere#admin@user:ada\n";
-        fs::write(world.file("relationships.yaml"), relationships).unwrap();
-        world
-    }
-
-    fn file(&self, name: &str) -> PathBuf {
-        self.0.path().join(name)
-    }
-
+/// The program, with this folder as its current one.
+impl ServerFiles {
     fn bare(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart-server"));
-        command.args(arguments).current_dir(self.0.path()).env_clear();
+        command.args(arguments).current_dir(self.path()).env_clear();
         command
     }
 
@@ -92,9 +77,9 @@ fn text(bytes: &[u8]) -> String {
 #[test]
 fn serve_runs_until_a_signal_and_logs_no_secret() {
     for (signal, log) in [("TERM", "text"), ("INT", "json")] {
-        let world = World::new();
-        let serving = world.serve(log);
-        let token = text(&world.run(&["token", "--subject", "ada", "--ttl", "5m"]).stdout)
+        let files = ServerFiles::new();
+        let serving = files.serve(log);
+        let token = text(&files.run(&["token", "--subject", "ada", "--ttl", "5m"]).stdout)
             .trim()
             .to_owned();
         assert!(serving.get("/v1/provider-bundles", &token).starts_with("HTTP/1.1 200 "));
@@ -119,11 +104,11 @@ fn serve_runs_until_a_signal_and_logs_no_secret() {
 
 #[test]
 fn flags_override_variables_and_variables_override_the_file() {
-    let world = World::new();
-    fs::write(world.file("settings.toml"), "listen = 'from the file'\nlog = 'from the file'\n")
+    let files = ServerFiles::new();
+    fs::write(files.file("settings.toml"), "listen = 'from the file'\nlog = 'from the file'\n")
         .unwrap();
     let with = |flags: &[&str], variable: Option<&str>| {
-        let mut command = world.command(&[&["serve", "--config", "settings.toml"], flags].concat());
+        let mut command = files.command(&[&["serve", "--config", "settings.toml"], flags].concat());
         command.envs(variable.map(|value| ("COUNTERPART_LISTEN", value)));
         let output = command.output().unwrap();
         assert_eq!(output.status.code(), Some(2));
@@ -136,9 +121,9 @@ fn flags_override_variables_and_variables_override_the_file() {
         with(&["--listen", "from the flag"], Some("from the environment"))
             .contains("`from the flag`")
     );
-    fs::write(world.file("settings.toml"), "secret = 'x'\n").unwrap();
+    fs::write(files.file("settings.toml"), "secret = 'x'\n").unwrap();
     assert!(with(&[], None).contains("unknown field `secret`"));
-    let nothing = world.bare(&["serve"]).output().unwrap();
+    let nothing = files.bare(&["serve"]).output().unwrap();
     assert_eq!(nothing.status.code(), Some(2));
     let nothing = text(&nothing.stderr);
     assert!(
@@ -149,10 +134,10 @@ fn flags_override_variables_and_variables_override_the_file() {
 
 #[test]
 fn a_failed_start_reports_the_reason() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let failed = |variable: (&str, &str)| {
         let output =
-            world.command(&["serve", "--listen", "127.0.0.1:0"]).envs([variable]).output().unwrap();
+            files.command(&["serve", "--listen", "127.0.0.1:0"]).envs([variable]).output().unwrap();
         assert_eq!(output.status.code(), Some(1));
         text(&output.stderr)
     };
@@ -162,7 +147,7 @@ fn a_failed_start_reports_the_reason() {
             .contains("does not exist")
     );
     assert!(failed(("COUNTERPART_CURSOR_KEYS_FILE", "secret")).contains("line 1"));
-    fs::write(world.file("broken.db"), "this is no database, however long it is".repeat(100))
+    fs::write(files.file("broken.db"), "this is no database, however long it is".repeat(100))
         .unwrap();
     assert!(
         failed(("COUNTERPART_DATABASE_URL", "sqlite://broken.db"))
@@ -172,9 +157,9 @@ fn a_failed_start_reports_the_reason() {
 
 #[test]
 fn commands_read_and_change_the_database() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let done = |arguments: &[&str], code: i32| {
-        let output = world.run(arguments);
+        let output = files.run(arguments);
         assert_eq!(output.status.code(), Some(code), "{arguments:?} {}", text(&output.stderr));
         text(&output.stdout) + &text(&output.stderr)
     };
@@ -188,7 +173,7 @@ fn commands_read_and_change_the_database() {
     let document = "relationships: |-\n  platform:plexsphere#admin@user:ada\n";
     assert_eq!(done(&["relationships", "export"], 0), document);
 
-    let serving = world.serve("text");
+    let serving = files.serve("text");
     let token = done(&["token", "--subject", "ada"], 0);
     serving.get("/v1/provider-bundles", token.trim());
     done(&["relationships", "touch", "relationships.yaml"], 0);
@@ -210,7 +195,7 @@ fn commands_read_and_change_the_database() {
     );
     done(&["relationships", "delete", "relationships.yaml"], 0);
     assert_eq!(done(&["relationships", "export"], 0), "relationships: |-\n");
-    fs::write(world.file("wrong.yaml"), "relationships: |-\n\n  nonsense\n").unwrap();
+    fs::write(files.file("wrong.yaml"), "relationships: |-\n\n  nonsense\n").unwrap();
     assert!(done(&["relationships", "touch", "wrong.yaml"], 1).contains("line 3"));
     assert_eq!(done(&["subject", "ada@example.com"], 0), "==ada=40example=2Ecom\n");
     assert_eq!(done(&["subject", "--decode", "==ada=40example=2Ecom"], 0), "ada@example.com\n");

@@ -1,6 +1,6 @@
 //! Startup, shutdown, and the state that survives them.
 
-use crate::support::{World, bundle, check, connect, get, request, rest, send, some};
+use crate::support::{ServerFiles, bundle, check, connect, get, request, rest, send, some};
 use counterpart_server::settings::ApiSwitch;
 use counterpart_server::start;
 use counterpart_test_support::wait::eventually;
@@ -26,8 +26,8 @@ async fn wait_until_closed(address: std::net::SocketAddr) {
 
 #[tokio::test]
 async fn created_bundles_and_cursors_survive_a_restart() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     for slug in ["one", "two"] {
         create(running.address(), slug).await;
     }
@@ -36,7 +36,7 @@ async fn created_bundles_and_cursors_survive_a_restart() {
         page.split_once(r#""next_cursor":""#).unwrap().1.split('"').next().unwrap().to_owned();
     running.stop().await;
 
-    let running = world.start().await;
+    let running = files.start().await;
     let page =
         get(running.address(), &format!("/v1/provider-bundles?limit=1&cursor={cursor}"), "ada")
             .await;
@@ -51,8 +51,8 @@ async fn created_bundles_and_cursors_survive_a_restart() {
 
 #[tokio::test]
 async fn stop_waits_for_running_requests() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     let address = running.address();
     let mut idle = connect(address).await;
     idle.write_all(request("GET /v1/clouds", "ada", "", "").as_bytes()).await.unwrap();
@@ -78,7 +78,7 @@ async fn stop_waits_for_running_requests() {
     );
     stopping.await.unwrap();
 
-    let running = world.start().await;
+    let running = files.start().await;
     create(running.address(), "later").await;
     assert!(
         get(running.address(), "/v1/provider-bundles", "ada").await.contains(r#""slug":"late""#)
@@ -88,9 +88,9 @@ async fn stop_waits_for_running_requests() {
 
 #[tokio::test]
 async fn stop_gives_up_after_the_drain_timeout() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let running =
-        world.start_with(|limits| limits.drain_timeout = Duration::from_millis(200)).await;
+        files.start_with(|limits| limits.drain_timeout = Duration::from_millis(200)).await;
     let whole = request("POST /v1/provider-bundles", "ada", "", &bundle("never"));
     let mut stream = connect(running.address()).await;
     stream.write_all(&whole.as_bytes()[..whole.len() - 10]).await.unwrap();
@@ -101,28 +101,28 @@ async fn stop_gives_up_after_the_drain_timeout() {
 
 #[tokio::test]
 async fn a_failed_start_reports_the_reason_and_releases_the_database() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let failure = async |settings| start(settings).await.map(|_| ()).unwrap_err().to_string();
     std::fs::write(
-        world.file("relationships.yaml"),
+        files.file("relationships.yaml"),
         "relationships: |-\n  // who\n  platform:x#owner@user:ada\n",
     )
     .unwrap();
-    let reason = failure(world.settings()).await;
+    let reason = failure(files.settings()).await;
     assert!(reason.contains("relationships.yaml") && reason.contains("line 3"), "{reason}");
-    let mut settings = world.settings();
+    let mut settings = files.settings();
     settings.relationships = None;
-    settings.cursor_keys = Some(world.file("missing"));
+    settings.cursor_keys = Some(files.file("missing"));
     assert!(failure(settings.clone()).await.contains("missing"));
     settings.cursor_keys = None;
-    std::fs::write(world.file("secret"), "short").unwrap();
+    std::fs::write(files.file("secret"), "short").unwrap();
     assert!(failure(settings.clone()).await.contains("5 bytes"));
-    std::fs::write(world.file("secret"), "x".repeat(32)).unwrap();
+    std::fs::write(files.file("secret"), "x".repeat(32)).unwrap();
 
     let running = start(settings.clone()).await.unwrap();
     let mut other = settings.clone();
     assert!(failure(settings).await.contains("in use by another process"));
-    other.database = world.file("other.db");
+    other.database = files.file("other.db");
     other.listen = vec![running.address()];
     assert!(failure(other.clone()).await.contains("cannot listen on 127.0.0.1:"));
     running.stop().await;
@@ -132,14 +132,14 @@ async fn a_failed_start_reports_the_reason_and_releases_the_database() {
 
 #[tokio::test]
 async fn the_relationships_file_can_be_reloaded() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     let post = async || {
         let more = "Connection: close\r\n";
         send(running.address(), &request("POST /v1/provider-bundles", "bob", more, "{}")).await
     };
     check(&post().await, 403, "permission_denied");
-    let file = world.file("relationships.yaml");
+    let file = files.file("relationships.yaml");
     std::fs::write(&file, "relationships: |-\n  platform:plexsphere#admin@user:bob\n  nonsense\n")
         .unwrap();
     running.reload_relationships().await;
@@ -152,8 +152,8 @@ async fn the_relationships_file_can_be_reloaded() {
 
 #[tokio::test]
 async fn a_disabled_api_responds_with_501_to_authenticated_callers() {
-    let world = World::new();
-    let mut settings = world.settings();
+    let files = ServerFiles::new();
+    let mut settings = files.settings();
     settings.api = ApiSwitch::Off;
     let running = start(settings).await.unwrap();
     let address = running.address();

@@ -1,15 +1,15 @@
 //! The limits in the settings reach the server. The tests of the program cover their defaults.
 
-use crate::support::{World, bundle, check, connect, get, request, send, some};
+use crate::support::{ServerFiles, bundle, check, connect, get, request, send, some};
 use counterpart_test_support::wait::eventually;
 use std::time::Duration;
 use tokio::io::AsyncWriteExt;
 
 #[tokio::test]
 async fn every_response_has_the_id_of_its_request() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let close = "Connection: close\r\n";
-    let running = world.start().await;
+    let running = files.start().await;
     let address = running.address();
     for line in [
         "GET /v1/clouds",
@@ -34,9 +34,9 @@ async fn every_response_has_the_id_of_its_request() {
 
 #[tokio::test]
 async fn slow_requests_time_out() {
-    let world = World::new();
+    let files = ServerFiles::new();
     let running =
-        world.start_with(|limits| limits.request_timeout = Duration::from_millis(200)).await;
+        files.start_with(|limits| limits.request_timeout = Duration::from_millis(200)).await;
     let whole = request("POST /v1/provider-bundles", "ada", "", &bundle("slow"));
     let answer = send(running.address(), &whole[..whole.len() - 10]).await;
     check(&answer, 408, "request_timeout");
@@ -44,15 +44,15 @@ async fn slow_requests_time_out() {
     running.stop().await;
 
     let running =
-        world.start_with(|limits| limits.header_timeout = Duration::from_millis(200)).await;
+        files.start_with(|limits| limits.header_timeout = Duration::from_millis(200)).await;
     assert!(!send(running.address(), "GET /healthz HTTP/1.1\r\nHost: te").await.contains("200 OK"));
     running.stop().await;
 }
 
 #[tokio::test]
 async fn excess_operations_get_503_and_operator_pages_still_work() {
-    let world = World::new();
-    let running = world.start_with(|limits| limits.requests = 0).await;
+    let files = ServerFiles::new();
+    let running = files.start_with(|limits| limits.requests = 0).await;
     let answer = get(running.address(), "/v1/clouds", "ada").await;
     check(&answer, 503, "overloaded");
     assert!(answer.contains("\r\nretry-after: 1\r\n"), "{answer}");
@@ -66,8 +66,8 @@ async fn excess_operations_get_503_and_operator_pages_still_work() {
 
 #[tokio::test]
 async fn operations_on_excess_connections_get_503() {
-    let world = World::new();
-    let running = world
+    let files = ServerFiles::new();
+    let running = files
         .start_with(|limits| {
             limits.connections = 1;
             limits.overload_connections = 1;

@@ -1,6 +1,6 @@
 //! The operator pages and the documentation.
 
-use crate::support::{World, get, request, send};
+use crate::support::{ServerFiles, get, request, send};
 use counterpart_store::{Database, Location, Store};
 use counterpart_test_support::wait::eventually;
 
@@ -10,8 +10,8 @@ fn body(answer: &str) -> &str {
 
 #[tokio::test]
 async fn the_document_is_served_as_json_and_yaml() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     let json = get(running.address(), "/openapi.json", "ada").await;
     let document: serde_json::Value = serde_json::from_str(body(&json)).unwrap();
     assert_eq!(document["info"]["title"], "Provider bundles");
@@ -26,8 +26,8 @@ async fn the_document_is_served_as_json_and_yaml() {
 
 #[tokio::test]
 async fn the_viewer_only_loads_files_from_this_server() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     let address = running.address();
     let page = get(address, "/docs", "ada").await;
     assert!(
@@ -55,8 +55,8 @@ async fn the_viewer_only_loads_files_from_this_server() {
 
 #[tokio::test]
 async fn operator_pages_only_allow_get_and_head() {
-    let world = World::new();
-    let running = world.start().await;
+    let files = ServerFiles::new();
+    let running = files.start().await;
     for path in ["/healthz", "/readyz", "/metrics", "/openapi.json", "/openapi.yaml", "/docs"] {
         let head = send(
             running.address(),
@@ -79,9 +79,9 @@ async fn operator_pages_only_allow_get_and_head() {
 
 #[tokio::test]
 async fn readiness_fails_while_another_process_keeps_the_write_lock() {
-    let world = World::new();
-    let running = world.start().await;
-    let other = Database::open_shared(&Location::File(world.settings().database)).await.unwrap();
+    let files = ServerFiles::new();
+    let running = files.start().await;
+    let other = Database::open_shared(&Location::File(files.settings().database)).await.unwrap();
     let change = other.begin().await.unwrap();
     let readiness = async || get(running.address(), "/readyz", "ada").await;
     eventually("it names the lock", async || readiness().await.contains("locked")).await;

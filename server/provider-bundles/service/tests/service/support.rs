@@ -5,7 +5,7 @@ use counterpart_process::{Limits, LogFormat};
 use counterpart_server::settings::{ApiSwitch, Settings};
 use counterpart_server::{RunningServer, start};
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -17,14 +17,18 @@ const RELATIONSHIPS: &str = "relationships: |-\n  platform:plexsphere#admin@user
 const PATIENCE: Duration = Duration::from_secs(20);
 
 /// A directory with the files that a server needs.
-pub(crate) struct World(TempDir);
+pub(crate) struct ServerFiles(TempDir);
 
-impl World {
+impl ServerFiles {
     pub(crate) fn new() -> Self {
-        let world = Self(tempfile::tempdir().unwrap());
-        std::fs::write(world.file("secret"), SECRET).unwrap();
-        std::fs::write(world.file("relationships.yaml"), RELATIONSHIPS).unwrap();
-        world
+        let files = Self(tempfile::tempdir().unwrap());
+        std::fs::write(files.file("secret"), SECRET).unwrap();
+        std::fs::write(files.file("relationships.yaml"), RELATIONSHIPS).unwrap();
+        files
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        self.0.path()
     }
 
     pub(crate) fn file(&self, name: &str) -> PathBuf {

@@ -11,12 +11,12 @@ use counterpart_store::{Actor, CopyProgress, Database, RelationshipLog, Relation
 
 use super::copy::is_stored;
 use super::slow_log::SlowLog;
-use super::{World, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
 
 /// What a restore, a test installation or a promoted standby begins with.
-async fn backup(world: &World, name: &str) -> Sqlite {
-    let path = world.folder.path().join(name);
-    world.store.backup(&path).await.unwrap();
+async fn backup(backends: &Backends, name: &str) -> Sqlite {
+    let path = backends.folder.path().join(name);
+    backends.store.backup(&path).await.unwrap();
     Sqlite::open(&path).await.unwrap()
 }
 
@@ -38,27 +38,27 @@ fn stored(object: &str, name: &str, subject: &str) -> Question {
 }
 
 /// Leaves SpiceDB with this marker in place of the recorded one.
-async fn set_marker(world: &mut World, marker: &str) {
-    world.server.clear(&["counterpart_copy"]).await;
+async fn set_marker(backends: &mut Backends, marker: &str) {
+    backends.server.clear(&["counterpart_copy"]).await;
     let marker = stored(
         "counterpart_copy:relationships",
         "last_write",
         &format!("counterpart_copy:{marker}"),
     );
-    world.server.touch(&[marker]).await.unwrap();
+    backends.server.touch(&[marker]).await.unwrap();
 }
 
 #[tokio::test]
 async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
-    let Some(mut world) = World::start().await else { return };
-    let original = world.replica().await;
+    let Some(mut backends) = Backends::start().await else { return };
+    let original = backends.replica().await;
     original.touch(parsed([viewer(0)])).await.unwrap();
-    let restored = backup(&world, "restored.db").await;
+    let restored = backup(&backends, "restored.db").await;
     original.touch(parsed([viewer(1)])).await.unwrap();
 
     // Both databases now have the same number of changes.
     restored.grant(vec![viewer(2)]).await.unwrap();
-    let replica = world.connect(restored.clone()).await.unwrap();
+    let replica = backends.connect(restored.clone()).await.unwrap();
     assert_behind(&replica).await;
     assert!(replica.touch(parsed([viewer(2)])).await.is_err());
     let comparison = replica.compare().await.unwrap();
@@ -67,9 +67,9 @@ async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
         (comparison.only_in_spicedb, comparison.only_in_database),
         (vec![viewer(1)], vec![viewer(2)])
     );
-    assert!(!is_stored(&mut world.server, 2).await && observes(&original, 1).await);
+    assert!(!is_stored(&mut backends.server, 2).await && observes(&original, 1).await);
 
-    take_over(&world.options(), &restored, &replica.compare().await.unwrap()).await.unwrap();
+    take_over(&backends.options(), &restored, &replica.compare().await.unwrap()).await.unwrap();
     assert_eq!(
         [observes(&replica, 0).await, observes(&replica, 1).await, observes(&replica, 2).await],
         [true, false, true]
@@ -80,129 +80,136 @@ async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
 
 #[tokio::test]
 async fn a_copy_that_wrote_as_often_to_its_own_spicedb_is_behind() {
-    let (Some(world), Some(other)) = (World::start().await, World::start().await) else { return };
-    let original = world.replica().await;
-    let copy = backup(&world, "copy.db").await;
+    let (Some(backends), Some(other)) = (Backends::start().await, Backends::start().await) else {
+        return;
+    };
+    let original = backends.replica().await;
+    let copy = backup(&backends, "copy.db").await;
     original.touch(parsed([viewer(1)])).await.unwrap();
     original.touch(parsed([viewer(2)])).await.unwrap();
     other.connect(copy.clone()).await.unwrap().touch(parsed([viewer(3)])).await.unwrap();
-    assert_behind(&world.connect(copy).await.unwrap()).await;
+    assert_behind(&backends.connect(copy).await.unwrap()).await;
 }
 
 /// No comparison of the markers runs between the grant and the check.
 #[tokio::test]
 async fn a_grant_in_a_copy_is_never_in_force_for_the_original() {
-    let Some(world) = World::start().await else { return };
-    let original = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let original = backends.replica().await;
     // Without a token, checks see the grant at once.
     let progress =
-        CopyProgress { token: String::new(), ..world.store.log_state().await.unwrap().copy };
-    world.store.record_copy(&progress.marker, &progress).await.unwrap();
-    let copy = world.connect(backup(&world, "copy.db").await).await.unwrap();
+        CopyProgress { token: String::new(), ..backends.store.log_state().await.unwrap().copy };
+    backends.store.record_copy(&progress.marker, &progress).await.unwrap();
+    let copy = backends.connect(backup(&backends, "copy.db").await).await.unwrap();
     copy.touch(parsed([viewer(1)])).await.unwrap();
     let decision = original.check(&ada(), &cloud(1), "observe").await;
     assert_eq!(decision, Err(CheckError::Unavailable(Error::BEHIND.to_owned())));
 
     let agreed = original.compare().await.unwrap();
     copy.touch(parsed([viewer(2)])).await.unwrap();
-    let outdated = take_over(&world.options(), &world.store, &agreed).await.unwrap_err();
+    let outdated = take_over(&backends.options(), &backends.store, &agreed).await.unwrap_err();
     assert!(outdated.to_string().contains("since the comparison"));
     assert!(observes(&copy, 2).await);
-    take_over(&world.options(), &world.store, &original.compare().await.unwrap()).await.unwrap();
+    take_over(&backends.options(), &backends.store, &original.compare().await.unwrap())
+        .await
+        .unwrap();
     assert_eq!(original.check(&ada(), &cloud(1), "observe").await, Ok(Decision::NotHeld));
 }
 
 #[tokio::test]
 async fn a_standby_with_only_the_announcement_goes_on() {
-    let Some(mut world) = World::start().await else { return };
-    let log = SlowLog::new(&world.store);
-    let primary = world.connect(log.clone()).await.unwrap();
+    let Some(mut backends) = Backends::start().await else { return };
+    let log = SlowLog::new(&backends.store);
+    let primary = backends.connect(log.clone()).await.unwrap();
     log.control.fail_from.store(1, Ordering::SeqCst);
     assert!(primary.touch(parsed([viewer(1)])).await.is_err());
-    assert!(is_stored(&mut world.server, 1).await);
-    let standby = backup(&world, "standby.db").await;
+    assert!(is_stored(&mut backends.server, 1).await);
+    let standby = backup(&backends, "standby.db").await;
 
     // The standby is gone. The next grant is visible on the primary, but no later commit is
     // acknowledged.
     log.control.fail_from.store(0, Ordering::SeqCst);
     log.control.fail_announcements.store(true, Ordering::SeqCst);
-    world.store.grant(vec![viewer(2)]).await.unwrap();
+    backends.store.grant(vec![viewer(2)]).await.unwrap();
     assert!(primary.check(&ada(), &cloud(2), "observe").await.is_err());
-    assert!(!is_stored(&mut world.server, 2).await);
+    assert!(!is_stored(&mut backends.server, 2).await);
 
-    let promoted = world.connect(standby).await.unwrap();
+    let promoted = backends.connect(standby).await.unwrap();
     assert!(observes(&promoted, 1).await && !observes(&promoted, 2).await);
 }
 
 #[tokio::test]
 async fn a_restored_spicedb_is_filled_without_a_take_over() {
-    let Some(mut world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(mut backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     replica.touch(parsed([viewer(1)])).await.unwrap();
-    let earlier = world.store.log_state().await.unwrap().copy.marker;
+    let earlier = backends.store.log_state().await.unwrap().copy.marker;
     replica.delete(parsed([viewer(1)])).await.unwrap();
     replica.touch(parsed([viewer(2)])).await.unwrap();
 
-    world.server.clear(&["cloud"]).await;
-    world.server.touch(&[stored("cloud:1", "viewer", "user:ada")]).await.unwrap();
-    set_marker(&mut world, &earlier).await;
+    backends.server.clear(&["cloud"]).await;
+    backends.server.touch(&[stored("cloud:1", "viewer", "user:ada")]).await.unwrap();
+    set_marker(&mut backends, &earlier).await;
     replica.compare_and_copy().await.unwrap();
     assert!(!observes(&replica, 1).await && observes(&replica, 2).await);
 }
 
 #[tokio::test]
 async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
-    let Some(mut world) = World::start().await else { return };
-    world.store.touch(vec![viewer(0)]).await.unwrap();
-    let unconnected = SpiceDb::new(&world.options(), world.store.clone(), schema()).unwrap();
+    let Some(mut backends) = Backends::start().await else { return };
+    backends.store.touch(vec![viewer(0)]).await.unwrap();
+    let unconnected = SpiceDb::new(&backends.options(), backends.store.clone(), schema()).unwrap();
     assert_eq!(unconnected.compare().await.unwrap().only_in_database, [viewer(0)]);
-    world.replica().await;
+    backends.replica().await;
 
     // A release records its marker, and does not announce it.
-    let recorded = world.store.log_state().await.unwrap().copy;
+    let recorded = backends.store.log_state().await.unwrap().copy;
     let marker = "0123456789abcdef-fedcba9876543210";
-    set_marker(&mut world, marker).await;
+    set_marker(&mut backends, marker).await;
     let released = CopyProgress {
         position: recorded.position,
         marker: marker.to_owned(),
         token: String::new(),
     };
-    assert!(world.store.record_copy(&recorded.marker, &released).await.unwrap());
-    let replica = world.replica().await;
+    assert!(backends.store.record_copy(&recorded.marker, &released).await.unwrap());
+    let replica = backends.replica().await;
     assert!(observes(&replica, 0).await);
 
     let shared = format!(
         "{}\ndefinition order {{ relation buyer: user; }}",
-        world.server.read_schema().await
+        backends.server.read_schema().await
     );
-    world.server.schema(&shared).await.unwrap();
+    backends.server.schema(&shared).await.unwrap();
     // More than one read or write of SpiceDB takes.
     let mut lost: Vec<_> =
         (1..=1001).map(|id| stored(&format!("cloud:{id}"), "viewer", "group:a#member")).collect();
     let order = stored("order:1", "buyer", "user:ada");
     lost.extend([stored("group:a", "member", "user:ada"), order.clone()]);
-    world.server.touch(&lost).await.unwrap();
+    backends.server.touch(&lost).await.unwrap();
     let comparison = replica.compare().await.unwrap();
     assert_eq!((comparison.is_behind, comparison.only_in_spicedb.len()), (false, 1002));
     assert_eq!(comparison.only_in_spicedb[0], "cloud:1#viewer@group:a#member");
 
-    take_over(&world.options(), &world.store, &comparison).await.unwrap();
+    take_over(&backends.options(), &backends.store, &comparison).await.unwrap();
     assert!(!replica.compare().await.unwrap().has_differences());
     assert!(observes(&replica, 0).await && !observes(&replica, 1).await);
-    assert_eq!(world.server.ask(&order).await, Answer::Yes);
+    assert_eq!(backends.server.ask(&order).await, Answer::Yes);
 }
 
 #[tokio::test]
 async fn the_spicedb_of_another_installation_is_not_taken_over() {
-    let Some(mut world) = World::start().await else { return };
-    let store = Sqlite::open(world.folder.path().join("other.db")).await.unwrap();
-    let options = world.options().installation("other");
+    let Some(mut backends) = Backends::start().await else { return };
+    let store = Sqlite::open(backends.folder.path().join("other.db")).await.unwrap();
+    let options = backends.options().installation("other");
     let other = SpiceDb::new(&options, store.clone(), schema()).unwrap();
     let agreed = other.compare().await.unwrap();
-    let owner =
-        SpiceDb::connect(&world.options().installation("owner"), world.store.clone(), schema())
-            .await
-            .unwrap();
+    let owner = SpiceDb::connect(
+        &backends.options().installation("owner"),
+        backends.store.clone(),
+        schema(),
+    )
+    .await
+    .unwrap();
     owner.touch(parsed([viewer(1)])).await.unwrap();
     for error in [
         other.compare().await.unwrap_err(),
@@ -210,5 +217,5 @@ async fn the_spicedb_of_another_installation_is_not_taken_over() {
     ] {
         assert!(error.to_string().contains("of another database"), "{error}");
     }
-    assert!(is_stored(&mut world.server, 1).await);
+    assert!(is_stored(&mut backends.server, 1).await);
 }

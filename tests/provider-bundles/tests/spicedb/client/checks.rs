@@ -11,7 +11,7 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::spicedb;
 use tokio::task::JoinSet;
 
-use super::{World, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
 
 const CYCLE: [&str; 3] = [
     "cloud:deep#viewer@group:a#member",
@@ -21,8 +21,8 @@ const CYCLE: [&str; 3] = [
 
 #[tokio::test]
 async fn more_checks_than_a_request_allows_keep_their_order() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     let held = [0, 999, 1000, 10_000];
     replica.touch(parsed(held.map(viewer))).await.unwrap();
     let clouds: Vec<_> = (0..=10_000).map(cloud).collect();
@@ -37,10 +37,10 @@ async fn more_checks_than_a_request_allows_keep_their_order() {
 
 #[tokio::test]
 async fn the_error_of_an_item_is_no_denial() {
-    let Some(mut world) = World::start().await else { return };
-    let replica = world.replica().await;
-    let renamed = world.server.read_schema().await.replace("observe", "watch");
-    world.server.schema(&renamed).await.unwrap();
+    let Some(mut backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
+    let renamed = backends.server.read_schema().await.replace("observe", "watch");
+    backends.server.schema(&renamed).await.unwrap();
     replica.touch(parsed([viewer(1)])).await.unwrap();
     let decisions = replica.check_bulk(&ada(), &[cloud(1), cloud(2)], "observe").await;
     assert!(
@@ -52,23 +52,25 @@ async fn the_error_of_an_item_is_no_denial() {
 
 #[tokio::test]
 async fn a_refused_token_is_dropped() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     replica.touch(parsed([viewer(1)])).await.unwrap();
     // A malformed token, one with a snapshot of PostgreSQL, and a revision of the year 2255.
     for token in ["no token", "GgYKBENBaz0=", "GhUKEzkwMDAwMDAwMDAwMDAwMDAwMDA="] {
-        let copy =
-            CopyProgress { token: token.to_owned(), ..world.store.log_state().await.unwrap().copy };
-        assert!(world.store.record_copy(&copy.marker, &copy).await.unwrap());
+        let copy = CopyProgress {
+            token: token.to_owned(),
+            ..backends.store.log_state().await.unwrap().copy
+        };
+        assert!(backends.store.record_copy(&copy.marker, &copy).await.unwrap());
         assert!(observes(&replica, 1).await && !observes(&replica, 2).await, "{token}");
-        assert_eq!(world.store.log_state().await.unwrap().copy.token, "", "{token}");
+        assert_eq!(backends.store.log_state().await.unwrap().copy.token, "", "{token}");
     }
 }
 
 #[tokio::test]
 async fn a_cycle_is_too_deep_and_hides_no_neighbour() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     replica.touch(parsed(CYCLE.into_iter().chain([&*viewer("own")]))).await.unwrap();
     let decisions =
         replica.check_bulk(&ada(), &["own", "deep", "other"].map(cloud), "observe").await;
@@ -78,11 +80,11 @@ async fn a_cycle_is_too_deep_and_hides_no_neighbour() {
 /// SpiceDB can deadlock on these.
 #[tokio::test]
 async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
-    let Some(world) = World::start().await else { return };
-    let patient = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let patient = backends.replica().await;
     patient.touch(parsed(CYCLE.into_iter().chain([&*viewer("own")]))).await.unwrap();
-    let options = world.options().timeout(Duration::from_secs(5));
-    let replica = SpiceDb::connect(&options, world.store.clone(), schema()).await.unwrap();
+    let options = backends.options().timeout(Duration::from_secs(5));
+    let replica = SpiceDb::connect(&options, backends.store.clone(), schema()).await.unwrap();
     let mut checks = JoinSet::new();
     for replica in std::iter::repeat_n(replica, 16) {
         checks.spawn(async move { replica.check(&ada(), &cloud("deep"), "observe").await });
@@ -99,12 +101,12 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
 #[tokio::test(flavor = "multi_thread")]
 async fn connections_that_spicedb_retires_fail_no_call() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
-    let world = World::on(
+    let backends = Backends::on(
         Server::connect(spicedb::SpiceDb::start(&program, &["--grpc-max-conn-age=200ms"])).await,
     )
     .await;
     let mut callers = JoinSet::new();
-    for (id, replica) in std::iter::repeat_n(world.replica().await, 16).enumerate() {
+    for (id, replica) in std::iter::repeat_n(backends.replica().await, 16).enumerate() {
         callers.spawn(async move {
             replica.touch(parsed([viewer(id)])).await.unwrap();
             for _ in 0..100 {
@@ -118,22 +120,22 @@ async fn connections_that_spicedb_retires_fail_no_call() {
 /// Without a token, SpiceDB would answer from a revision that is up to five seconds old.
 #[tokio::test]
 async fn another_replica_sees_each_change_at_once() {
-    let Some(world) = World::start().await else { return };
-    let first = world.replica().await;
-    let second = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let first = backends.replica().await;
+    let second = backends.replica().await;
     for id in 0..10 {
         assert!(!observes(&second, id).await);
         first.touch(parsed([viewer(id)])).await.unwrap();
         assert!(observes(&second, id).await);
-        world.store.revoke(vec![viewer(id)]).await.unwrap();
+        backends.store.revoke(vec![viewer(id)]).await.unwrap();
         assert!(!observes(&second, id).await && !observes(&first, id).await);
     }
 }
 
 #[tokio::test]
 async fn every_valid_id_is_valid_in_spicedb() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     for id in ["==Az09/_|-+".to_owned(), "i".repeat(1024)] {
         replica.touch(parsed([viewer(&id)])).await.unwrap();
         assert!(observes(&replica, id).await);
@@ -142,8 +144,8 @@ async fn every_valid_id_is_valid_in_spicedb() {
 
 #[tokio::test]
 async fn explanations_are_those_of_the_embedded_checker() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     let arrows = [
         "cloud:a#uses@project:b",
         "cloud:a#uses@project:c",
@@ -151,7 +153,7 @@ async fn explanations_are_those_of_the_embedded_checker() {
         "provider_bundle:e#parent@platform:f",
     ];
     replica.touch(parsed(arrows)).await.unwrap();
-    let embedded = LiveGraph::load(world.store.clone(), schema()).await.unwrap();
+    let embedded = LiveGraph::load(backends.store.clone(), schema()).await.unwrap();
     for (object, permission, count) in
         [("cloud:a", "observe", 7), ("provider_bundle:e", "manage", 2), ("cloud:z", "manage", 1)]
     {

@@ -15,7 +15,7 @@ use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
 use super::slow_log::SlowLog;
-use super::{World, ada, cloud, observes, parsed, schema, viewer};
+use super::{Backends, ada, cloud, observes, parsed, schema, viewer};
 
 /// Asks SpiceDB itself for its newest state.
 pub(super) async fn is_stored(server: &mut Server, id: usize) -> bool {
@@ -29,8 +29,8 @@ pub(super) async fn is_stored(server: &mut Server, id: usize) -> bool {
 
 #[tokio::test]
 async fn writes_and_deletions_beyond_the_limit_of_a_request_are_complete() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     let others = (0..1500).map(|user| format!("cloud:big#viewer@user:{user}"));
     replica.touch(parsed(others.chain([viewer("big"), viewer("big")]))).await.unwrap();
     assert!(observes(&replica, "big").await);
@@ -45,25 +45,25 @@ async fn writes_and_deletions_beyond_the_limit_of_a_request_are_complete() {
 
 #[tokio::test]
 async fn one_invalid_relationship_rejects_the_whole_write() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
+    let Some(backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
     assert!(replica.touch(parsed([&*viewer(1), "cloud:1#manage@user:ada"])).await.is_err());
-    assert_eq!(world.store.load().await.unwrap(), Vec::<String>::new());
+    assert_eq!(backends.store.load().await.unwrap(), Vec::<String>::new());
 }
 
 #[tokio::test]
 async fn an_interrupted_move_continues_without_what_was_revoked() {
-    let Some(mut world) = World::start().await else { return };
-    world.store.touch((0..2500).map(viewer).collect()).await.unwrap();
-    world.store.revoke(vec![viewer(1)]).await.unwrap();
-    let failing = SlowLog::new(&world.store);
+    let Some(mut backends) = Backends::start().await else { return };
+    backends.store.touch((0..2500).map(viewer).collect()).await.unwrap();
+    backends.store.revoke(vec![viewer(1)]).await.unwrap();
+    let failing = SlowLog::new(&backends.store);
     failing.control.fail_from.store(1500, Ordering::SeqCst);
-    assert!(world.connect(failing).await.is_err());
-    assert!(is_stored(&mut world.server, 0).await && !is_stored(&mut world.server, 1).await);
+    assert!(backends.connect(failing).await.is_err());
+    assert!(is_stored(&mut backends.server, 0).await && !is_stored(&mut backends.server, 1).await);
 
-    world.store.revoke(vec![viewer(0)]).await.unwrap();
-    let log = SlowLog::new(&world.store);
-    let replica = world.connect(log.clone()).await.unwrap();
+    backends.store.revoke(vec![viewer(0)]).await.unwrap();
+    let log = SlowLog::new(&backends.store);
+    let replica = backends.connect(log.clone()).await.unwrap();
     assert_eq!(
         log.control.changes_read.load(Ordering::SeqCst),
         2500 - 998 + 1,
@@ -78,36 +78,36 @@ async fn an_interrupted_move_continues_without_what_was_revoked() {
 
 #[tokio::test]
 async fn a_late_write_does_not_undo_a_revocation() {
-    let Some(mut world) = World::start().await else { return };
-    let log = SlowLog::new(&world.store);
-    let slow = world.connect(log.clone()).await.unwrap();
-    let other = world.replica().await;
+    let Some(mut backends) = Backends::start().await else { return };
+    let log = SlowLog::new(&backends.store);
+    let slow = backends.connect(log.clone()).await.unwrap();
+    let other = backends.replica().await;
     // The second write comes after one that was refused.
     for id in 0..2 {
         log.control.stall.store(true, Ordering::SeqCst);
         let revoke = async {
             log.control.stalled.notified().await;
-            world.store.revoke(vec![viewer(id)]).await.unwrap();
+            backends.store.revoke(vec![viewer(id)]).await.unwrap();
             assert!(!observes(&other, id).await);
             log.control.resume.notify_one();
         };
         let (written, ()) = tokio::join!(slow.touch(parsed([viewer(id)])), revoke);
         assert_eq!(written, Ok(()));
-        assert!(!is_stored(&mut world.server, id).await);
+        assert!(!is_stored(&mut backends.server, id).await);
     }
 }
 
 #[tokio::test]
 async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
-    let Some(mut world) = World::start().await else { return };
-    let log = SlowLog::new(&world.store);
-    let replica = world.connect(log.clone()).await.unwrap();
+    let Some(mut backends) = Backends::start().await else { return };
+    let log = SlowLog::new(&backends.store);
+    let replica = backends.connect(log.clone()).await.unwrap();
     replica.touch(parsed([viewer("kept")])).await.unwrap();
 
     log.control.stall_state.store(true, Ordering::SeqCst);
     let lose_data = async {
         log.control.stalled.notified().await;
-        world.server.restart_empty().await;
+        backends.server.restart_empty().await;
         log.control.stall.store(true, Ordering::SeqCst);
         tokio::select! {
             () = eventually("the client reconnects", async || replica.compare_and_copy().await.is_ok()) => {
@@ -140,14 +140,15 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
     }
     let url = postgres.tls_url_for("spicedb", "spicedb", "spicedb");
     let few = ["--datastore-conn-pool-read-min-open=1", "--datastore-conn-pool-write-min-open=1"];
-    let mut world =
-        World::on(Server::connect(spicedb::SpiceDb::start_on_postgres(&program, &url, &few)).await)
-            .await;
+    let mut backends = Backends::on(
+        Server::connect(spicedb::SpiceDb::start_on_postgres(&program, &url, &few)).await,
+    )
+    .await;
 
     let mut replicas = JoinSet::new();
     for first in [0, 10, 20, 30] {
-        let options = world.options();
-        let store = world.store.clone();
+        let options = backends.options();
+        let store = backends.store.clone();
         replicas.spawn(async move {
             let replica = SpiceDb::connect(&options, store.clone(), schema()).await.unwrap();
             for id in first..first + 10 {
@@ -161,10 +162,10 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
         });
     }
     replicas.join_all().await;
-    let embedded = LiveGraph::load(world.store.clone(), schema()).await.unwrap();
+    let embedded = LiveGraph::load(backends.store.clone(), schema()).await.unwrap();
     for id in 0..40 {
         assert_eq!(
-            [is_stored(&mut world.server, id).await, observes(&embedded, id).await],
+            [is_stored(&mut backends.server, id).await, observes(&embedded, id).await],
             [id % 2 == 0; 2],
             "{id}"
         );

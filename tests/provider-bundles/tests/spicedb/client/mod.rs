@@ -21,13 +21,13 @@ use tempfile::TempDir;
 
 const SCHEMA: &str = include_str!("../../../../../contracts/provider-bundles/authz.zed");
 
-struct World {
+struct Backends {
     server: Server,
     store: Sqlite,
     folder: TempDir,
 }
 
-impl World {
+impl Backends {
     async fn start() -> Option<Self> {
         Some(Self::on(Server::start(&component("COUNTERPART_SPICEDB")?).await).await)
     }
@@ -60,13 +60,13 @@ impl World {
 
 #[tokio::test]
 async fn tls_to_a_server_without_it_names_the_other_scheme() {
-    let Some(world) = World::start().await else { return };
+    let Some(backends) = Backends::start().await else { return };
     let options = Options::new(
-        &world.server.url().replace("http:", "https:"),
-        world.folder.path().join("token"),
+        &backends.server.url().replace("http:", "https:"),
+        backends.folder.path().join("token"),
     );
     let error =
-        SpiceDb::connect(&options.unwrap().timeout(PATIENCE), world.store.clone(), schema())
+        SpiceDb::connect(&options.unwrap().timeout(PATIENCE), backends.store.clone(), schema())
             .await
             .unwrap_err();
     assert!(error.to_string().ends_with("begins with `http://`"), "{error}");

@@ -47,7 +47,8 @@ impl Error {
     /// The message of an error that [`is_behind`](Self::is_behind).
     pub const BEHIND: &'static str = "the database is behind SpiceDB: after a restore or a \
                                       failover, run `counterpart-server relationships take-over \
-                                      --keep-revocations`; give a copy of the database its own SpiceDB";
+                                      --keep-revocations`; give a copy of the database its own \
+                                      SpiceDB";
 
     /// Whether SpiceDB has writes that the database does not know. Only the operator can end that.
     pub fn is_behind(&self) -> bool {

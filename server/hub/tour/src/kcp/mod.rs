@@ -16,7 +16,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-/// The flags of `docs/hub/kcp.md` that need no issuer, so that tests meet the kcp that operators run.
+/// The flags of `docs/hub/kcp.md` that depend on neither the machine nor the issuer. With them,
+/// tests meet the kcp that operators run.
 pub const PUBLIC_FLAGS: [&str; 3] =
     ["--anonymous-auth=false", "--enable-home-workspaces=false", "--profiling=false"];
 

@@ -36,8 +36,11 @@ printf '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredentia
 #[test]
 fn the_documented_kcp_is_that_of_the_tests_and_has_the_prefixes_of_the_hub() {
     let documented = words_of_command("kcp start");
-    let is_of_machine_or_issuer =
-        |flag: &&String| flag.starts_with("--root-directory=") || flag.starts_with("--oidc-");
+    let is_of_machine_or_issuer = |flag: &&String| {
+        ["--root-directory=", "--bind-address=127.0.0.1", "--oidc-"]
+            .iter()
+            .any(|start| flag.starts_with(start))
+    };
     let others: Vec<_> = documented.iter().filter(|flag| !is_of_machine_or_issuer(flag)).collect();
     assert_eq!(others, kcp::PUBLIC_FLAGS);
 

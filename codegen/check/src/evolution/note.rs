@@ -5,7 +5,7 @@ use counterpart_diagnostic::Span;
 use super::graph::{Component, Node, NodeId, Part, Role};
 use super::place::Place;
 use super::topic::Topic;
-use super::words::{Difference, Verb};
+use super::words::{Difference, Verb, Wording};
 use crate::constraints::Relation;
 use crate::verdict::{Segment, Start};
 
@@ -28,6 +28,8 @@ pub(super) struct Sentence {
     /// Set if the text is about a component, which requests and responses may share. It then lacks
     /// the word "request" or "response".
     pub is_in_schema: bool,
+    /// Set if the text is about the operation itself, and lacks a subject: "is now deprecated".
+    pub lacks_subject: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -164,20 +166,17 @@ impl Location {
         next
     }
 
-    pub(super) fn sentence(&self, difference: &str) -> Sentence {
-        let words = self.place.to_string();
-        // "is now required" and "was added" continue the place, everything else follows a colon.
-        let continues = ["is ", "was ", "now has ", "no longer has "]
-            .iter()
-            .any(|verb| difference.starts_with(verb));
-        let joint = match (words.is_empty(), continues) {
-            (true, _) => "",
-            (false, true) => " ",
-            (false, false) => ": ",
+    pub(super) fn sentence(&self, difference: &Wording) -> Sentence {
+        let place = self.place.to_string();
+        let joint = match difference {
+            _ if place.is_empty() => "",
+            Wording::State(_) | Wording::Predicate(_) => " ",
+            Wording::Clause(_) => ": ",
         };
         Sentence {
-            text: format!("{words}{joint}{difference}"),
+            text: format!("{place}{joint}{}", difference.as_str()),
             is_in_schema: self.place.is_in_schema(),
+            lacks_subject: place.is_empty() && matches!(difference, Wording::State(_)),
         }
     }
 }

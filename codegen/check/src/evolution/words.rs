@@ -23,8 +23,25 @@ pub(super) struct Difference {
     pub old: Vec<String>,
     /// The values that were added, or that replace the old ones.
     pub new: Vec<String>,
-    /// "maximum length changed from 60 to 40"
-    pub text: String,
+    pub text: Wording,
+}
+
+/// The words for a difference, by the way in which they follow the name of its place.
+#[derive(Debug, Clone)]
+pub(super) enum Wording {
+    /// "is now required"
+    State(String),
+    /// "was added"
+    Predicate(String),
+    /// "maximum length changed from 60 to 40", which has a subject of its own.
+    Clause(String),
+}
+
+impl Wording {
+    pub(super) fn as_str(&self) -> &str {
+        let (Self::State(text) | Self::Predicate(text) | Self::Clause(text)) = self;
+        text
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -66,9 +83,12 @@ pub(super) fn dependent(old: &Facts, new: &Facts) -> Vec<Difference> {
     let only = |facts: &Facts, others: &Facts, verb: Verb| -> Vec<Difference> {
         let facts = facts.iter().filter(|(topic, _)| !others.contains_key(*topic));
         let facts = facts.filter_map(|(topic, fact)| match fact {
-            Fact::Dependent(value) => {
-                Some(one_sided(topic, verb, &[value], format!("{topic} was {verb}: {value}")))
-            }
+            Fact::Dependent(value) => Some(one_sided(
+                topic,
+                verb,
+                &[value],
+                Wording::Clause(format!("{topic} was {verb}: {value}")),
+            )),
             _ => None,
         });
         let mut facts: Vec<Difference> = facts.collect();
@@ -83,6 +103,7 @@ pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Differe
     let changed = |text: String| {
         let old = owned(&before.texts());
         let new = owned(&after.texts());
+        let text = Wording::Clause(text);
         vec![Difference { topic: topic.clone(), verb: Verb::Changed, old, new, text }]
     };
     match (before, after) {
@@ -120,13 +141,23 @@ fn whole(topic: &Topic, fact: &Fact, verb: Verb) -> Option<Difference> {
     match fact {
         // `int64` equals no format, so "was removed" would mislead where it replaces `int32`.
         Fact::Values(_) if *topic == Topic::Keyword(Keyword::Format) && values == ["int32"] => {
-            Some(one_sided(topic, verb, &values, format!("is {time} limited to int32")))
+            Some(one_sided(
+                topic,
+                verb,
+                &values,
+                Wording::State(format!("is {time} limited to int32")),
+            ))
         }
         Fact::Values(_) | Fact::Spelled(_) => listed(topic, &values, verb),
-        Fact::State => Some(one_sided(topic, verb, &[], format!("is {time} {topic}"))),
-        Fact::Allowed(_) => {
-            Some(one_sided(topic, verb, &values, format!("is {time} limited to {}", list(&values))))
+        Fact::State => {
+            Some(one_sided(topic, verb, &[], Wording::State(format!("is {time} {topic}"))))
         }
+        Fact::Allowed(_) => Some(one_sided(
+            topic,
+            verb,
+            &values,
+            Wording::State(format!("is {time} limited to {}", list(&values))),
+        )),
         Fact::Order(_) | Fact::Dependent(_) => None,
     }
 }
@@ -137,11 +168,11 @@ fn listed(topic: &Topic, values: &[&str], verb: Verb) -> Option<Difference> {
         _ if *topic == Topic::ENUM => (format!("{topic}s"), "were"),
         _ => (topic.to_string(), "were"),
     };
-    (!values.is_empty())
-        .then(|| one_sided(topic, verb, values, format!("{noun} {} {were} {verb}", list(values))))
+    let text = Wording::Clause(format!("{noun} {} {were} {verb}", list(values)));
+    (!values.is_empty()).then(|| one_sided(topic, verb, values, text))
 }
 
-fn one_sided(topic: &Topic, verb: Verb, values: &[&str], text: String) -> Difference {
+fn one_sided(topic: &Topic, verb: Verb, values: &[&str], text: Wording) -> Difference {
     let (old, new) =
         if verb == Verb::Added { (Vec::new(), owned(values)) } else { (owned(values), Vec::new()) };
     Difference { topic: topic.clone(), verb, old, new, text }

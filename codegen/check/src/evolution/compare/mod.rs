@@ -14,7 +14,7 @@ use super::classes::Classes;
 use super::graph::{Graph, NodeId};
 use super::inclusion::Proofs;
 use super::note::{Edit, Flow, Location, Note};
-use super::words;
+use super::words::{self, Wording};
 pub(super) use pairing::Pairing;
 use walk::Walk;
 
@@ -125,7 +125,13 @@ impl<'g> Comparison<'g> {
         at
     }
 
-    fn note(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) -> Note {
+    fn note(
+        &mut self,
+        nodes: [NodeId; 2],
+        location: &Location,
+        edit: Edit,
+        text: &Wording,
+    ) -> Note {
         self.notes += 1;
         Note {
             number: self.notes,

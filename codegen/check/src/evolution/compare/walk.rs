@@ -8,7 +8,7 @@ use super::super::graph::{Component, Node, NodeId, Part, Role};
 use super::super::inclusion::Values;
 use super::super::note::{Edit, Flow, Location};
 use super::super::topic::Topic;
-use super::super::words::{self, Difference, Verb};
+use super::super::words::{self, Difference, Verb, Wording};
 use super::{Comparison, Pairing, Site};
 
 /// Maximum number of steps within a site. References to places other than components can nest
@@ -38,7 +38,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         self.comparison.graph.node(id)
     }
 
-    fn record(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) {
+    fn record(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &Wording) {
         let note = self.comparison.note(nodes, location, edit, text);
         self.site.notes.push(note);
     }
@@ -51,20 +51,13 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
         let [old, new] = nodes.map(|node| self.node(node));
         if old.has(Topic::Fingerprint) || new.has(Topic::Fingerprint) {
-            return self.record(
-                nodes,
-                location,
-                Edit::Unknown,
-                "is not supported, and has changed",
-            );
+            let text = Wording::State("is not supported, and has changed".to_owned());
+            return self.record(nodes, location, Edit::Unknown, &text);
         }
         if location.depth > DEEPEST || !self.comparison.step() {
-            return self.record(
-                nodes,
-                location,
-                Edit::Unknown,
-                "is too deep or too large to compare, and has changed",
-            );
+            let text =
+                Wording::State("is too deep or too large to compare, and has changed".to_owned());
+            return self.record(nodes, location, Edit::Unknown, &text);
         }
         let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
         let location = &self.facts(nodes, &Location { flow, ..location.clone() });
@@ -132,6 +125,7 @@ impl<'c, 'g> Walk<'c, 'g> {
                     "{time} has the code{} {codes}",
                     if problems.len() > 1 { "s" } else { "" }
                 );
+                let text = Wording::Predicate(text);
                 self.record(nodes, &location, Edit::Codes { response, problems, verb }, &text);
             }
         }
@@ -157,7 +151,12 @@ impl<'c, 'g> Walk<'c, 'g> {
             parts.remove(new_part);
             let at = location.step(part, self.node(old), self.node(new));
             let edit = Edit::Part { part: part.clone(), node: new, verb: Verb::Changed };
-            self.record(holders, &at, edit, &format!("was renamed to `{name}`"));
+            self.record(
+                holders,
+                &at,
+                edit,
+                &Wording::Predicate(format!("was renamed to `{name}`")),
+            );
             self.pair(new_part, holders, [old, new], location);
         }
     }
@@ -183,7 +182,8 @@ impl<'c, 'g> Walk<'c, 'g> {
             && pairing.come.is_empty()
             && !are_equal(on_wire)
         {
-            self.record(holders, location, Edit::VariantsMoved, words::VARIANTS_MOVED);
+            let text = Wording::Clause(words::VARIANTS_MOVED.to_owned());
+            self.record(holders, location, Edit::VariantsMoved, &text);
         }
         pairing.by(|node| self.name(node).map(Component::name));
         pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
@@ -231,7 +231,8 @@ impl<'c, 'g> Walk<'c, 'g> {
             || is_applied && holders.into_iter().any(|holder| self.node(holder).has_unevaluated());
         if is_condition {
             if !self.comparison.on_wire.same(nodes[0], nodes[1]) {
-                self.record(nodes, &location, Edit::Condition, "changed");
+                let text = Wording::Clause("changed".to_owned());
+                self.record(nodes, &location, Edit::Condition, &text);
             }
         } else if let Some(text) = self.replaced(old, new) {
             location.flow = location
@@ -242,7 +243,7 @@ impl<'c, 'g> Walk<'c, 'g> {
                 nodes,
                 &Location { origins: outer.origins, ..location },
                 Edit::Replaced,
-                &text,
+                &Wording::Clause(text),
             );
         } else if new.name.is_some() {
             let at = self.comparison.component(nodes);
@@ -281,7 +282,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         if before != after {
             let texts = words::changes(&Topic::TYPE, before?, after?)
                 .into_iter()
-                .map(|difference| difference.text);
+                .map(|difference| difference.text.as_str().to_owned());
             return Some(texts.collect::<Vec<_>>().join(", "));
         }
         let before = old.name.as_ref()?.name();
@@ -292,18 +293,22 @@ impl<'c, 'g> Walk<'c, 'g> {
     }
 
     /// Describes a part that only one of two contracts has.
-    fn whole(&self, part: &Part, node: NodeId, verb: Verb) -> String {
+    fn whole(&self, part: &Part, node: NodeId, verb: Verb) -> Wording {
         let label = || match self.name(node) {
             Some(component) => format!("`{}`", component.name()),
             None => format!("of type {}", self.type_of(node)),
         };
         match part {
-            Part::OneOf | Part::AnyOf(_) => format!("variant {} was {verb}", label()),
-            Part::Schema => format!("schema {} was {verb} as a condition", label()),
-            _ if verb == Verb::Added && self.node(node).has(Topic::Required) => {
-                "was added (required)".to_owned()
+            Part::OneOf | Part::AnyOf(_) => {
+                Wording::Clause(format!("variant {} was {verb}", label()))
             }
-            _ => format!("was {verb}"),
+            Part::Schema => {
+                Wording::Clause(format!("schema {} was {verb} as a condition", label()))
+            }
+            _ if verb == Verb::Added && self.node(node).has(Topic::Required) => {
+                Wording::Predicate("was added (required)".to_owned())
+            }
+            _ => Wording::Predicate(format!("was {verb}")),
         }
     }
 

@@ -172,7 +172,7 @@ impl Findings {
         let subject = match message.way.filter(|_| note.sentence.is_in_schema) {
             Some(Way::Request) if rule.id.starts_with("request-") => "request ",
             Some(Way::Response) if rule.id.starts_with("response-") => "response ",
-            _ if place.is_empty() && note.sentence.text.starts_with("is ") => "operation ",
+            _ if note.sentence.lacks_subject => "operation ",
             _ => "",
         };
         let mut change =
@@ -257,6 +257,8 @@ fn values(note: &Note) -> Option<String> {
         Edit::Fact(fact) | Edit::Remark(fact) => {
             Some([fact.topic.to_string(), fact.old.join("\0"), fact.new.join("\0")].join("\n"))
         }
+        // Released ids are digests of these sentences, so they must not be reworded. The table of
+        // edits in the tests of `diff` has those ids.
         Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. }
         | Edit::Replaced
         | Edit::Codes { .. } => Some(note.sentence.text.clone()),

@@ -132,11 +132,11 @@ fn language(kind: &CodeBlockKind<'_>) -> &'static str {
 
 /// A code span, or the syntax of an absolute link. The text of a link is escaped like any other.
 fn kept_ranges(event: &Event<'_>, range: Range<usize>, source: &str) -> Vec<Range<usize>> {
-    let (link_type, target) = match event {
+    let link_type = match event {
         Event::Code(_) => return vec![range],
         Event::Start(
             Tag::Link { link_type, dest_url, .. } | Tag::Image { link_type, dest_url, .. },
-        ) if has_scheme(dest_url) => (*link_type, dest_url),
+        ) if has_scheme(dest_url) => *link_type,
         _ => return Vec::new(),
     };
     if link_type == LinkType::Autolink {
@@ -144,14 +144,13 @@ fn kept_ranges(event: &Event<'_>, range: Range<usize>, source: &str) -> Vec<Rang
     }
 
     let written = source.get(range.clone()).unwrap_or_default();
-    let end = format!("]({target})");
-    match written.strip_suffix(&end).and_then(|start| start.split_once('[')) {
-        // A URL in the text would become a link within a link.
-        Some((mark, text)) if !text.contains(['[', ']']) && !text.contains("http") => {
-            vec![range.start..range.start + mark.len() + 1, range.end - end.len()..range.end]
-        }
-        _ => Vec::new(),
+    let Some((start, target)) = written.split_once("](") else { return Vec::new() };
+    let Some((mark, text)) = start.split_once('[') else { return Vec::new() };
+    // A URL in the text would become a link within a link, and a title could hold a tag.
+    if text.contains(['[', ']']) || text.contains("http") || target.contains([' ', '\n', '<']) {
+        return Vec::new();
     }
+    vec![range.start..range.start + mark.len() + 1, range.start + start.len()..range.end]
 }
 
 fn escape_except(source: &str, mut kept: Vec<Range<usize>>) -> String {
@@ -182,7 +181,10 @@ fn push_paragraph(rows: &[&str], markers: &str, lines: &mut Vec<Line>) {
 
     // Markdown allows any indentation here, but clippy wants that of the first line.
     for row in further {
-        let words = row.trim_start_matches(|c| c == ' ' || margin.contains(c));
+        let mut words = row.trim_start();
+        for _ in margin.matches('>') {
+            words = words.strip_prefix('>').unwrap_or(words).trim_start();
+        }
         let is_indented = row.len() - words.len() > margin.len();
         match lines.last_mut() {
             Some(Line::Prose { text, .. })

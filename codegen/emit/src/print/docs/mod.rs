@@ -159,6 +159,12 @@ mod tests {
     fn further_lines_stay_in_their_item_or_quotation() {
         assert_eq!(check("> a\nb"), "> a\n> b");
         assert_eq!(check("1. a\nb"), "1. a\n   b");
+        assert_eq!(check("> a\n>     >= 5"), "> a >= 5");
+    }
+
+    #[test]
+    fn a_link_keeps_the_spelling_of_its_target() {
+        assert_eq!(check("[a](https://x?a=1&amp;b=2)"), "[a](https://x?a=1&amp;b=2)");
     }
 
     #[test]

@@ -129,7 +129,7 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg,
         Some(value) => {
             // A program that takes a list splits the string itself.
             let hint = if value.is_array() {
-                ", in which the items of a list are separated by commas"
+                " (if the setting takes several items, they are separated by commas)"
             } else {
                 ""
             };

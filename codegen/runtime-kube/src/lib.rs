@@ -11,19 +11,20 @@
 //!   read with them.
 //! - **A patch has only the changes.** [`merge_patch`] is the difference of two objects.
 //!
-//! ```
-//! use counterpart_kube::{k8s, kind};
-//! use serde_json::json;
+//! Here `Greeting` is a generated kind, whose `text` has at most five characters:
 //!
-//! kind! {
-//!     pub struct Greeting {
-//!         pub metadata: k8s::ObjectMeta = required "metadata",
-//!         pub text: Option<String> = optional "text",
-//!     }
-//!     names: "example.com" "v1" "Greeting" "greetings" ClusterResourceScope,
-//!     definition: "kind: CustomResourceDefinition",
-//!     schema: r#"{"properties":{"text":{"maxLength":5}}}"#,
-//! }
+//! ```
+//! # use counterpart_kube::{k8s, kind};
+//! # kind! {
+//! #     pub struct Greeting {
+//! #         pub metadata: k8s::ObjectMeta = required "metadata",
+//! #         pub text: Option<String> = optional "text",
+//! #     }
+//! #     names: "example.com" "v1" "Greeting" "greetings" ClusterResourceScope,
+//! #     definition: "kind: CustomResourceDefinition",
+//! #     schema: r#"{"properties":{"text":{"maxLength":5}}}"#,
+//! # }
+//! use serde_json::json;
 //!
 //! let json = json!({ "apiVersion": "example.com/v1", "kind": "Greeting", "text": "Good morning", "new": 1 });
 //! let mut greeting: Greeting = serde_json::from_value(json.clone())?;

@@ -104,7 +104,7 @@
 
 #![warn(missing_docs)]
 
-// Each part imports only from those before it, which `cargo xtask tidy` checks:
+// Each part imports only from the lower ones, which `cargo xtask tidy` checks. From low to high:
 // clock, json, types, message, propagation, server, client, webhooks, private, legacy.
 #[cfg(feature = "client")]
 pub mod client;

@@ -50,6 +50,14 @@ fn check_file(file: &Path, text: &str) -> Vec<String> {
         Err(error) => return vec![format!("{error}")],
     };
 
+    // Enough `super`s reach the root of the crate too, and no `crate::` would show it.
+    let depth =
+        name.trim_end_matches("mod.rs").split(['/', '\\']).filter(|it| !it.is_empty()).count();
+    let to_root = "super::".repeat(depth);
+    if text.lines().any(|line| line.starts_with(&format!("use {to_root}"))) {
+        return vec![format!("`{to_root}` leaves `{part}`; write `crate::`")];
+    }
+
     // A name at the root, such as `crate::Json`, would hide which part it comes from.
     let is_allowed = |name: &str| PARTS[..=level].contains(&name);
     first_segments(tokens)
@@ -108,6 +116,9 @@ mod tests {
             ("message/a.rs", "fn f() { crate::server::serve(); }", 1),
             ("message/a.rs", "use crate::Json; use crate::{json, server};", 2),
             ("propagation.rs", "use crate::client::Client;", 1),
+            ("message/a.rs", "use super::Draft;", 0),
+            ("message/a.rs", "use super::super::server;", 1),
+            ("message/mod.rs", "use super::server;", 1),
             ("helpers.rs", "", 1),
         ];
         for (file, text, count) in cases {

@@ -17,7 +17,7 @@
 //   tolerant client. A failure is an `error.rs`, and `verdict.rs` says what it means for the
 //   caller.
 //
-// `paging/` and `wait.rs` make several such calls.
+// `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
 
 mod call_future;
 mod closest;
@@ -80,11 +80,14 @@ pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
 pub use verdict::Verdict;
-pub use wait::{Polling, WaitFuture, WaitOutcome};
+pub use wait::{WaitFuture, WaitOutcome};
 
 // Only generated code uses these.
 #[doc(hidden)]
-pub use paging::{PageInput, Paging};
+pub use {
+    paging::{PageInput, Paging},
+    wait::Polling,
+};
 
 #[doc(hidden)]
 pub use crate::legacy::client::*;

@@ -9,13 +9,13 @@
 //
 // - `serving/` is `serve`: connections, their timeouts, and the shutdown. `budget.rs` bounds their
 //   memory. Any other server can call the service as well, directly or through `router.rs`.
-// - `service.rs` is the tower service. `route.rs` finds the operation among the tables of generated
-//   code, whose types are in `surface.rs` and `policy.rs`.
+// - `service.rs` is the tower service, with the limits of `options.rs`. `route.rs` finds the
+//   operation among the tables of generated code, whose types are in `surface.rs` and `policy.rs`.
 // - `pipeline.rs` runs the checks of `phase_groups.rs`: credentials (`security.rs`), permissions
 //   (`authorization.rs`), `Accept` (`accept.rs`), and the body (`receive.rs`, `upload.rs`,
 //   `content_check.rs`).
 // - A failed check is a `rejection.rs`. `error_response.rs` gives it the form of the contract, with
-//   the texts of `response_text.rs`.
+//   the texts of `response_text.rs`. `challenge.rs` adds `WWW-Authenticate` to a 401 that has none.
 // - `exchange.rs` decodes the request, and calls the generated `handler.rs` with a `call.rs`.
 // - `completion.rs` filters rows, seals cursors and writes audit entries. `response_check.rs`
 //   compares the result with the contract, and `response.rs` turns it into HTTP.

@@ -30,6 +30,7 @@ use std::collections::BTreeMap;
 /// A type that [`decode`] can read from JSON. All generated types are.
 pub trait Decode: Sized {
     /// Decodes the value; `None` if a violation was recorded.
+    #[doc(hidden)]
     fn decode(value: Value<'_>) -> Option<Self>;
 }
 

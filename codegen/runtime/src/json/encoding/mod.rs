@@ -10,6 +10,7 @@ use std::fmt;
 /// A type that [`encode`] can write as JSON. All generated types are.
 pub trait Encode {
     /// Writes the value without white space.
+    #[doc(hidden)]
     fn encode(&self, w: &mut Writer);
 }
 

@@ -11,8 +11,9 @@
 //! 5. `response_body.rs` hands the body to hyper. `unsent.rs` follows its frames until they are
 //!    written, and counts them against the memory of `../budget.rs`.
 //!
-//! Only the third step knows contracts. `limits.rs` has all settings, and `open_files.rs` and
-//! `signals.rs` talk to the operating system. `rerun.rs` and `ticker.rs` only save CPU time.
+//! Only `site.rs` and `refusal.rs` call a service. `limits.rs` has the settings, and
+//! `open_files.rs` and `signals.rs` talk to the operating system. `rerun.rs` and `ticker.rs` only
+//! save CPU time.
 //!
 //! # How a stalled connection ends
 //!
@@ -22,16 +23,21 @@
 //! | the caller | limit | noticed in | result |
 //! |---|---|---|---|
 //! | sends no complete header section | `header_timeout`, later `idle_timeout` | watchdog | close |
-//! | pauses in the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
+//! | is slow to send the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
 //! | does not read, so the socket is full | `send_timeout` | `socket.rs` | close |
 //! | does not read one stream of HTTP/2 | `send_timeout` | watchdog, `unsent.rs` | reset |
 //! | has vanished, with HTTP/2 | a ping each minute | hyper | close |
+//!
+//! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads.
+//! Two fixed times apply under overload: a connection beyond the limit has 2 s for its header
+//! section, and a response beyond the budget may stall for only 5 s.
 //!
 //! For example, a caller requests 20 MB and reads nothing. The response becomes one `UnsentFrame`,
 //! which holds 20 MB of the budget. hyper writes until the socket is full, and from then on the
 //! count of written bytes stays the same. After `send_timeout`, either the write fails or the
 //! watchdog finds the frame stalled. With HTTP/1, both drop the connection, which frees the frame.
-//! With HTTP/2 and a socket that still takes bytes, only the stream of that response is reset.
+//! With HTTP/2 and a socket that still takes bytes, only the stream of that response is reset. That
+//! is too late once hyper has the last frame, and the connection is dropped then too.
 
 mod acceptor;
 mod connection;

@@ -9,7 +9,8 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::Interface;
-use counterpart_model::{Contract, Difference};
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
 use counterpart_openapi::{Lowered, Options, Settings};
 use counterpart_proto::openapi::{Forms, MARKER};
 
@@ -83,8 +84,8 @@ impl LoadedDocument {
     /// # Errors
     ///
     /// The errors as text, if they leave no model.
-    pub fn open(input: &DocumentInput, files: &dyn Files) -> Result<Self, String> {
-        let DocumentInput { path, includes, overlays } = input;
+    pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
+        let DocumentInput { path, includes, overlays } = &input.into();
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
@@ -179,7 +180,6 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     // The clients of progenitor have its shapes and names, whichever interface is set.
     let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
     options.differences = interface.differences().collect();
-    options.has_webhooks = interface.has(Difference::Webhooks);
     options
 }
 
@@ -187,7 +187,7 @@ fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diag
     let build = Build::new("api").interface(Interface::V2);
     let mut options = lowering_options(&build);
     // Webhooks are neither served nor called, so their faults must not be reported.
-    options.has_webhooks = false;
+    options.differences.remove(&Difference::Webhooks);
     options.differences.extend(WITHOUT_CODE);
     counterpart_openapi::lower_with_options(
         resolver,

@@ -118,7 +118,7 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
-        Self::open(&DocumentInput::new(path).includes(includes).overlays(overlays), files)
+        Self::open(DocumentInput::new(path).includes(includes).overlays(overlays), files)
     }
 }
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 
 use crate::build::Build;
 use crate::language::Language;

@@ -1,7 +1,8 @@
 //! SDKs: crates with a client that can be published.
 
 use counterpart_emit::{Interface, Layout, Membership, Sides};
-use counterpart_model::{Contract, Difference};
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
 
 use crate::build::Build;
 use crate::language::Language;
@@ -58,6 +59,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     } else if build.sides != Sides::Client {
         "generates a client and no server; remove `--only`".to_owned()
     } else if !build.interface.has(Difference::OpenUnions) {
+        // Without them, a new variant in the API would break each published version of the SDK.
         "needs the interface `v3`; set `interface = \"v3\"`, or remove `--interface`".to_owned()
     } else {
         return Ok(());

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_emit::{File, Interface, Layout, Manifest, Options, Package, header};
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 
 use crate::definition::{Definition, KindVersion};
 use crate::{KubernetesVersion, Model, v1, v2};

@@ -1,8 +1,9 @@
 //! Generates Rust types for kube-rs from Kubernetes CustomResourceDefinitions.
 //!
-//! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and [`emit`] returns
-//! code with a struct for each served version of each kind. The definitions are a part of the
-//! output, so that a program can install them. [`judge`] compares two versions of a model.
+//! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and
+//! [`emit_for_version`] returns code with a struct for each served version of each kind. The
+//! definitions are a part of the output, so that a program can install them. [`judge`] compares two
+//! versions of a model.
 //!
 //! ```
 //! use counterpart_crd::{Settings, definitions_at, emit_for_version, load};

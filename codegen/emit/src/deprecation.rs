@@ -4,7 +4,8 @@
 //! fields in crates without a server. Types are not marked, since the operations and fields that
 //! use them decide.
 
-use counterpart_model::{Contract, Difference, Operation, Shape};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Operation, Shape};
 
 use crate::interface::Interface;
 use crate::print::Sheet;

@@ -1,6 +1,6 @@
 //! The interfaces, and the one table of their differences.
 
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 
 /// The shapes and names of generated code. Programs that are written for an interface keep
 /// compiling with it.
@@ -79,8 +79,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
 ];
 
 impl Interface {
-    /// All that distinguishes this interface from the first one.
-    #[doc(hidden)]
+    /// All that distinguishes this interface from the first one, for the stages of the generator.
     pub fn differences(self) -> impl Iterator<Item = Difference> {
         ADDITIONS
             .iter()

@@ -5,9 +5,10 @@
 //! the contract specifies for these faults.
 
 use counterpart_diagnostic::Diagnostics;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Contract, Difference, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer,
-    Presence, Problem, Shape, Status, Type, TypeId, ViolationForm,
+    Contract, ErrorKind, Fault, FaultSource, Member, OneWay, Operation, PreparedAnswer, Presence,
+    Problem, Shape, Status, Type, TypeId, ViolationForm,
 };
 
 use crate::operations::problem::{detail_member, fields_of};

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::evolution::{Versioned, evolution};
-use counterpart_model::{Difference, OwnType, Version};
+use counterpart_model::interface::Difference;
+use counterpart_model::{OwnType, Version};
 
 use crate::interface::Interface;
 
@@ -118,7 +119,7 @@ pub struct Settings {
     pub shared: SharedTypes,
 }
 
-/// Options of [`emit`](crate::emit).
+/// Options of [`emit_with_settings`](crate::emit_with_settings).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Options {
     pub layout: Layout,

@@ -6,7 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Difference, Operation, SchemeId, Webhooks};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
 use crate::client::print_configuration_methods;
 use crate::layout::Modules;

@@ -40,7 +40,7 @@ pub(crate) struct BrokenReference {
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
     pub(crate) fn load(input: &DocumentInput, files: &dyn Files) -> Result<Self, String> {
-        Self::new(LoadedDocument::open(input, files)?)
+        Self::new(LoadedDocument::open(input.clone(), files)?)
     }
 
     pub(crate) fn new(loaded: LoadedDocument) -> Result<Self, String> {

@@ -34,9 +34,9 @@ mod aliases;
 mod assertion;
 mod contract;
 mod definition;
-mod difference;
 mod fault;
 mod forms;
+pub mod interface;
 mod literal;
 mod name;
 mod operation;
@@ -68,7 +68,6 @@ pub use definition::{
     Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence,
     Selector, Shape, TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
-pub use difference::Difference;
 pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, ViolationForm};
 pub use literal::Literal;
 pub use name::{Docs, Name, Origin};

@@ -2,7 +2,7 @@
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 
 use crate::{Lowered, Options, Settings, lower_with_options};
 
@@ -29,6 +29,9 @@ pub(crate) fn with_differences(options: &Options) -> Options {
     let mut options = options.clone();
     if options.knows_frameworks {
         options.differences.insert(Difference::FrameworkConventions);
+    }
+    if options.has_webhooks {
+        options.differences.insert(Difference::Webhooks);
     }
     if options.is_v3 {
         options.differences.extend(V3);

@@ -10,7 +10,8 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{File, Layout, Options, Sides};
-use counterpart_model::{Contract, Difference, Method, Remainder};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::PageReport;
 
 use crate::build::Build;
@@ -218,7 +219,7 @@ fn lower(
     options.schema_files = shared_types::schema_files(build, &workspace);
     if subject == Subject::Compared {
         // Webhooks matter to callers even if the interface has no code for them.
-        options.has_webhooks = true;
+        options.differences.insert(Difference::Webhooks);
         options.differences.extend(crate::document::WITHOUT_CODE);
     }
     // Servers have no pagers, so nothing is suggested for them.

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_definition, in_media, in_type};
 use counterpart_model::{
-    Additional, Assertion, Contract, Definition, Difference, Direction, Member, OneWay, Presence,
-    Shape, TypeId, Types,
+    Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape,
+    TypeId, Types,
 };
 
 use crate::interface::Interface;

@@ -22,7 +22,8 @@ mod tests;
 pub(crate) use discriminators::{Discriminator, discriminator_of};
 pub(crate) use listed_strings::lists_strings;
 
-use counterpart_model::{Contract, Difference};
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
 
 use crate::interface::Interface;
 

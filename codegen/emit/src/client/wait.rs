@@ -1,7 +1,8 @@
 //! Methods for operations whose work continues after the response: they poll until it has ended.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Content, Difference, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
+    Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
 };
 
 use crate::print::Sheet;

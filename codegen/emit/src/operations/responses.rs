@@ -1,6 +1,7 @@
 //! Responses.
 
-use counterpart_model::{Difference, Docs, HeaderField, Media, Operation, Response, Status};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Docs, HeaderField, Media, Operation, Response, Status};
 
 use super::{content, parameter, traits};
 use crate::print::declaration::{Declaration, Entry};

@@ -1,6 +1,7 @@
 //! The usual traits of requests, responses and errors.
 
-use counterpart_model::{Content, Difference, Media, Part};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Content, Media, Part};
 
 use crate::scope::Scope;
 

@@ -12,10 +12,9 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_model::interface::Difference;
 use counterpart_model::references::in_definition;
-use counterpart_model::{
-    Contract, Definition, Difference, Direction, Import, OneWay, Presence, Shape, TypeId,
-};
+use counterpart_model::{Contract, Definition, Direction, Import, OneWay, Presence, Shape, TypeId};
 
 use crate::interface::Interface;
 use crate::options::{Enums, File, Settings};

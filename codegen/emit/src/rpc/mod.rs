@@ -46,7 +46,7 @@ pub use settings::{malformed_settings, unfitting_settings};
 #[doc(hidden)]
 pub use crate::legacy::emit_rpc as emit;
 
-/// The input of [`emit`].
+/// The input of [`emit_with_interface`].
 #[derive(Debug, Clone, Copy)]
 pub struct Input<'a> {
     pub contract: &'a Contract,

@@ -1,6 +1,6 @@
 //! The root module, which declares the others.
 
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Service;
 
 use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};

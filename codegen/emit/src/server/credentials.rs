@@ -1,7 +1,8 @@
 //! Authentication: the credentials of the contract's security schemes, and the trait that checks
 //! them.
 
-use counterpart_model::{Contract, Difference, Scheme, SchemeKind};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Scheme, SchemeKind};
 
 use super::own_name;
 use crate::legacy;

@@ -1,6 +1,7 @@
 //! The router: a struct with everything that serves the contract.
 
-use counterpart_model::{Contract, Difference, Service};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Service};
 
 use super::dispatch::{self, Targets, has_audit_context};
 use super::{Needs, credentials, own_name, service};

@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::{Contract, Definition, Difference, Shape, Type, Types};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Definition, Shape, Type, Types};
 
 use super::Serde;
 use crate::own::Own;

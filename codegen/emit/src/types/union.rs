@@ -1,7 +1,8 @@
 //! Unions, with or without a discriminator.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Definition, Difference, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
+    Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
 };
 
 use super::{assertion, definition_docs};

@@ -30,8 +30,9 @@ use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Contract, Difference, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
+    Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references,
 };
 use operation::{Draft, Site};
 use paging::{PageOptions, PageReport};
@@ -67,9 +68,6 @@ pub struct Options {
     pub differences: std::collections::BTreeSet<Difference>,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
-    /// True if webhooks and callbacks are lowered, which adds types and can change others.
-    /// Otherwise they are reported.
-    pub has_webhooks: bool,
     /// The rules that give operations a pager.
     pub pages: PageOptions,
     /// True if only the schemas of the root document are lowered. It need not be an OpenAPI
@@ -78,7 +76,9 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
-    // `legacy.rs` translates these three into differences.
+    // `legacy.rs` translates these flags into differences.
+    #[doc(hidden)]
+    pub has_webhooks: bool,
     #[doc(hidden)]
     pub knows_frameworks: bool,
     #[doc(hidden)]
@@ -147,7 +147,7 @@ fn lower_document<'w>(
         return (Some(lowered), diagnostics);
     }
     document::root(&mut lowering);
-    if lowering.options.selection.is_empty() && !lowering.options.has_webhooks {
+    if lowering.options.selection.is_empty() && !lowering.options.has(Difference::Webhooks) {
         document::webhooks(&mut lowering);
     }
     lowering.notation = x_counterpart::read(&mut lowering);
@@ -188,7 +188,7 @@ struct Sites<'a> {
 /// Finds and names all operations. Their names do not depend on the selection.
 fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     let sites = operation::sites(lowering);
-    let webhooks = if lowering.options.has_webhooks {
+    let webhooks = if lowering.options.has(Difference::Webhooks) {
         operation::webhooks(lowering, &sites)
     } else {
         Vec::new()

@@ -1,6 +1,6 @@
 //! The traits of a service, and the routes that call them.
 
-use counterpart_model::Difference;
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};

@@ -17,7 +17,8 @@ use super::super::schema::{Hint, literal};
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Difference, Direction, Text, Type, UnionVariant};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Direction, Text, Type, UnionVariant};
 use std::collections::HashSet;
 
 /// The fields of an event.

@@ -8,7 +8,8 @@ use super::super::schema::Hint;
 use super::{events, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::{Member, Node};
-use counterpart_model::{Content, Difference, Direction, Media, Text, Type};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Content, Direction, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
 

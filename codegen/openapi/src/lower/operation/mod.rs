@@ -16,6 +16,7 @@ use super::x_counterpart::{self, OperationNotation};
 use super::{body, parameter, security};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{Operation, Policy, ServiceId};
 
 const OPERATION: &[&str] = &[
@@ -124,7 +125,7 @@ fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Operatio
 fn callbacks<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
     let help = match site.webhook {
         Some(_) => "only operations under `paths` can have callbacks; describe it under `webhooks`",
-        None if lowering.options.has_webhooks => return,
+        None if lowering.options.has(Difference::Webhooks) => return,
         None => WEBHOOKS_HELP,
     };
     for (name, callback) in lowering.map(site.operation, "callbacks") {

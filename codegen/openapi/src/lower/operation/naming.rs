@@ -6,7 +6,8 @@ use super::super::names::{Claim, Scope, pascal};
 use super::site::Found;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Difference, Method, OperationNames};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Method, OperationNames};
 use std::collections::BTreeMap;
 
 /// The names of all operations, in the same order.

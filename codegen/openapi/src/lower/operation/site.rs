@@ -10,7 +10,8 @@ use super::webhook::Webhook;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
-use counterpart_model::{Difference, Method, OperationNames, Origin, PathTemplate, Served, Server};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Server};
 
 /// An operation of the document, with its names.
 #[derive(Debug, Clone)]

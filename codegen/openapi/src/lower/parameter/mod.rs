@@ -14,9 +14,9 @@ use super::path;
 use super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Difference, Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence,
-    Text, Type,
+    Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text, Type,
 };
 
 const PARAMETER: &[&str] = &[

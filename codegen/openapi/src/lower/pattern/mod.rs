@@ -20,7 +20,8 @@ pub(super) use failure::Failure;
 
 use super::Options;
 use counterpart_formats::MAX_PATTERN_BYTES;
-use counterpart_model::{Assertion, Difference, Pattern};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Assertion, Pattern};
 use guards::{Guard, Piece, Split};
 use regex::{Regex, RegexBuilder};
 use std::collections::HashMap;

@@ -8,8 +8,9 @@ use super::{Hint, SchemaReader, Schemas, docs, origin};
 use crate::lower::names::{Claim, Scope};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Additional, Difference, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
+    Additional, Docs, Literal, Member, Name, Object, OneWay, Pin, Presence, Type,
 };
 use std::collections::HashSet;
 

@@ -91,9 +91,10 @@ use budget::{Budget, MOST};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Assertion, Definition, Difference, Direction, Docs, Literal, Object, Origin, Presence, Shape,
-    Type, TypeId, Types,
+    Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
+    Types,
 };
 use facts::All;
 use naming::TypeNames;

@@ -3,7 +3,8 @@
 use super::SchemaReader;
 use super::facts::{Facts, Union};
 use super::type_set::TypeSet;
-use counterpart_model::{Difference, Literal, UnionRule};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Literal, UnionRule};
 
 impl<'a> SchemaReader<'a> {
     /// Returns `true` if the type needs an `Option` for `null`. Schemas that accept any JSON value

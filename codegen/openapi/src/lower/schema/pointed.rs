@@ -7,7 +7,8 @@ use super::keywords::{Keyword, extension};
 use super::literal::{key, literal};
 use super::type_set::TypeSet;
 use counterpart_document::load::{Kind, Node, Version};
-use counterpart_model::{Difference, Literal};
+use counterpart_model::Literal;
+use counterpart_model::interface::Difference;
 use std::collections::HashSet;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -9,7 +9,8 @@ use crate::lower::pattern::Patterns;
 use crate::lower::schema_file::listed_schemas;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Difference, OwnType};
+use counterpart_model::OwnType;
+use counterpart_model::interface::Difference;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 

@@ -7,9 +7,9 @@ use super::type_set::TypeSet;
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Assertion, Difference, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant,
-    UntaggedUnion,
+    Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion,
 };
 
 /// Maximum depth of inline schemas.

@@ -7,7 +7,8 @@ use super::literal::{key, literal};
 use super::type_set::TypeSet;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::{Kind, Node};
-use counterpart_model::{Difference, Literal};
+use counterpart_model::Literal;
+use counterpart_model::interface::Difference;
 use std::collections::HashMap;
 
 impl<'a> SchemaReader<'a> {

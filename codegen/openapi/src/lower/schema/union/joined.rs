@@ -10,9 +10,9 @@ use super::super::type_set::TypeSet;
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Assertion, Difference, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type,
-    UnionRule,
+    Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule,
 };
 use std::collections::{HashMap, HashSet};
 

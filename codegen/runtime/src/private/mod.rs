@@ -32,7 +32,9 @@ pub mod names {
     }
     pub use super::functions::*;
     pub use crate::json::Tape;
-    pub use crate::json::decoding::union::{OpenUnion, ReadVariant, SchemaId, UnionRule, Variants};
+    pub use crate::json::decoding::union::{
+        OpenUnion, ReadOnAnyTape, ReadVariant, SchemaId, UnionRule, Variants,
+    };
     pub use crate::types::named_event::{EventKind, NamedEvent, decode_event, encode_event};
 }
 

@@ -8,6 +8,7 @@ mod hostile;
 mod http;
 mod limits;
 mod missing_tags;
+mod open_tags;
 mod open_unions;
 mod overlapping;
 mod round_trips;

@@ -60,7 +60,7 @@ impl Value<'_> {
         match position(names, values, &text) {
             Some(index) => Some(Name::Listed { index }),
             None if self.accepts_unlisted() => Some(Name::Other(text.into())),
-            None => self.constraint(&error_text::enumeration(names.iter().copied())),
+            None => self.refuse_unlisted(names),
         }
     }
 
@@ -113,6 +113,10 @@ impl Value<'_> {
         if let Some(value) = found {
             return Some(*value);
         }
+        let content = |text: &&str| {
+            crate::json::decode(text.as_bytes()).unwrap_or_else(|_| (*text).to_owned())
+        };
+        self.record_list(&mut texts.iter().map(content));
         self.constraint(&error_text::enumeration(texts.iter().copied()))
     }
 
@@ -130,6 +134,13 @@ impl Value<'_> {
         if self.tape.mode.get() == Mode::Trial && self.accepts_unlisted() {
             return values.first().copied();
         }
+        self.refuse_unlisted(names)
+    }
+
+    /// Records that the value is none of these.
+    #[cold]
+    pub(crate) fn refuse_unlisted<T>(self, names: &[&str]) -> Option<T> {
+        self.record_list(&mut names.iter().map(|name| (*name).to_owned()));
         self.constraint(&error_text::enumeration(names.iter().copied()))
     }
 

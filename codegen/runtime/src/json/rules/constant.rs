@@ -61,6 +61,22 @@ impl Pin {
             || self.check(value)
     }
 
+    /// Like [`holds`](Self::holds), for a property that can tell the variants of a union apart.
+    #[inline]
+    pub(crate) fn holds_as_tag(self, value: Value<'_>) -> bool {
+        let holds = self.holds(value);
+        if !holds {
+            self.record(value);
+        }
+        holds
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn record(self, value: Value<'_>) {
+        value.record_list(&mut std::iter::once_with(|| self.to_string()));
+    }
+
     fn check(self, value: Value<'_>) -> bool {
         let holds = match (self, value.kind()) {
             (Self::Text(text), Kind::String) => value.tape.key_is(value.node, text),

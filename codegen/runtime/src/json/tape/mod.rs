@@ -11,7 +11,7 @@ pub(crate) use index::{Child, FEW, Index, NameFilter};
 use crate::json::decoding::enumeration::Listing;
 use crate::json::decoding::limits::Budget;
 use crate::json::decoding::notes::Notes;
-use crate::json::decoding::union::{Memory, Probes, Tracker, Visits};
+use crate::json::decoding::union::{Memory, Probes, Survey, Tracker, Visits};
 use crate::json::error_text::json as error_text;
 use crate::json::scan::{same_bytes, significant, unescape, utf8};
 use crate::json::{Mode, SyntaxError};
@@ -67,6 +67,7 @@ pub struct Tape<'a> {
     pub(crate) memory: Memory,
     pub(crate) tracker: Tracker,
     pub(crate) probes: Probes,
+    pub(crate) survey: Survey,
     /// The discriminator that a union has read before it decodes a variant: the node of the object,
     /// and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
@@ -110,6 +111,7 @@ impl<'a> Scanned<'a> {
             memory: Memory::default(),
             tracker: Tracker::default(),
             probes: Probes::default(),
+            survey: Survey::default(),
             set_aside: Cell::new(None),
             tried: Cell::new(None),
             mode: Cell::new(mode),

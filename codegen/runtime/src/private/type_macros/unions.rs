@@ -176,7 +176,7 @@ macro_rules! untagged_union {
                 static __ANCHOR: u8 = 0;
                 let schema = $crate::__private::SchemaId::of(&__ANCHOR);
                 let rule = $crate::__union_rule!($how $(Self::$several)?);
-                let variants: &[$crate::__private::ReadVariant<'_, Self>] =
+                let variants: &[$crate::__private::ReadOnAnyTape<Self>] =
                     &[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*];
                 let read = $crate::__read_union!(value schema rule variants [$($selector)?] $(Self::$other)?);
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
@@ -213,12 +213,14 @@ macro_rules! __union_rule {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __read_union {
-    ($value:ident $schema:ident $rule:ident $variants:ident []) => {
-        $value.untagged($schema, $rule, $variants)
-    };
-    ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr]) => {
-        $value.selected_or($selector, $variants, || $value.untagged($schema, $rule, $variants))
-    };
+    ($value:ident $schema:ident $rule:ident $variants:ident []) => {{
+        let variants: &[$crate::__private::ReadVariant<'_, _>] = $variants;
+        $value.untagged($schema, $rule, variants)
+    }};
+    ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr]) => {{
+        let variants: &[$crate::__private::ReadVariant<'_, _>] = $variants;
+        $value.selected_or($selector, variants, || $value.untagged($schema, $rule, variants))
+    }};
     ($value:ident $schema:ident $rule:ident $variants:ident [] $other:expr) => {
         $value.open_union(
             $schema,

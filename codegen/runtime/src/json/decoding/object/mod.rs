@@ -221,7 +221,7 @@ impl<'t> Members<'t> {
 
     /// Checks a constant property. Returns `false` if decoding can stop.
     pub fn pinned(&mut self, name: &'static str, pin: impl Into<Pin>) -> bool {
-        let pinned = self.require(name).is_some_and(|value| pin.into().holds(value));
+        let pinned = self.require(name).is_some_and(|value| pin.into().holds_as_tag(value));
         pinned || !self.object.tape.notes.is_quiet()
     }
 

@@ -5,6 +5,7 @@ use super::probe::Probe;
 use super::slots::{Outline, Rule, Union};
 use crate::json::decoding::enumeration::Listing;
 use crate::json::{Mode, Value};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The variants that hold a value, with all that is needed to decode it again without another
@@ -49,6 +50,11 @@ impl Choice {
     pub(super) fn has_several(&self) -> bool {
         self.further.is_some()
     }
+
+    fn variants(&self) -> impl Iterator<Item = usize> {
+        let further = self.further.as_deref().unwrap_or_default();
+        std::iter::once(&self.first).chain(further).map(|found| found.variant)
+    }
 }
 
 /// One pass over the variants of a union.
@@ -58,6 +64,8 @@ struct Search<'u, 't> {
     outline: Outline,
     /// True if the variants are only searched again to check the first result, which has to stay.
     is_second_look: bool,
+    /// The variants that a tag rules out.
+    excluded: Option<&'u BTreeSet<usize>>,
 }
 
 impl Search<'_, '_> {
@@ -72,8 +80,12 @@ impl<'t> Value<'t> {
     /// Returns the choice, and makes its first variant the result of the union.
     #[inline]
     pub(super) fn choose(self, union: &dyn Union<'t>) -> Result<Choice, Mismatch> {
-        let chosen =
-            self.search(&Search { union, outline: union.outline(), is_second_look: false })?;
+        let outline = union.outline();
+        let search = Search { union, outline, is_second_look: false, excluded: None };
+        let mut chosen = self.search(&search)?;
+        if outline.is_open && self.may_have_other_tag(&chosen, union) {
+            chosen = self.search_by_tags(chosen, &search)?;
+        }
         if self.tape.probes.has_met_limit.get()
             && let Some(variant) = self.variant_beyond_limit(&chosen, union)
         {
@@ -96,6 +108,26 @@ impl<'t> Value<'t> {
             .ok_or(Mismatch::NoVariant)
     }
 
+    /// Returns true if the choice needed unlisted values, or has dropped all properties.
+    fn may_have_other_tag(self, chosen: &Choice, union: &dyn Union<'t>) -> bool {
+        if chosen.mode == Mode::Strict || self.byte() != b'{' {
+            return false;
+        }
+        let Match { variant, undeclared, .. } = chosen.first;
+        let declares_nothing = undeclared > 0 && undeclared as usize >= self.nodes() - 1;
+        !chosen.is_listed || declares_nothing && self.is_dropped_by(union, variant)
+    }
+
+    /// Chooses again, if the tags of the value rule out a chosen variant.
+    #[cold]
+    fn search_by_tags(self, chosen: Choice, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let excluded = self.variants_with_other_tags(search.union);
+        if chosen.variants().all(|variant| !excluded.contains(&variant)) {
+            return Ok(chosen);
+        }
+        self.search(&Search { excluded: Some(&excluded), ..*search })
+    }
+
     /// A variant that would keep more of the value than the chosen ones, if the decoder had no
     /// limits.
     #[cold]
@@ -109,15 +141,12 @@ impl<'t> Value<'t> {
         if outline.rule == Rule::OneOf {
             outline.rule = Rule::AnyOf;
         }
-        let search = Search { union, outline, is_second_look: true };
+        let search = Search { union, outline, is_second_look: true, excluded: None };
         let unlimited = self.probe(Probe::WithoutLimits, || self.search(&search)).ok()?;
         if unlimited.first.undeclared >= chosen.first.undeclared {
             return None;
         }
-
-        let matches = std::iter::once(&unlimited.first)
-            .chain(unlimited.further.as_deref().unwrap_or_default());
-        matches.map(|found| found.variant).find(|variant| !self.is_variant(union, *variant))
+        unlimited.variants().find(|variant| !self.is_variant(union, *variant))
     }
 
     /// The rule of `oneOf`: exactly one variant accepts the value.
@@ -139,6 +168,9 @@ impl<'t> Value<'t> {
         let mut best: Option<Match> = None;
         let mut partial = Vec::new();
         for variant in 0..search.outline.variants {
+            if search.excluded.is_some_and(|excluded| excluded.contains(&variant)) {
+                continue;
+            }
             let Some(found) = self.try_variant(search.union, variant) else { continue };
             // No later variant can keep more than everything.
             if found.undeclared == 0 {
@@ -160,6 +192,11 @@ impl<'t> Value<'t> {
     /// Returns true if the variant accepts the value. It leaves no trace.
     pub(super) fn is_variant(self, union: &dyn Union<'t>, variant: usize) -> bool {
         self.try_variant(union, variant).is_some()
+    }
+
+    /// The number of nodes that a variant drops, if it accepts the value and they are tracked.
+    pub(super) fn dropped_nodes(self, union: &dyn Union<'t>, variant: usize) -> Option<u32> {
+        self.try_variant(union, variant).map(|found| found.dropped.nodes())
     }
 
     #[inline]

@@ -49,6 +49,8 @@ impl<'t> Value<'t> {
             || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
         let mut reasons: Vec<(usize, List)> =
             if is_explained { (0..count).map(reason).collect() } else { Vec::new() };
+        // A variant that only its tag rules out has no violation to show.
+        reasons.retain(|(_, list)| !list.notes.is_empty() || !union.outline().is_open);
 
         // If only one variant has the shape of the value, or at least its JSON type, the sender
         // meant that one, and its violations are the most useful.

@@ -32,18 +32,20 @@ mod mismatch;
 mod open;
 mod probe;
 mod slots;
+mod tags;
 mod untagged;
 mod visit;
 
 pub(crate) use dropped::Tracker;
 pub(crate) use memory::Memory;
-pub use open::OpenUnion;
+pub use open::{OpenUnion, ReadOnAnyTape};
 pub(crate) use probe::Probes;
+pub(crate) use tags::Survey;
 pub use untagged::{UnionRule, Variants};
 pub use visit::SchemaId;
 pub(crate) use visit::Visits;
 
-use crate::json::{Encode, Value, error_text};
+use crate::json::{Encode, Value};
 use slots::Slots;
 use std::borrow::Cow;
 
@@ -117,18 +119,18 @@ impl<'t> Value<'t> {
         let Some(found) = found.filter(|found| !found.is_null()) else {
             return Selection::Undecided;
         };
-        let is_found = |text: &&str| {
-            if found.byte() == b'"' {
-                self.tape.str(found.node) == *text
-            } else {
-                found.is_text(text)
-            }
-        };
+        let is_found = |text: &&str| found.is_tag_value(text);
         match selector.values.iter().take(variants).position(|values| values.iter().any(is_found)) {
             Some(index) => Selection::Variant(index),
             None if selector.is_closed => Selection::Unknown,
             None => Selection::Undecided,
         }
+    }
+
+    /// Compares a string with its content, and any other value with its JSON text.
+    #[inline]
+    fn is_tag_value(self, text: &str) -> bool {
+        if self.byte() == b'"' { self.tape.str(self.node) == text } else { self.is_text(text) }
     }
 
     /// Decodes a value as an attempt: violations are not recorded.
@@ -230,8 +232,7 @@ impl<'t> Value<'t> {
     /// Records that no variant has this discriminator value.
     #[cold]
     pub fn unknown_tag<T>(self, name: &str, known: &[&str]) -> Option<T> {
-        let place = self.get(name).unwrap_or(self);
-        place.constraint(&error_text::enumeration(known.iter().copied()))
+        self.get(name).unwrap_or(self).refuse_unlisted(known)
     }
 
     /// Decodes a variant that does not declare the discriminator.

@@ -7,6 +7,8 @@
 //! - Of several unions that are tried for the same value, the outermost one keeps it.
 //! - A known variant with a fault is an error. It is known if a discriminator names it, or if only
 //!   a limit rules it out.
+//!
+//! A variant never holds a value that has [the tag of another one](super::tags), or a new tag.
 
 use super::memory::Purpose;
 use super::probe::Probe;
@@ -15,17 +17,20 @@ use super::{ReadVariant, SchemaId, Selection, Selector, UnionRule, Variants};
 use crate::json::{Decode, Json, Tape, Value};
 use std::ops::ControlFlow::{self, Break, Continue};
 
+/// Like [`ReadVariant`], but it can also read the text of a survey.
+pub type ReadOnAnyTape<T> = for<'t> fn(Value<'t>) -> Option<T>;
+
 /// A union without a discriminator, or with one that is a field of its variants.
-pub struct OpenUnion<'u, 't, T> {
+pub struct OpenUnion<'u, T> {
     /// The property that selects a variant.
     pub selector: Option<Selector>,
     /// The variants that the contract lists.
-    pub variants: &'u [ReadVariant<'t, T>],
+    pub variants: &'u [ReadOnAnyTape<T>],
     /// The variant for other values.
     pub unrecognized: fn(Json) -> T,
 }
 
-impl<'t, T> Variants<'t, T> for OpenUnion<'_, 't, T> {
+impl<'t, T> Variants<'t, T> for OpenUnion<'_, T> {
     fn count(&self) -> usize {
         self.variants.len()
     }
@@ -37,6 +42,12 @@ impl<'t, T> Variants<'t, T> for OpenUnion<'_, 't, T> {
 
     fn unrecognized(&self) -> Option<fn(Json) -> T> {
         Some(self.unrecognized)
+    }
+
+    fn survey(&self, index: usize, value: Value<'_>) {
+        if let Some(read) = self.variants.get(index) {
+            read(value);
+        }
     }
 }
 
@@ -69,7 +80,7 @@ impl<'t> Value<'t> {
         self,
         schema: SchemaId,
         rule: UnionRule<T>,
-        union: &OpenUnion<'_, 't, T>,
+        union: &OpenUnion<'_, T>,
     ) -> Option<T>
     where
         T: Clone + 'static,
@@ -83,7 +94,10 @@ impl<'t> Value<'t> {
         };
         match step {
             Break(json) => json.map(union.unrecognized),
-            Continue(_reading) => self.selected_or(selector, union.variants, by_trying),
+            Continue(_reading) => {
+                let variants: &[ReadVariant<'t, T>] = union.variants;
+                self.selected_or(selector, variants, by_trying)
+            }
         }
     }
 
@@ -120,8 +134,16 @@ impl<'t> Value<'t> {
 
     /// Returns true if a value that no variant accepts belongs to none of them.
     pub(super) fn is_of_new_variant(self, union: &dyn Union<'t>) -> bool {
-        let has_match =
-            || (0..union.outline().variants).any(|variant| self.is_variant(union, variant));
+        let has_match = || {
+            let variants = 0..union.outline().variants;
+            let matches: Vec<usize> =
+                variants.filter(|variant| self.is_variant(union, *variant)).collect();
+            if matches.is_empty() {
+                return false;
+            }
+            let excluded = self.variants_with_other_tags(union);
+            matches.iter().any(|variant| !excluded.contains(variant))
+        };
         let is_known = || self.probe(Probe::ByDiscriminators, has_match);
         self.may_be_unrecognized()
             && (self.tape.probes.current.get() == Probe::ByDiscriminators || !is_known())

@@ -31,6 +31,9 @@ pub(super) trait Union<'t> {
     /// Decodes a value as the variant with this index.
     fn read(&self, index: usize, value: Value<'t>) -> Option<()>;
 
+    /// See [`Variants::survey`].
+    fn survey(&self, index: usize, value: Value<'_>);
+
     /// Makes the variant that was read last the result.
     fn keep(&self);
 
@@ -97,6 +100,10 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
         // A variant that was not kept must not take memory next to the following one.
         fill(&self.latest, None);
         fill(&self.latest, self.variants.read(index, value))
+    }
+
+    fn survey(&self, index: usize, value: Value<'_>) {
+        self.variants.survey(index, value);
     }
 
     fn keep(&self) {

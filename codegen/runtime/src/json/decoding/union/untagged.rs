@@ -40,6 +40,10 @@ pub trait Variants<'t, T> {
     fn unrecognized(&self) -> Option<fn(Json) -> T> {
         None
     }
+
+    /// For an open union: decodes a value of another text as this variant, and discards it.
+    #[doc(hidden)]
+    fn survey(&self, _index: usize, _value: Value<'_>) {}
 }
 
 impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {

@@ -14,7 +14,7 @@ pub(crate) fn builds(contracts: &Path) -> [Build; 3] {
     let build =
         |file: &str, sides| Build::new(contracts.join(file)).interface(Interface::V3).sides(sides);
     // Gitea also sends `Link`, but with its public URL, which a backend often does not use.
-    let pages = PageRule::page_number("page");
+    let pages = PageRule::page_number("page").first(1);
     [
         build("portal.yaml", Sides::Server),
         build("billing.yaml", Sides::Client),

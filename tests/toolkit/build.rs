@@ -59,9 +59,10 @@ fn paging(name: &str, interface: Interface) -> Build {
         PageRule::cursor("after", "/meta/next").done("/done"),
         PageRule::cursor("/page/after", "/last").items("/hits"),
         PageRule::last_item("starting_after", "/id").more("/has_more"),
-        PageRule::page_number("page").id("/id"),
+        PageRule::page_number("page").first(1).id("/id"),
         PageRule::page_number("index").items("/result/rows").page_count("/pages"),
-        PageRule::offset("$skip").more("/more").total("/total").limit("top"),
+        PageRule::offset("$skip").first(0).more("/more").total("/total").limit("top"),
+        PageRule::offset("startIndex").total("/totalResults"),
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];

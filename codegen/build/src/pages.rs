@@ -18,7 +18,7 @@ impl Build {
     /// Build::new("openapi.yaml")
     ///     .interface(Interface::V2)
     ///     .pages(PageRule::cursor("after", "/meta/next").items("/data"))
-    ///     .pages(PageRule::page_number("page"))
+    ///     .pages(PageRule::page_number("page").first(1))
     ///     .compile();
     /// ```
     #[must_use]

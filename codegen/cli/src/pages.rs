@@ -28,5 +28,14 @@ fn table(suggestion: &PageSuggestion) -> String {
     let keys =
         toml::to_string(&suggestion.rule).expect("a rule is a table of strings and small numbers");
     let keys: Vec<_> = keys.lines().map(escape).collect();
-    format!("# {}{source}\n[[pages]]\n{}\n", escape(&covered), keys.join("\n"))
+    let open = suggestion.open_question.as_deref().map(|question| {
+        format!(
+            "# The document does not show {}.\n\
+             # Find that out, since the wrong number loses or repeats items:\n\
+             # first = ?\n",
+            escape(question)
+        )
+    });
+    let open = open.unwrap_or_default();
+    format!("# {}{source}\n[[pages]]\n{}\n{open}", escape(&covered), keys.join("\n"))
 }

@@ -26,19 +26,35 @@ pub struct Paging {
     pub total: Option<PropertyPath>,
     /// The number of all pages.
     pub page_count: Option<PropertyPath>,
-    /// The requested size, which only the last page does not reach.
+    /// The parameter for the page size, if a page with fewer items ends the list.
     pub limit: Option<PageInput>,
 }
 
 /// The source of the next page's position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PagingStyle {
-    Cursor { input: PageInput, next: PropertyPath },
-    LastItem { input: PageInput },
-    PageNumber { input: PageInput, first: u64 },
-    Offset { input: PageInput },
+    Cursor {
+        input: PageInput,
+        next: PropertyPath,
+    },
+    LastItem {
+        input: PageInput,
+    },
+    PageNumber {
+        input: PageInput,
+        first: u64,
+        /// False if neither the rule nor the document has `first`, so that it is only assumed.
+        is_stated: bool,
+    },
+    Offset {
+        input: PageInput,
+        /// The offset of the first item, if the rule or the document has it. Otherwise 0 is assumed.
+        first: Option<u64>,
+    },
     Link,
-    NextUrl { next: PropertyPath },
+    NextUrl {
+        next: PropertyPath,
+    },
 }
 
 /// A place in a request that selects a page or its size.

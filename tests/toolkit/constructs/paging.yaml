@@ -19,6 +19,7 @@ paths:
                   data: { type: [array, 'null'], items: { $ref: '#/components/schemas/Pet' } }
                   meta: { type: object, properties: { next: { type: [string, 'null'] } } }
                   done: { type: boolean }
+                  kind: { type: string }
         '410': { description: The cursor has expired. }
   /search:
     post:
@@ -104,6 +105,42 @@ paths:
                   more: { type: boolean }
                   total: { type: integer }
                   prices: { type: array, items: { type: number, format: decimal } }
+  /users:
+    get:
+      operationId: byStartIndex
+      parameters: [{ name: startIndex, in: query, schema: { type: integer, default: 1 } }]
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  totalResults: { type: integer }
+                  Resources: { type: array, items: { type: integer } }
+  /model:
+    get:
+      # The tests bring their own rules.
+      operationId: model
+      parameters:
+        - { name: position, in: query, schema: { type: integer } }
+        - { name: size, in: query, schema: { type: integer } }
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items: { type: [array, 'null'], items: { type: integer } }
+                  kind: { type: string }
+                  next: { type: integer }
+                  url: { type: string }
+                  more: { type: boolean }
+                  total: { type: integer }
+                  pages: { type: integer }
   /link:
     get:
       operationId: byLink

@@ -76,7 +76,10 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
     };
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
-    let build = if has_pagers { build.suggest_pages() } else { build };
+    let mut build = if has_pagers { build.suggest_pages() } else { build };
+    // The whole document is checked, but a rule has to fit an operation that the crate has.
+    build.pages.generated.tags.clone_from(&saved.tag.0);
+    build.pages.generated.operations.clone_from(&saved.operation.0);
     let build = if saved.only == Some(Side::Types) { build.only_types() } else { build };
     Ok(build.sides(saved.sides()).interface(interface))
 }

@@ -80,6 +80,9 @@ id = "/key"
 [[pages]]
 style = "page-number"
 parameter = "page"
+# The document does not show whether `page` is 0 or 1 for the first page.
+# Find that out, since the wrong number loses or repeats items:
+# first = ?
 "#;
 
 /// The folder of a crate whose `counterpart.toml` ends with these options.
@@ -97,11 +100,38 @@ fn run(folder: &Path, arguments: &[&str], code: i32) -> String {
     text(&output)
 }
 
+/// A project with one list for each pair of a query parameter and the properties next to its items.
+/// The operations are named `list0`, `list1` and so on.
+fn lists(name: &str, options: &str, lists: &[(&str, &str)]) -> PathBuf {
+    let path = |(index, (parameter, properties)): (usize, &(&str, &str))| {
+        let items = "data: { type: array, items: { type: string } }";
+        let schema = format!("{{ type: object, properties: {{ {items}, {properties} }} }}");
+        format!(
+            "  /{index}:
+    get:
+      operationId: list{index}
+      parameters: [{{ in: query, {parameter} }}]
+      responses:
+        '200': {{ description: A page., content: {{ application/json: {{ schema: {schema} }} }} }}"
+        )
+    };
+    let paths: Vec<String> = lists.iter().enumerate().map(path).collect();
+    let head = "openapi: 3.1.0\ninfo: { title: Lists, version: 1.0.0 }\npaths:";
+    let folder = project(name, options);
+    fs::write(folder.join("openapi.yaml"), format!("{head}\n{}", paths.join("\n"))).unwrap();
+    folder
+}
+
+fn client_code(folder: &Path) -> String {
+    let files = fs::read_dir(folder.join("src/client")).into_iter().flatten();
+    let paths = files.map(|entry| entry.unwrap().path()).chain([folder.join("src/client.rs")]);
+    paths.filter_map(|path| fs::read_to_string(path).ok()).collect()
+}
+
 /// Generates the crate, and returns the methods of the operations that have a pager.
 fn pagers(folder: &Path) -> Vec<String> {
     run(folder, &["generate"], 0);
-    let files = fs::read_dir(folder.join("src/client")).unwrap().map(|entry| entry.unwrap().path());
-    let code: String = files.map(|path| fs::read_to_string(path).unwrap()).collect();
+    let code = client_code(folder);
     let methods =
         code.split("pub fn ").filter_map(|rest| rest.split_once('(')?.0.strip_suffix("_pager"));
     let mut methods: Vec<String> = methods.map(str::to_owned).collect();
@@ -248,4 +278,83 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
         2,
     );
     assert!(printed.contains("`[[pages]]` has no effect on servers"), "{printed}");
+}
+
+#[test]
+fn the_first_number_is_only_sent_if_it_is_stated_and_otherwise_asked_for() {
+    for (style, keywords, first, expected) in [
+        ("page-number", "", "", r#"page_number(PageInput::Query("page"), 1)"#),
+        ("page-number", "minimum: 0", "", r#"page_number(PageInput::Query("page"), 0)"#),
+        ("page-number", "minimum: 1", "", r#"pages_from(PageInput::Query("page"), 1)"#),
+        ("page-number", "default: 0", "", r#"pages_from(PageInput::Query("page"), 0)"#),
+        ("page-number", "", "first = 0", r#"pages_from(PageInput::Query("page"), 0)"#),
+        ("offset", "", "", r#"offset(PageInput::Query("offset"))"#),
+        ("offset", "minimum: 1", "", r#"offset(PageInput::Query("offset"))"#),
+        ("offset", "default: 20", "", r#"offset(PageInput::Query("offset"))"#),
+        ("offset", "default: 1", "", r#"offsets_from(PageInput::Query("offset"), 1)"#),
+        ("offset", "", "first = 1", r#"offsets_from(PageInput::Query("offset"), 1)"#),
+    ] {
+        let case = format!("{style} {keywords} {first}");
+        let name = style.trim_end_matches("-number");
+        let parameter = format!("name: {name}, schema: {{ type: integer, {keywords} }}");
+        let is_assumed = !expected.contains("_from");
+
+        let suggested = run(&lists("pages-first", "", &[(&parameter, "")]), &["check"], 0);
+        assert!(suggested.contains(&format!("style = \"{style}\"")), "{case}: {suggested}");
+        assert_eq!(suggested.contains("# first = ?"), is_assumed || !first.is_empty(), "{case}");
+
+        let rule = format!("[[pages]]\nstyle = '{style}'\nparameter = '{name}'\n{first}");
+        let folder = lists("pages-first", &rule, &[(&parameter, "")]);
+        let printed = run(&folder, &["generate"], 0);
+        assert_eq!(printed.contains("warning[CP1570]"), is_assumed, "{case}: {printed}");
+        assert!(client_code(&folder).contains(expected), "{case}: {}", client_code(&folder));
+    }
+}
+
+#[test]
+fn a_first_that_contradicts_the_document_needs_the_name_of_the_operation() {
+    let list = [("name: page, schema: { type: integer, default: 0 }", "")];
+    let rule = "[[pages]]\nstyle = 'page-number'\nparameter = 'page'\nfirst = 1";
+    let printed = run(&lists("pages-contrary", rule, &list), &["generate"], 0);
+    assert!(printed.contains("has `first = 1`, but the document has 0 for `list0`"), "{printed}");
+
+    let named = format!("{rule}\noperation = 'list0'");
+    let printed = run(&lists("pages-contrary", &named, &list), &["generate"], 0);
+    assert!(!printed.contains("CP1570"), "{printed}");
+}
+
+#[test]
+fn no_rule_is_suggested_whose_types_disagree() {
+    let text = |name: &str| format!("name: {name}, schema: {{ type: string }}");
+    let integer = |name: &str| format!("name: {name}, schema: {{ type: integer }}");
+    let nested = "next_page: { type: object, properties: { offset: { type: string } } }";
+    let url = "next: { type: string, description: URL to the next page. }";
+    for (parameter, properties, expected) in [
+        (text("offset"), nested, Some("parameter = \"offset\"\nnext = \"/next_page/offset\"")),
+        (text("offset"), "", None),
+        (text("page"), "", None),
+        (integer("after"), "next: { type: string }", None),
+        (text("cursor"), "next_page: { type: integer }", None),
+        (text("after"), url, Some("style = \"next-url\"")),
+        (integer("after"), "next: { type: integer }", Some("style = \"cursor\"")),
+    ] {
+        let printed = run(&lists("pages-types", "", &[(&parameter, properties)]), &["check"], 0);
+        assert_eq!(printed.contains("[[pages]]"), expected.is_some(), "{parameter}: {printed}");
+        assert!(printed.contains(expected.unwrap_or_default()), "{parameter}: {printed}");
+    }
+
+    let mixed = lists("pages-types", "", &[(&text("offset"), ""), (&integer("offset"), "")]);
+    let printed = run(&mixed, &["check"], 0);
+    assert!(printed.contains(r#"operation = ["list1"]"#), "{printed}");
+}
+
+#[test]
+fn rules_are_only_suggested_for_the_operations_that_are_generated() {
+    let printed = run(&project("pages-selected", "tag = 'cats'"), &["check"], 0);
+    assert!(printed.contains("note: 1 operation looks paged"), "{printed}");
+    let rules = &printed[printed.find("[[pages]]").unwrap()..];
+    assert_eq!(
+        pagers(&project("pages-selected", &format!("tag = 'cats'\n{rules}"))),
+        ["list_cats"]
+    );
 }

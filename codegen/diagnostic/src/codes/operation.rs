@@ -499,4 +499,27 @@ crate::code::codes! {
     /// token: { type: http, scheme: bearer }
     /// ```
     SECURITY_SCHEME = "CP1561" "unsupported security scheme";
+
+    /// A rule in `[[pages]]` counts pages or items, but neither the rule nor the document shows the
+    /// first number. Some servers count from 0, and others from 1. With the wrong number a pager
+    /// loses or repeats items, and the responses do not always reveal that.
+    ///
+    /// ```toml
+    /// [[pages]]
+    /// style = "page-number"
+    /// parameter = "page"
+    /// ```
+    ///
+    /// Look the number up in the API's documentation. Or request a list without the parameter, with
+    /// 0 and with 1: the first number is 1 if that gives the same items as the request without it.
+    /// Then add it to the rule, or call `first` on the `PageRule` of a build script:
+    ///
+    /// ```toml
+    /// first = 1
+    /// ```
+    ///
+    /// A document shows the number by a `default` of 0 or 1, or for pages by `minimum: 1`. The
+    /// warning is also given if the rule's `first` differs from that, unless the rule names the
+    /// operation in `operation`.
+    FIRST_POSITION = "CP1570" "uncertain first page or offset";
 }

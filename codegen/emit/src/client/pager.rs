@@ -48,10 +48,14 @@ fn description(paging: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> 
             format!("cursor({}, {})", place(input, scope), path(next))
         }
         PagingStyle::LastItem { input } => format!("last_item({})", place(input, scope)),
-        PagingStyle::PageNumber { input, first } => {
-            format!("page_number({}, {})", place(input, scope), integer((*first).into()))
+        PagingStyle::PageNumber { input, first, is_stated } => {
+            let constructor = if *is_stated { "pages_from" } else { "page_number" };
+            format!("{constructor}({}, {})", place(input, scope), integer((*first).into()))
         }
-        PagingStyle::Offset { input } => format!("offset({})", place(input, scope)),
+        PagingStyle::Offset { input, first: Some(first) } => {
+            format!("offsets_from({}, {})", place(input, scope), integer((*first).into()))
+        }
+        PagingStyle::Offset { input, first: None } => format!("offset({})", place(input, scope)),
         PagingStyle::Link => "link()".to_owned(),
         PagingStyle::NextUrl { next } => format!("next_url({})", path(next)),
     };

@@ -166,9 +166,9 @@ fn lower_document<'w>(
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
     drafts.extend(webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)));
     let page_options = std::mem::take(&mut lowering.options.pages);
-    let (mut lowered, diagnostics) = contract(lowering, drafts, settings);
+    let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
     let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
-    lowered.pages = paging::apply(&page_options, &sites, &mut lowered.contract);
+    lowered.pages = paging::apply(&page_options, &sites, &mut lowered.contract, &mut diagnostics);
     (
         Some(Lowered {
             unknown_selections,

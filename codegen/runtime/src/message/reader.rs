@@ -147,6 +147,12 @@ impl<'t> Reader<'t> {
         self.content
     }
 
+    /// The number of nodes in the content that the types which have read it do not declare.
+    #[cfg(feature = "client")]
+    pub(crate) fn take_undeclared(&self) -> u32 {
+        self.content.map_or(0, |content| content.tape.notes.replace_undeclared(0))
+    }
+
     /// The content, decoded as a named type.
     pub fn value<T: crate::json::Decode>(&mut self) -> Option<T> {
         T::decode(self.content()?)

@@ -161,3 +161,35 @@ fn only_the_item_with_a_new_tag_is_unrecognized() {
     };
     assert!(matches!(events[..], [Event::Lost(_), Event::Unrecognized(_), Event::Paid(_)]));
 }
+
+object! {
+    pub struct Up, open {
+        pub inner: Option<Box<Chain>> = optional "inner" value_if,
+        pub kind: Option<PaidKind> = optional "kind" value_if,
+        pub currency: Option<Currency> = optional "currency" value_if,
+    }
+}
+object! {
+    pub struct Down, open {
+        pub inner: Option<Box<Chain>> = optional "inner" value_if,
+        pub kind: Option<LostKind> = optional "kind" value_if,
+        pub currency: Option<Currency> = optional "currency" value_if,
+    }
+}
+untagged_union! {
+    pub enum Chain one_of else Unrecognized { Up(Up) = value, Down(Down) = value, }
+}
+
+/// Each level is chosen twice, which must not double the work below it.
+#[test]
+fn deep_values_keep_their_tags() {
+    let level = r#","kind":"lost","currency":"usd"}"#;
+    let text = format!(r#"{}{{"kind":"new"}}{}"#, r#"{"inner":"#.repeat(40), level.repeat(40));
+    let mut chain = kept::<Chain>(&text);
+    let mut levels = 0;
+    while let Chain::Down(Down { inner: Some(inner), .. }) = chain {
+        chain = *inner;
+        levels += 1;
+    }
+    assert!(levels == 40 && matches!(chain, Chain::Unrecognized(_)), "{levels}");
+}

@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Build, Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate,
-    generate_proto, publish,
+    Build, Membership, Package, PageRule, Product, Project, ProjectKind, Runtime, Settings, Sides,
+    generate, generate_proto, publish,
 };
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
@@ -140,6 +140,11 @@ fn run(fixture: &Fixture) -> Product {
     }
     if codes::crd::ALL.iter().any(|code| code.id == fixture.code) {
         return of_resource_definition(&fixture.path);
+    }
+    if fixture.code == codes::operation::FIRST_POSITION.id {
+        let build = Build::new(&fixture.path).sides(Sides::Client);
+        let build = build.pages(PageRule::page_number("page"));
+        return build.generate(&mut |_| ()).unwrap().into_product();
     }
     if !fixture.path.is_dir() {
         return of_document(&fixture.code, &fixture.path, Vec::new());

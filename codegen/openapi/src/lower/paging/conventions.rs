@@ -3,10 +3,11 @@
 //! Names are compared in lower case and without punctuation, so `nextcursor` stands for
 //! `next_cursor` and `NextCursor`.
 
+use super::agreement::has_url_format;
 use super::extensions::property;
 use super::fit::{json_request, query};
 use super::rule::PageRule;
-use counterpart_model::{Format, Operation, Type, Types};
+use counterpart_model::{Docs, Operation, Type, Types};
 
 /// Objects around the properties that describe a page.
 const ENVELOPES: &[&str] = &[
@@ -19,6 +20,7 @@ const ENVELOPES: &[&str] = &[
     "links",
     "pages",
     "next",
+    "nextpage",
 ];
 /// The most envelopes around a property, as in `/links/pages/next`.
 const DEPTH: usize = 2;
@@ -61,7 +63,9 @@ const CURSORS: &[&str] = &[
 ];
 const LAST_ITEM_PARAMETERS: &[&str] = &["startingafter", "afterid", "after"];
 const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
-const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat"];
+const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat", "startindex"];
+/// The cursors for a parameter `offset` that is a string.
+const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
 const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
@@ -73,6 +77,26 @@ struct Named<'t> {
     written: String,
     folded: String,
     ty: &'t Type,
+    docs: &'t Docs,
+}
+
+impl Named<'_> {
+    fn is_text(&self, types: &Types) -> bool {
+        let values = types.values_at(self.ty, &[]);
+        !values.is_empty() && values.iter().all(|value| matches!(value, Type::Text(_)))
+    }
+
+    /// Many documents give a URL no format, and only describe it as one.
+    fn is_url(&self, types: &Types) -> bool {
+        let description = self.docs.description.as_deref().unwrap_or_default();
+        let mentions = |names: &[&str]| {
+            let mut words = description.split(|letter: char| !letter.is_ascii_alphabetic());
+            words.any(|word| names.iter().any(|name| word.eq_ignore_ascii_case(name)))
+        };
+        let is_described = mentions(&["url", "uri"]) && !mentions(&["cursor", "token"]);
+        types.values_at(self.ty, &[]).into_iter().any(has_url_format)
+            || is_described && self.is_text(types)
+    }
 }
 
 /// The rules that the names of an operation point to, the best one first. They need not fit.
@@ -82,27 +106,29 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
     let outputs = properties(types, body.ty, "", DEPTH);
     let input = |names: &[&str]| find(&inputs, names);
     let output = |names: &[&str]| find(&outputs, names);
-    let is_url = |named: &&Named<'_>| matches!(types.behind(named.ty), Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)));
-    let url = output(URLS).or(output(&["next"]).filter(is_url));
-    // Some APIs call their cursor `page`.
-    let textual_page =
-        input(&["page"]).filter(|page| matches!(types.behind(page.ty), Type::Text(_)));
-    let cursor = input(CURSOR_PARAMETERS).or(textual_page).zip(output(CURSORS));
+    let url = output(URLS).or(output(&["next", "nextpage"]).filter(|next| next.is_url(types)));
+    // Some APIs call their cursor `page` or `offset`.
+    let textual = |name: &str| input(&[name]).filter(|parameter| parameter.is_text(types));
+    let next_cursor = output(CURSORS).filter(|next| !next.is_url(types));
+    let cursor = input(CURSOR_PARAMETERS).or(textual("page")).zip(next_cursor);
+    let offset_cursor = textual("offset").zip(output(OFFSET_CURSORS).or(next_cursor));
     let written = |names: &[&str]| output(names).map(|named| named.written.clone());
     let more = written(MORE);
     let done = written(DONE);
     let page_count = written(PAGE_COUNTS);
 
     let mut rules = vec![PageRule::link()];
+    let by_cursor = |(parameter, next): (&Named<'_>, &Named<'_>)| {
+        PageRule::cursor(&parameter.written, &next.written)
+    };
+    rules.extend(offset_cursor.map(by_cursor));
     rules.extend(url.map(|url| PageRule::next_url(&url.written)));
-    rules.extend(
-        cursor.map(|(parameter, next)| PageRule::cursor(&parameter.written, &next.written)),
-    );
+    rules.extend(cursor.map(by_cursor));
     // Without the flag, `after` is as likely a time or a cursor from elsewhere.
     let last_item = input(LAST_ITEM_PARAMETERS).filter(|_| more.is_some());
     rules.extend(last_item.map(|parameter| PageRule::last_item(&parameter.written, "/id")));
-    // No rule gets a `total`. It only saves a request, and some count one page, such as that of
-    // Gitea's combined status.
+    // No rule gets a `total`: some APIs count only the items of one page in it, as Gitea's combined
+    // status does, and the list would then end there.
     rules.extend(
         input(PAGE_PARAMETERS)
             .map(|page| PageRule { page_count, ..PageRule::page_number(&page.written) }),
@@ -119,7 +145,12 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
 fn inputs<'t>(operation: &'t Operation, types: &'t Types) -> Vec<Named<'t>> {
     let parameters = query(operation).map(|parameter| {
         let name = &parameter.name.wire;
-        Named { written: name.clone(), folded: folded(name), ty: &parameter.ty }
+        Named {
+            written: name.clone(),
+            folded: folded(name),
+            ty: &parameter.ty,
+            docs: &parameter.docs,
+        }
     });
     parameters
         .chain(json_request(operation).into_iter().flat_map(|body| properties(types, body, "", 0)))
@@ -145,7 +176,7 @@ fn properties<'t>(
             entered.push(folded.clone());
             found.extend(properties(types, &member.ty, &written, depth - 1));
         }
-        found.push(Named { written, folded, ty: &member.ty });
+        found.push(Named { written, folded, ty: &member.ty, docs: &member.docs });
     }
     found
 }

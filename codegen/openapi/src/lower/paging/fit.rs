@@ -1,11 +1,12 @@
 //! Decides whether an operation fits a rule.
 
 use super::conventions::folded;
+use super::first::Hints;
 use super::rule::{PageRule, Style};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
 use counterpart_model::{
-    Content, Literal, Media, Method, Operation, PageInput, Paging, PagingStyle, Parameter, Place,
+    Content, Media, Method, Operation, Origin, PageInput, Paging, PagingStyle, Parameter, Place,
     Presence, PropertyPath, Type, Types,
 };
 use std::collections::BTreeSet;
@@ -18,7 +19,7 @@ pub(super) struct Misfit {
     pub(super) reason: String,
 }
 
-/// The checks in their order. The operation that fails last is the nearest one.
+/// The checks in their order. If no operation fits, the error names the one that got furthest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stage {
     Parameter,
@@ -131,8 +132,8 @@ impl Trial<'_> {
         })
     }
 
-    /// Finds a parameter. Only a body has types on the wire, so `expected` does not apply to the
-    /// query.
+    /// Finds a parameter. `expected` only applies to a JSON body, since every value in a query is
+    /// sent as text.
     fn input(&self, name: &str, expected: Expected) -> Result<PageInput, Misfit> {
         if name.starts_with('/') {
             let path =
@@ -228,11 +229,22 @@ impl Trial<'_> {
             }
             (Style::LastItem, Some(input)) => Ok(PagingStyle::LastItem { input }),
             (Style::PageNumber, Some(input)) => {
-                let first = self.rule.first.map_or_else(|| self.first_page(&input), Ok)?;
-                Ok(PagingStyle::PageNumber { input, first })
+                let stated = self.stated_first(&input);
+                let hints = Hints::of(&input, self.operation, self.types);
+                let first = stated.or(hints.assumed_page(self.rule)).ok_or_else(|| {
+                    Stage::Details.misfit("its pages may count from 0 or from 1; set `first`")
+                })?;
+                Ok(PagingStyle::PageNumber { input, first, is_stated: stated.is_some() })
             }
-            (Style::Offset, Some(input)) => Ok(PagingStyle::Offset { input }),
+            (Style::Offset, Some(input)) => {
+                Ok(PagingStyle::Offset { first: self.stated_first(&input), input })
+            }
         }
+    }
+
+    fn stated_first(&self, input: &PageInput) -> Option<u64> {
+        let documented = Hints::of(input, self.operation, self.types).documented(self.rule.style);
+        self.rule.first.or(documented)
     }
 
     /// Box only sends `next_marker` with `usemarker=true`. Without it, the first page would look
@@ -245,44 +257,6 @@ impl Trial<'_> {
                 "its cursors depend on `{name}`; if your requests set that, name it in `operation`"
             ))),
             _ => Ok(()),
-        }
-    }
-
-    /// The number of the first page, as far as the schema of the parameter shows it.
-    fn first_page(&self, input: &PageInput) -> Result<u64, Misfit> {
-        let Some((ty, presence)) = self.declaration(input) else { return Ok(1) };
-        match (presence, self.types.behind(ty)) {
-            (Presence::Defaulted(Literal::Integer(default)), _) => {
-                Ok(u64::try_from(*default).unwrap_or(1))
-            }
-            (Presence::Defaulted(Literal::String(default)), _) => Ok(default.parse().unwrap_or(1)),
-            // The minimum may only mean an unsigned type. If pages then count from 1, their count
-            // is reached a page early.
-            (_, Type::Integer(integer))
-                if integer.minimum == 0 && self.rule.page_count.is_some() =>
-            {
-                Err(Stage::Details.misfit("its pages may count from 0 or from 1; set `first`"))
-            }
-            (_, Type::Integer(integer)) if integer.minimum == 0 => Ok(0),
-            _ => Ok(1),
-        }
-    }
-
-    fn declaration(&self, input: &PageInput) -> Option<(&Type, &Presence)> {
-        match input {
-            PageInput::Query(name) => {
-                let parameter =
-                    query(self.operation).find(|parameter| parameter.name.wire == *name)?;
-                Some((&parameter.ty, &parameter.presence))
-            }
-            PageInput::Body(path) => {
-                let (name, outer) = path.split_last()?;
-                let objects = self.types.values_at(json_request(self.operation)?, outer);
-                let mut members =
-                    objects.into_iter().flat_map(|object| self.types.properties_of(object));
-                let member = members.find(|member| member.name.wire == *name)?;
-                Some((&member.ty, &member.presence))
-            }
         }
     }
 
@@ -328,6 +302,34 @@ impl Trial<'_> {
     }
 }
 
+/// A query parameter, or a property of the request body.
+pub(super) struct Declaration<'a> {
+    pub(super) ty: &'a Type,
+    pub(super) presence: &'a Presence,
+    pub(super) origin: &'a Origin,
+}
+
+/// `None` for a place in a body without a schema.
+pub(super) fn declaration<'a>(
+    input: &PageInput,
+    operation: &'a Operation,
+    types: &'a Types,
+) -> Option<Declaration<'a>> {
+    match input {
+        PageInput::Query(name) => {
+            let found = query(operation).find(|parameter| parameter.name.wire == *name)?;
+            Some(Declaration { ty: &found.ty, presence: &found.presence, origin: &found.origin })
+        }
+        PageInput::Body(path) => {
+            let (name, outer) = path.split_last()?;
+            let objects = types.values_at(json_request(operation)?, outer);
+            let mut members = objects.into_iter().flat_map(|object| types.properties_of(object));
+            let found = members.find(|member| member.name.wire == *name)?;
+            Some(Declaration { ty: &found.ty, presence: &found.presence, origin: &found.origin })
+        }
+    }
+}
+
 fn lacks(stage: Stage, subject: &str, pointer: &str, expected: Expected) -> Misfit {
     stage.misfit(format!("{subject} no {} at `{pointer}`", expected.noun()))
 }
@@ -337,7 +339,7 @@ fn position_type(input: Option<&PageInput>) -> Expected {
     if matches!(input, Some(PageInput::Body(_))) { Expected::Any } else { Expected::Scalar }
 }
 
-fn path_of(pointer: &str) -> PropertyPath {
+pub(super) fn path_of(pointer: &str) -> PropertyPath {
     pointer.split('/').skip(1).map(unescape).collect()
 }
 

@@ -1,7 +1,9 @@
 //! Applies the user's rules for pages to the operations of a contract, and suggests further ones.
 
+mod agreement;
 mod conventions;
 mod extensions;
+mod first;
 mod fit;
 mod rule;
 mod suggest;
@@ -11,7 +13,8 @@ pub use suggest::PageSuggestion;
 
 use super::operation::Site;
 use super::selection::Selection;
-use counterpart_model::Contract;
+use counterpart_diagnostic::Diagnostics;
+use counterpart_model::{Contract, Operation};
 use fit::{Misfit, Trial};
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -26,7 +29,8 @@ pub enum Suggestions {
     Skipped,
     /// The result lists rules for them.
     Listed,
-    /// These rules are also applied.
+    /// These rules are also applied, with an arbitrary `first`. This only serves to count and
+    /// compile pagers.
     Applied,
 }
 
@@ -38,6 +42,8 @@ pub struct PageOptions {
     pub rules: Vec<PageRule>,
     /// The treatment of the other operations.
     pub suggestions: Suggestions,
+    /// Limits suggestions and warnings to the operations that a crate has, if more are lowered.
+    pub generated: Selection,
 }
 
 /// The results of applying [`PageOptions`], apart from those in the model.
@@ -60,50 +66,70 @@ pub(super) fn apply(
     options: &PageOptions,
     sites: &[Site<'_>],
     contract: &mut Contract,
+    diagnostics: &mut Diagnostics,
 ) -> PageReport {
     let sites = Sites {
         all: sites,
         by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect(),
     };
+    let generated_site = |operation: &Operation| {
+        let site = sites.by_name.get(operation.names.wire.as_str());
+        site.filter(|site| options.generated.contains(site))
+    };
+
     let mut report = PageReport::default();
     for (index, rule) in options.rules.iter().enumerate() {
-        let errors = apply_rule(rule, &sites, contract).into_iter();
-        report
-            .errors
-            .extend(errors.map(|error| format!("rule {} of `[[pages]]`: {error}", index + 1)));
+        let number = index + 1;
+        match apply_rule(rule, &sites, contract) {
+            Ok(covered) => {
+                let covered = covered.into_iter().filter_map(|at| contract.operations.get(at));
+                let covered: Vec<&Operation> =
+                    covered.filter(|operation| generated_site(operation).is_some()).collect();
+                if let Some(warning) = first::warning(rule, number, &covered, &contract.types) {
+                    diagnostics.push(warning);
+                }
+            }
+            Err(errors) => {
+                let located = |error: &String| format!("rule {number} of `[[pages]]`: {error}");
+                report.errors.extend(errors.iter().map(located));
+            }
+        }
     }
+
     if options.suggestions != Suggestions::Skipped {
         let unpaged =
             contract.operations.iter().filter(|operation| operation.policy.paging.is_none());
         let unpaged = unpaged.filter_map(|operation| {
-            Some(Unpaged {
-                operation,
-                node: sites.by_name.get(operation.names.wire.as_str())?.operation,
-            })
+            Some(Unpaged { operation, node: generated_site(operation)?.operation })
         });
         report.suggestions = suggest::suggestions(unpaged.collect(), &contract.types);
     }
     if options.suggestions == Suggestions::Applied {
         for suggestion in &report.suggestions {
-            report.errors.extend(apply_rule(&suggestion.rule, &sites, contract));
+            let rule = suggest::with_any_first(&suggestion.rule);
+            report.errors.extend(apply_rule(&rule, &sites, contract).err().unwrap_or_default());
         }
     }
     report
 }
 
-/// Gives a pager to each operation that fits the rule and has none. Returns the reasons why the
-/// rule is wrong.
-fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -> Vec<String> {
+/// Gives a pager to each operation that fits the rule and has none. Returns their indexes, or the
+/// reasons why the rule is wrong.
+fn apply_rule(
+    rule: &PageRule,
+    sites: &Sites<'_, '_>,
+    contract: &mut Contract,
+) -> Result<Vec<usize>, Vec<String>> {
     let scope = Selection { tags: rule.tags.clone(), operations: rule.operations.clone() };
     let named = Selection { tags: Vec::new(), operations: rule.operations.clone() };
     let mut errors = [rule.faults(), scope.unknown(sites.all, &[])].concat();
     if !errors.is_empty() {
-        return errors;
+        return Err(errors);
     }
-    let mut covered = 0;
+    let mut covered = Vec::new();
     let mut shadowed = 0;
     let mut misfits: Vec<(&str, Misfit)> = Vec::new();
-    for operation in &mut contract.operations {
+    for (index, operation) in contract.operations.iter_mut().enumerate() {
         let site = sites.by_name.get(operation.names.wire.as_str());
         let Some(site) = site.filter(|site| scope.contains(site)) else { continue };
         let name = site.names.wire.as_str();
@@ -113,7 +139,7 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
             Ok(_) if operation.policy.paging.is_some() => shadowed += 1,
             Ok(paging) => {
                 operation.policy.paging = Some(paging);
-                covered += 1;
+                covered.push(index);
             }
             Err(misfit) if is_named => {
                 errors.push(format!("`{name}` does not fit: {}", misfit.reason));
@@ -121,7 +147,7 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
             Err(misfit) => misfits.push((name, misfit)),
         }
     }
-    if covered == 0 && errors.is_empty() {
+    if covered.is_empty() && errors.is_empty() {
         errors.push(match misfits.iter().min_by_key(|(_, misfit)| Reverse(misfit.stage)) {
             _ if shadowed > 0 => {
                 "earlier rules cover every operation that fits; move it up or remove it".to_owned()
@@ -132,5 +158,5 @@ fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -
             None => "none of its operations is generated".to_owned(),
         });
     }
-    errors
+    if errors.is_empty() { Ok(covered) } else { Err(errors) }
 }

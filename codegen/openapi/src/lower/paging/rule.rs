@@ -1,6 +1,8 @@
 //! A rule for pages, as the user writes it.
 
+use super::fit::path_of;
 use counterpart_formats::json_pointer::is_json_pointer;
+use counterpart_model::PageInput;
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of
@@ -13,7 +15,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// ```
 /// # use counterpart_openapi::PageRule;
 /// let by_cursor = PageRule::cursor("after", "/meta/next").items("/data").more("/has_more");
-/// let by_number = PageRule::page_number("page").tag("repositories");
+/// let by_number = PageRule::page_number("page").first(1).tag("repositories");
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -101,12 +103,12 @@ impl PageRule {
         Self::new(Style::LastItem).parameter(parameter).id(id)
     }
 
-    /// `parameter` is the number of the page.
+    /// `parameter` is the number of the page. Also set [`first`](Self::first).
     pub fn page_number(parameter: impl Into<String>) -> Self {
         Self::new(Style::PageNumber).parameter(parameter)
     }
 
-    /// `parameter` is the number of items to skip.
+    /// `parameter` is the position of the first item of a page. Also set [`first`](Self::first).
     pub fn offset(parameter: impl Into<String>) -> Self {
         Self::new(Style::Offset).parameter(parameter)
     }
@@ -128,8 +130,11 @@ impl PageRule {
         Self { parameter: Some(parameter.into()), ..self }
     }
 
-    /// Sets the number of the first page. The default is that of the parameter, else 0 if that is
-    /// its minimum, else 1.
+    /// Sets the number of the first page, or the offset of the first item. The first request has
+    /// it, unless the caller starts elsewhere.
+    ///
+    /// It is needless if the parameter has the `default` 0 or 1, or a page number the `minimum` 1.
+    /// Otherwise a rule without it causes a warning, since a wrong number loses or repeats items.
     pub fn first(self, number: u64) -> Self {
         Self { first: Some(number), ..self }
     }
@@ -182,6 +187,17 @@ impl PageRule {
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.operations.push(name.into());
         self
+    }
+
+    /// The parameter, if it is a page number or an offset.
+    pub(super) fn numbered_input(&self) -> Option<PageInput> {
+        let is_numbered = matches!(self.style, Style::PageNumber | Style::Offset);
+        let name = self.parameter.as_ref().filter(|_| is_numbered)?;
+        Some(if name.starts_with('/') {
+            PageInput::Body(path_of(name))
+        } else {
+            PageInput::Query(name.clone())
+        })
     }
 
     /// The names of the keys that the rule has, apart from `style`, `tag` and `operation`.
@@ -245,7 +261,9 @@ impl Style {
                 required: &["parameter"],
                 optional: &["first", "id", "total", "page-count", "limit"],
             },
-            Self::Offset => Keys { required: &["parameter"], optional: &["id", "total", "limit"] },
+            Self::Offset => {
+                Keys { required: &["parameter"], optional: &["first", "id", "total", "limit"] }
+            }
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Finds a few rules that cover most of the paged operations that have none.
 
+use super::agreement::types_agree;
 use super::conventions::candidates;
 use super::extensions::extension;
+use super::first;
 use super::fit::Trial;
 use super::rule::PageRule;
 use counterpart_document::load::Node;
@@ -21,6 +23,9 @@ pub struct PageSuggestion {
     pub operations: Vec<String>,
     /// The extension that the rule was read from; `None` if it follows from names.
     pub extension: Option<&'static str>,
+    /// Set if the document does not show the first page or offset, so that the rule still needs
+    /// [`first`](PageRule::first). It completes the sentence "find out …".
+    pub open_question: Option<String>,
 }
 
 /// An operation without a pager.
@@ -49,15 +54,37 @@ pub(super) fn suggestions(mut unpaged: Vec<Unpaged<'_, '_>>, types: &Types) -> V
     // The first rule that fits an operation applies, so a rule has to precede those that are more
     // general.
     proposals.sort_by_key(|proposal| (proposal.rule.style, Reverse(proposal.rule.keys().count())));
-    let mut suggestions = Vec::new();
-    for Proposal { rule, extension, .. } in proposals {
-        let covered = unpaged.extract_if(.., |one| paging(&rule, one.operation, types).is_some());
-        let operations: Vec<String> = covered.map(|one| one.operation.names.wire.clone()).collect();
-        if !operations.is_empty() {
-            suggestions.push(PageSuggestion { rule, operations, extension });
-        }
+    proposals.into_iter().filter_map(|proposal| suggestion(proposal, &mut unpaged, types)).collect()
+}
+
+/// The rule with a `first`, if it counts pages or items. Which operations fit does not depend on
+/// the number.
+pub(super) fn with_any_first(rule: &PageRule) -> PageRule {
+    PageRule { first: rule.numbered_input().map(|_| 1), ..rule.clone() }
+}
+
+/// Removes the operations that a proposal covers from `unpaged`.
+fn suggestion(
+    Proposal { mut rule, extension, .. }: Proposal,
+    unpaged: &mut Vec<Unpaged<'_, '_>>,
+    types: &Types,
+) -> Option<PageSuggestion> {
+    let covered = unpaged.extract_if(.., |one| is_suitable(&rule, one.operation, types));
+    let covered: Vec<&Operation> = covered.map(|one| one.operation).collect();
+    if covered.is_empty() {
+        return None;
     }
-    suggestions
+    let operations: Vec<String> =
+        covered.iter().map(|operation| operation.names.wire.clone()).collect();
+
+    // A pasted rule would also apply to the operations whose types disagree with it.
+    if unpaged.iter().any(|one| paging(&rule, one.operation, types).is_some()) {
+        rule.operations.clone_from(&operations);
+    }
+
+    let is_open = covered.iter().any(|operation| first::is_open(&rule, operation, types));
+    let open_question = is_open.then(|| first::question(&rule));
+    Some(PageSuggestion { rule, operations, extension, open_question })
 }
 
 fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
@@ -70,10 +97,15 @@ fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
         Some(found) => (found.rule.into_iter().collect(), Some(found.name)),
         None => (candidates(operation, types), None),
     };
-    let rule = rules.into_iter().find(|rule| paging(rule, operation, types).is_some())?;
+    let rule = rules.into_iter().find(|rule| is_suitable(rule, operation, types))?;
     Some(Proposal { rule, extension, votes: 1 })
 }
 
+fn is_suitable(rule: &PageRule, operation: &Operation, types: &Types) -> bool {
+    paging(rule, operation, types).is_some_and(|paging| types_agree(&paging, operation, types))
+}
+
 fn paging(rule: &PageRule, operation: &Operation, types: &Types) -> Option<Paging> {
+    let rule = &with_any_first(rule);
     Trial { rule, operation, types, is_named: false }.paging().ok()
 }

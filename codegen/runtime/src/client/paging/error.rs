@@ -36,8 +36,12 @@ pub enum PageErrorKind {
     ForeignUrl,
     /// The list continues, but the response has nothing that selects the next page.
     NoPosition,
-    /// The response has no items where the rule expects them, such as a documented redirect.
+    /// The response is no page of the list, such as a documented redirect, or an error with the
+    /// status 200.
     NotAPage,
+    /// The responses contradict the numbers of pages or items that the rule leads to, so items would
+    /// be missing or repeated. Usually its `first` is wrong.
+    Miscounted,
 }
 
 impl PageError {

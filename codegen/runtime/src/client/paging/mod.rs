@@ -7,11 +7,23 @@
 //! let paging = Paging::cursor(PageInput::Query("after"), &["meta", "next"]).items(&["data"]);
 //! self.0.pager(request, paging, |v| v.value())
 //! ```
+//!
+//! | file | job |
+//! |---|---|
+//! | `rule.rs` | the rule, as generated code states it |
+//! | `stream.rs` | makes the calls, and yields items or pages |
+//! | `progress.rs` | reads each response, and decides what to request next |
+//! | `numbering.rs` | counts pages and offsets, and notices if the server counts in another way |
+//! | `omitted.rs` | tells an empty page from a failure with the status 200 |
+//! | `input.rs` | puts a cursor or a number into a request |
+//! | `link.rs`, `next_url.rs` | find and check the URL of the next page |
 
 mod error;
 mod input;
 mod link;
 mod next_url;
+mod numbering;
+mod omitted;
 mod progress;
 mod rule;
 mod stream;
@@ -21,6 +33,7 @@ pub use input::PageInput;
 pub use rule::Paging;
 pub use stream::{Page, PageStream, Pager};
 
+use self::omitted::Declarations;
 use self::progress::Progress;
 use super::Client;
 use crate::json::Value;
@@ -43,7 +56,8 @@ impl Client {
         let mut draft = Draft::request(Q::SPEC.fields);
         draft.keeps_percent_signs = self.mode().is_tolerant();
         request.write(&mut draft);
+        let progress = Progress::new(Q::SPEC, paging, draft, Declarations::of::<R, E>(self.mode()));
         // Each page is an ordinary call, with the credentials, checks and retries of any other.
-        Pager::new(self, Progress::new(Q::SPEC, paging, draft), Self::call_encoded::<Q, R, E>, read)
+        Pager::new(self, progress, Self::call_encoded::<Q, R, E>, read)
     }
 }

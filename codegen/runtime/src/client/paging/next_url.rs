@@ -17,8 +17,8 @@ pub(super) struct Surroundings<'a> {
     pub(super) path: &'a str,
     /// The query of the first page as it is sent.
     pub(super) sent_query: &'a str,
-    /// The part of that query that has the caller's parameters. The rest is credentials and
-    /// constants of the contract.
+    /// The caller's parameters in `sent_query`. Its other pairs are credentials, and constants of
+    /// the contract.
     pub(super) parameters: &'a str,
 }
 
@@ -49,37 +49,40 @@ impl Surroundings<'_> {
             let scheme = self.base.and_then(Uri::scheme_str).unwrap_or("https");
             self.path_of_absolute(&format!("{scheme}:{location}"))
         } else if location.starts_with('/') {
-            let unprefixed = self.base.is_none().then(|| location.to_owned());
-            self.below_base(location).or(unprefixed).ok_or_else(|| OUTSIDE.to_owned())
+            let path = without_dots(location)?;
+            let unprefixed = self.base.is_none().then(|| path.clone());
+            self.below_base(&path).or(unprefixed).ok_or_else(|| OUTSIDE.to_owned())
         } else {
+            let prefix = self.base.map_or("", |base| base.path().trim_end_matches('/'));
             let folder = self.path.rsplit_once('/').map_or("", |(folder, _)| folder);
-            Ok(format!("{folder}/{location}"))
+            self.path_of(&format!("{prefix}{folder}/{location}"))
         }
     }
 
     fn path_of_absolute(&self, location: &str) -> Result<String, String> {
         let url: Uri = location.parse().map_err(|_| INVALID.to_owned())?;
         let named = origin(&url).ok_or_else(|| INVALID.to_owned())?;
+        let path = without_dots(url.path())?;
         let Some(own) = self.base.and_then(origin) else {
             let unknown = "has another path, and the transport has no base URL to compare it with";
-            return self.below_base(url.path()).ok_or_else(|| unknown.to_owned());
+            return self.below_base(&path).ok_or_else(|| unknown.to_owned());
         };
         if named != own {
             return Err(format!("is on `{}`, but the base URL is on `{own}`", echo(&named)));
         }
-        self.below_base(url.path()).ok_or_else(|| OUTSIDE.to_owned())
+        self.below_base(&path).ok_or_else(|| OUTSIDE.to_owned())
     }
 
-    /// Removes the path of the base URL. Behind a gateway a server knows another one, but the
-    /// operation's path is the same.
+    /// Removes the path of the base URL. A server behind a gateway writes another prefix, so a path
+    /// that ends with that of the current page is accepted too.
     fn below_base(&self, path: &str) -> Option<String> {
         let below = self.base.and_then(|base| path.strip_prefix(base.path().trim_end_matches('/')));
         let same = path.ends_with(self.path).then_some(self.path);
         below.filter(|below| below.starts_with('/')).or(same).map(str::to_owned)
     }
 
-    /// Adds credentials and constants to the query of a URL, in place of those that the server has
-    /// repeated in it.
+    /// Adds credentials and constants to the query of a URL. They replace pairs with the same name,
+    /// which the server may have masked.
     fn completed(&self, query: &str) -> String {
         let is_parameter = |pair: &str| pairs(self.parameters).any(|parameter| parameter == pair);
         let added: Vec<&str> = pairs(self.sent_query).filter(|pair| !is_parameter(pair)).collect();
@@ -92,6 +95,23 @@ impl Surroundings<'_> {
 
 const INVALID: &str = "is invalid";
 const OUTSIDE: &str = "is not below the base URL";
+
+/// Resolves the segments `.` and `..` of an absolute path (RFC 3986, 5.2.4). The root may be that
+/// of an unknown base URL, so a path that leaves it is refused.
+fn without_dots(path: &str) -> Result<String, String> {
+    let mut segments = Vec::new();
+    for segment in path.split('/').skip(1) {
+        match segment {
+            "." => {}
+            ".." => _ = segments.pop().ok_or_else(|| OUTSIDE.to_owned())?,
+            _ => segments.push(segment),
+        }
+    }
+    if matches!(path.rsplit('/').next(), Some("." | "..")) {
+        segments.push("");
+    }
+    Ok(format!("/{}", segments.join("/")))
+}
 
 /// Scheme, host and port in one spelling.
 fn origin(url: &Uri) -> Option<String> {
@@ -135,6 +155,10 @@ mod tests {
             ("/behind/gateway/a/pets?page=2", "/a/pets?page=2"),
             ("?q=\"é f\"&r=%26", "/a/pets?q=%22%C3%A9%20f%22&r=%26"),
             ("more?page=2", "/a/more?page=2"),
+            ("./pets?page=2", "/a/pets?page=2"),
+            ("../lists/./7", "/lists/7"),
+            ("../../v1/lists/7/..", "/lists/"),
+            ("https://api.example/v1/a/../lists", "/lists"),
         ] {
             assert_eq!(target(Some("https://api.example/v1"), url), expected, "{url}");
         }
@@ -154,6 +178,8 @@ mod tests {
             ("https://api.example/v10/lists", OUTSIDE.to_owned()),
             ("/v1/%2E%2e/admin", OUTSIDE.to_owned()),
             ("../../admin", OUTSIDE.to_owned()),
+            ("../../../v1/a/pets", OUTSIDE.to_owned()),
+            ("https://api.example/v1/../admin", OUTSIDE.to_owned()),
             ("/v1//other.example/", OUTSIDE.to_owned()),
             ("token:7", INVALID.to_owned()),
         ] {
@@ -165,6 +191,8 @@ mod tests {
     fn without_a_base_an_absolute_url_only_changes_the_query() {
         assert_eq!(target(None, "https://api.example/v1/a/pets?page=2"), "/a/pets?page=2");
         assert_eq!(target(None, "/lists/7"), "/lists/7");
+        assert_eq!(target(None, "./more"), "/a/more");
+        assert_eq!(target(None, "../../admin"), OUTSIDE);
         assert!(target(None, "https://api.example/lists/7").starts_with("has another path"));
     }
 

@@ -6,7 +6,9 @@ use super::error::{PageError, PageErrorKind};
 use super::input::{PageInput, text};
 use super::link::next_link;
 use super::next_url::Surroundings;
-use super::rule::{Paging, Path, Style};
+use super::numbering::{Flag, Numbering, Summary, Treatment};
+use super::omitted::{Declarations, check_empty_page};
+use super::rule::{Paging, Path, Style, Unit};
 use crate::client::pages::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
 use crate::json::{Decode, Json, Kind, Mode, Value};
@@ -23,15 +25,14 @@ pub(super) struct Progress {
     /// The request for the next page, unless the server names a URL.
     draft: Draft,
     next: Next,
-    /// The number of pages before the next one, if they are numbered.
-    pages: u64,
-    /// The number of items that were received, and of those that the first offset skipped.
-    items: u64,
-    /// The requested size of pages, if a shorter page is the last one.
+    declarations: Declarations,
+    /// Set for page numbers and offsets.
+    numbering: Option<Numbering>,
+    /// The requested page size, if the rule ends the list at a shorter page.
     limit: Option<u64>,
     /// The path of the last URL that was followed.
     path: Option<String>,
-    /// The cursors and URLs so far, or the pages if the client computes the positions.
+    /// The cursors or URLs that the server has sent. For styles without them, the pages.
     seen: Seen,
 }
 
@@ -54,26 +55,31 @@ pub(super) struct RawPage<'r> {
 }
 
 impl Progress {
-    pub(super) fn new(spec: &'static RequestSpec, paging: Paging, mut draft: Draft) -> Self {
+    pub(super) fn new(
+        spec: &'static RequestSpec,
+        paging: Paging,
+        mut draft: Draft,
+        declarations: Declarations,
+    ) -> Self {
         if let Some(accept) = paging.accept.and_then(header_value) {
             draft.headers.entry(ACCEPT).or_insert(accept);
         }
-        let number = |input: PageInput| input.get(&draft)?.parse::<u64>().ok();
-        let mut pages = 0;
-        let mut items = 0;
+
         let mut seen = Seen::default();
+        let mut numbering = None;
         match paging.style {
             Style::Cursor { input, .. } => {
                 seen.is_new(&input.get(&draft).unwrap_or_default());
             }
-            Style::PageNumber { input, first } => {
-                pages = number(input).unwrap_or(first).saturating_sub(first);
+            Style::Numbered { unit, input, first } => {
+                numbering = Some(Numbering::new(unit, input, first, spec, &mut draft));
             }
-            Style::Offset { input } => items = number(input).unwrap_or(0),
             Style::LastItem { .. } | Style::Link | Style::NextUrl { .. } => {}
         }
-        let limit = paging.limit.and_then(number);
-        Self { spec, paging, draft, next: Next::Draft, pages, items, limit, path: None, seen }
+
+        let limit = paging.limit.and_then(|input| input.number(&draft));
+        let next = Next::Draft;
+        Self { spec, paging, draft, next, declarations, numbering, limit, path: None, seen }
     }
 
     /// Takes the next step. The list ends unless a page is [received](Self::receive) afterwards.
@@ -95,13 +101,13 @@ impl Progress {
             Payload::None => {}
             Payload::Whole(bytes) => copy.payload = Payload::Whole(bytes.clone()),
             Payload::Stream(_) => {
-                copy.faults.push("a stream cannot be sent once for each page".to_owned());
+                copy.faults.push("a stream cannot be sent once for each page".to_owned())
             }
         }
         copy
     }
 
-    /// Redirects a call for the first page to a URL.
+    /// Replaces the target of a call, which was built for the first page, with a URL.
     pub(super) fn follow(&mut self, url: &str, call: &mut UnsentCall<'_>) -> Result<(), PageError> {
         // An invalid request fails when it is awaited.
         let Ok(outgoing) = &mut call.outgoing else { return Ok(()) };
@@ -127,15 +133,17 @@ impl Progress {
         page: &RawPage<'_>,
         mode: Mode,
         read: &mut dyn FnMut(Value<'_>) -> Option<()>,
-    ) -> Result<(), PageError> {
-        if page.status == StatusCode::NO_CONTENT {
-            return Ok(());
-        }
+    ) -> Result<Treatment, PageError> {
         let spec = self.spec;
         let status = page.status;
         let no_page = |reason: &str| {
             PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"))
         };
+        if status == StatusCode::NO_CONTENT {
+            self.refuse_missing_page(&Summary::default()).map_err(no_page)?;
+            return Ok(Treatment::Deliver);
+        }
+
         // This converts JSON in another charset, as the call itself has done.
         let media_type = page
             .headers
@@ -152,68 +160,116 @@ impl Progress {
         let json = repaired.as_deref().unwrap_or(json);
         let tape = mode.tape(json).map_err(|_| no_page("is not JSON"))?;
         let root = Value::root(&tape);
+
         let items: Vec<Value<'_>> = match at(root, self.paging.items) {
             Some(array) if status.is_success() && array.kind() == Kind::Array => {
                 tape.finish(read(array))
                     .map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
                 tape.elements(array.node).map(|node| array.at(node)).collect()
             }
-            // Many servers omit an empty array, or write `null`.
-            None if status == StatusCode::OK => Vec::new(),
+            None if status == StatusCode::OK => {
+                check_empty_page(root, page.headers, &self.paging, self.declarations)
+                    .map_err(|reason| no_page(&reason))?;
+                Vec::new()
+            }
             _ => return Err(no_page("has no array of items")),
         };
-        self.refuse_repeated_page(&items)?;
-        self.pages = self.pages.saturating_add(1);
-        self.items = self.items.saturating_add(items.len() as u64);
-        if !self.is_last(root, items.len() as u64) {
-            self.next = self.turn(root, items.last().copied(), page.headers);
+        let summary = self.summary(root, &items);
+        self.refuse_missing_page(&summary).map_err(no_page)?;
+
+        if self.screen(&summary)? == Treatment::Discard {
+            self.next = self.turn_to_number();
+            return Ok(Treatment::Discard);
+        }
+        self.refuse_repeated_page(&summary)?;
+        if let Some(numbering) = &mut self.numbering {
+            numbering.count(&summary);
+        }
+        let last = items.last().copied();
+        self.next = if self.is_last(&summary) {
+            self.end(&summary)
+        } else {
+            self.turn(root, last, page.headers, &summary).unwrap_or_else(|| self.end(&summary))
+        };
+        Ok(Treatment::Deliver)
+    }
+
+    fn summary(&self, root: Value<'_>, items: &[Value<'_>]) -> Summary {
+        let boolean = |path: Option<Path>| Json::decode(at(root, path?)?)?.as_bool();
+        let has_more =
+            boolean(self.paging.more).or_else(|| boolean(self.paging.done).map(|done| !done));
+
+        // With cursors and URLs, the position itself shows a repetition.
+        let compares_items =
+            matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. });
+        let compared = if compares_items { items } else { &[] };
+        let ids = compared.iter().map(|item| at(*item, self.paging.id).unwrap_or(*item));
+        Summary {
+            items: ids.map(|id| fingerprint(id.tape.raw(id.node))).collect(),
+            length: items.len() as u64,
+            flag: has_more.map(|has_more| if has_more { Flag::More } else { Flag::Last }),
+            page_count: count(root, self.paging.page_count),
+            total: count(root, self.paging.total),
+        }
+    }
+
+    fn refuse_missing_page(&self, page: &Summary) -> Result<(), &'static str> {
+        if self.numbering.as_ref().is_some_and(|numbering| numbering.lacks_announced_page(page)) {
+            return Err("has no items, although the count in the previous page announces more");
         }
         Ok(())
     }
 
+    fn screen(&mut self, page: &Summary) -> Result<Treatment, PageError> {
+        let Some(numbering) = &mut self.numbering else { return Ok(Treatment::Deliver) };
+        numbering.screen(page).map_err(|reason| self.error(PageErrorKind::Miscounted, reason))
+    }
+
     /// A server that ignores the position responds with the same items again, though not always in
     /// the same order.
-    fn refuse_repeated_page(&mut self, items: &[Value<'_>]) -> Result<(), PageError> {
-        let is_computed = matches!(
-            self.paging.style,
-            Style::LastItem { .. } | Style::PageNumber { .. } | Style::Offset { .. }
+    fn refuse_repeated_page(&mut self, page: &Summary) -> Result<(), PageError> {
+        let in_any_order = page.items.iter().copied().fold(0, u64::wrapping_add);
+        if page.items.is_empty() || self.seen.is_new(&in_any_order) {
+            return Ok(());
+        }
+        let hint = if self.numbering.is_some() { ", or count from another `first`" } else { "" };
+        let reason = format!(
+            "the server sent the same page for the second time, so it may ignore the position in \
+             the request{hint}"
         );
-        if !is_computed || items.is_empty() {
-            return Ok(());
-        }
-        let ids = items.iter().map(|item| at(*item, self.paging.id).unwrap_or(*item));
-        let page = ids.map(|id| fingerprint(id.tape.raw(id.node))).fold(0, u64::wrapping_add);
-        if self.seen.is_new(&page) {
-            return Ok(());
-        }
-        let reason = "the server sent the same page for the second time, so it may ignore the \
-                      position in the request";
         Err(self.error(PageErrorKind::Repeated, reason))
     }
 
-    /// The most direct statement decides. A needless request is better than lost items.
-    fn is_last(&self, root: Value<'_>, length: u64) -> bool {
-        if let Some(flag) = self.flag(root) {
-            return flag == Flag::Last;
+    /// A flag takes precedence over a count, and a count over the size of the page. Without any of
+    /// them the list goes on, since a needless request is better than lost items.
+    fn is_last(&self, page: &Summary) -> bool {
+        let by_flag = page.flag.map(|flag| flag == Flag::Last);
+        let by_count = || self.numbering.as_ref()?.is_last(page);
+        by_flag.or_else(by_count).unwrap_or(self.limit.is_some_and(|limit| page.length < limit))
+    }
+
+    /// Ends the list, unless its last page shows that items are left.
+    fn end(&self, page: &Summary) -> Next {
+        if page.flag == Some(Flag::More) {
+            let reason =
+                "the response announces more items, but has nothing that selects the next page";
+            return Next::Error(self.error(PageErrorKind::NoPosition, reason));
         }
-        // A count below what was received is wrong, so only an empty page ends such a list.
-        match (count(root, self.paging.page_count), count(root, self.paging.total)) {
-            (Some(all), _) => self.pages == all || self.pages > all && length == 0,
-            (None, Some(total)) => self.items == total,
-            (None, None) => self.limit.is_some_and(|limit| length < limit),
+        match self.numbering.as_ref().map(|numbering| numbering.check_end(page)) {
+            Some(Err(reason)) => Next::Error(self.error(PageErrorKind::Miscounted, reason)),
+            Some(Ok(())) | None => Next::End,
         }
     }
 
-    fn flag(&self, root: Value<'_>) -> Option<Flag> {
-        let boolean = |path: Option<Path>| Json::decode(at(root, path?)?)?.as_bool();
-        let has_more =
-            boolean(self.paging.more).or_else(|| boolean(self.paging.done).map(|done| !done))?;
-        Some(if has_more { Flag::More } else { Flag::Last })
-    }
-
-    /// Finds the position after a page that nothing marks as the last one.
-    fn turn(&mut self, root: Value<'_>, last: Option<Value<'_>>, headers: &HeaderMap) -> Next {
-        let next = match self.paging.style {
+    /// Prepares the request for the next page; `None` if the response leads to no further one.
+    fn turn(
+        &mut self,
+        root: Value<'_>,
+        last: Option<Value<'_>>,
+        headers: &HeaderMap,
+        page: &Summary,
+    ) -> Option<Next> {
+        match self.paging.style {
             Style::Cursor { input, next } => {
                 position(root, next).map(|cursor| self.turn_to_cursor(input, &cursor))
             }
@@ -223,27 +279,21 @@ impl Progress {
                     self.error(PageErrorKind::NoPosition, "the last item of a page has no id"),
                 ),
             }),
-            Style::PageNumber { input, first } => {
+            Style::Numbered { unit, .. } => {
                 // A server that filters its pages can have an empty one in the middle.
-                let continues = last.is_some() || count(root, self.paging.page_count).is_some();
-                let number = Json::of(&first.saturating_add(self.pages));
-                continues.then(|| self.turn_to(input, &number))
-            }
-            Style::Offset { input } => {
-                let offset = Json::of(&self.items);
-                last.map(|_| self.turn_to(input, &offset))
+                let is_counted = unit == Unit::Pages && page.page_count.is_some();
+                (last.is_some() || is_counted).then(|| self.turn_to_number())
             }
             Style::Link => next_link(headers).map(|url| self.turn_to_url(url)),
             Style::NextUrl { next } => position(root, next).map(|url| self.turn_to_url(text(&url))),
-        };
-        next.unwrap_or_else(|| {
-            if self.flag(root) != Some(Flag::More) {
-                return Next::End;
-            }
-            let reason =
-                "the response announces more items, but has nothing that selects the next page";
-            Next::Error(self.error(PageErrorKind::NoPosition, reason))
-        })
+        }
+    }
+
+    fn turn_to_number(&mut self) -> Next {
+        if let Some(numbering) = &self.numbering {
+            numbering.turn(self.spec, &mut self.draft);
+        }
+        Next::Draft
     }
 
     fn turn_to(&mut self, input: PageInput, position: &Json) -> Next {
@@ -270,13 +320,6 @@ impl Progress {
     fn error(&self, kind: PageErrorKind, reason: impl Into<String>) -> PageError {
         PageError::new(self.spec, kind, reason)
     }
-}
-
-/// The statement of a response about further pages.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Flag {
-    More,
-    Last,
 }
 
 /// The value at a path, unless it is missing or `null`.

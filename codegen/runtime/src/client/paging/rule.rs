@@ -10,10 +10,32 @@ pub(super) type Path = &'static [&'static str];
 pub(super) enum Style {
     Cursor { input: PageInput, next: Path },
     LastItem { input: PageInput },
-    PageNumber { input: PageInput, first: u64 },
-    Offset { input: PageInput },
+    Numbered { unit: Unit, input: PageInput, first: First },
     Link,
     NextUrl { next: Path },
+}
+
+/// What the position of a numbered list counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unit {
+    Pages,
+    Items,
+}
+
+/// The number of the first page or item.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum First {
+    /// The rule or the document has it, so the first request can have it too.
+    Stated(u64),
+    /// It is not sent, since the server's own first page is right even if this number is not.
+    Assumed(u64),
+}
+
+impl First {
+    pub(super) fn number(self) -> u64 {
+        let (Self::Stated(number) | Self::Assumed(number)) = self;
+        number
+    }
 }
 
 /// A rule for pages, as generated code states it. The methods correspond to the keys of
@@ -58,14 +80,24 @@ impl Paging {
         Self::new(Style::LastItem { input })
     }
 
-    /// Pages are numbered, beginning with `first`.
-    pub fn page_number(input: PageInput, first: u64) -> Self {
-        Self::new(Style::PageNumber { input, first })
+    /// Pages are numbered, and the first request asks for the page `first`.
+    pub fn pages_from(input: PageInput, first: u64) -> Self {
+        Self::new(Style::Numbered { unit: Unit::Pages, input, first: First::Stated(first) })
     }
 
-    /// The request states how many items to skip.
+    /// Pages are numbered. The server is assumed to send the page `first` if a request names none.
+    pub fn page_number(input: PageInput, first: u64) -> Self {
+        Self::new(Style::Numbered { unit: Unit::Pages, input, first: First::Assumed(first) })
+    }
+
+    /// Items are numbered, and the first request asks for the item `first`.
+    pub fn offsets_from(input: PageInput, first: u64) -> Self {
+        Self::new(Style::Numbered { unit: Unit::Items, input, first: First::Stated(first) })
+    }
+
+    /// Items are assumed to be numbered from 0. The first request names no offset.
     pub fn offset(input: PageInput) -> Self {
-        Self::new(Style::Offset { input })
+        Self::new(Style::Numbered { unit: Unit::Items, input, first: First::Assumed(0) })
     }
 
     /// The header field `Link` has the URL of the next page.
@@ -78,12 +110,12 @@ impl Paging {
         Self::new(Style::NextUrl { next })
     }
 
-    /// Sets the place of the items. Without it, the response is an array.
+    /// Sets the path of the array of items. Without it, the response itself is the array.
     pub fn items(self, items: Path) -> Self {
         Self { items, ..self }
     }
 
-    /// Sets the part of an item that identifies it. Without it, the whole item does.
+    /// Sets the path of an item's id. Without it, items are compared as a whole.
     pub fn id(self, id: Path) -> Self {
         Self { id, ..self }
     }
@@ -98,17 +130,17 @@ impl Paging {
         Self { done: Some(path), ..self }
     }
 
-    /// Sets the place of the number of all items.
+    /// Sets the path of the number of items in the whole list.
     pub fn total(self, path: Path) -> Self {
         Self { total: Some(path), ..self }
     }
 
-    /// Sets the place of the number of all pages.
+    /// Sets the path of the number of pages in the whole list.
     pub fn page_count(self, path: Path) -> Self {
         Self { page_count: Some(path), ..self }
     }
 
-    /// Sets the place of the requested size, which only the last page does not reach.
+    /// Sets the parameter for the page size. A page with fewer items then ends the list.
     pub fn limit(self, input: PageInput) -> Self {
         Self { limit: Some(input), ..self }
     }
@@ -116,5 +148,15 @@ impl Paging {
     /// Asks for this media type of JSON, if the response has others too.
     pub fn accept(self, media_type: &'static str) -> Self {
         Self { accept: Some(media_type), ..self }
+    }
+
+    /// Returns true if a path of the rule begins with this property of the response.
+    pub(super) fn reads_property(&self, name: &str) -> bool {
+        let next = match self.style {
+            Style::Cursor { next, .. } | Style::NextUrl { next } => Some(next),
+            Style::LastItem { .. } | Style::Numbered { .. } | Style::Link => None,
+        };
+        let paths = [Some(self.items), next, self.more, self.done, self.total, self.page_count];
+        paths.into_iter().flatten().any(|path| path.first() == Some(&name))
     }
 }

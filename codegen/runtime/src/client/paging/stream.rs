@@ -1,6 +1,7 @@
 //! The streams of items and of pages.
 
 use super::error::{PageError, PagingError};
+use super::numbering::Treatment;
 use super::progress::{Next, Progress, RawPage};
 use crate::client::{CallFuture, Client, DetailedFuture, Reply};
 use crate::json::Value;
@@ -144,15 +145,16 @@ impl<'c, R: Response + Read, E: Response + Read, I> PageStream<'c, R, E, I> {
         Ok(Some(self.adjustments.iter().fold(call, |call, adjust| adjust(call)).detailed()))
     }
 
-    fn page(&mut self, reply: Reply<R>) -> Result<Page<R, I>, PageError> {
+    /// `None` if the response is [discarded](Treatment::Discard).
+    fn page(&mut self, reply: Reply<R>) -> Result<Option<Page<R, I>>, PageError> {
         let read = self.read;
         let mut items = Vec::new();
         let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
-        self.progress.receive(&raw, self.client.mode(), &mut |array| {
+        let treatment = self.progress.receive(&raw, self.client.mode(), &mut |array| {
             items = array.array(0, usize::MAX, read)?;
             Some(())
         })?;
-        Ok(Page { items, reply })
+        Ok((treatment == Treatment::Deliver).then_some(Page { items, reply }))
     }
 }
 
@@ -161,19 +163,25 @@ impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, 
 
     fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = self.get_mut();
-        if this.pending.is_none() {
-            match this.next_call() {
-                Ok(call) => this.pending = call,
-                Err(error) => return Poll::Ready(Some(Err(PagingError::Page(error)))),
+        loop {
+            if this.pending.is_none() {
+                match this.next_call() {
+                    Ok(call) => this.pending = call,
+                    Err(error) => return Poll::Ready(Some(Err(PagingError::Page(error)))),
+                }
+            }
+            let Some(call) = &mut this.pending else { return Poll::Ready(None) };
+            let outcome = ready!(Pin::new(call).poll(context));
+            this.pending = None;
+
+            let page = match outcome {
+                Ok(reply) => this.page(reply).map_err(PagingError::Page),
+                Err(error) => Err(PagingError::Call(error)),
+            };
+            if let Some(page) = page.transpose() {
+                return Poll::Ready(Some(page));
             }
         }
-        let Some(call) = &mut this.pending else { return Poll::Ready(None) };
-        let outcome = ready!(Pin::new(call).poll(context));
-        this.pending = None;
-        Poll::Ready(Some(match outcome {
-            Ok(reply) => this.page(reply).map_err(PagingError::Page),
-            Err(error) => Err(PagingError::Call(error)),
-        }))
     }
 }
 

@@ -2,6 +2,8 @@
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod counting;
+mod model;
 mod script;
 mod sealed;
 
@@ -200,7 +202,7 @@ async fn a_server_that_ignores_the_number_is_noticed_before_an_item_is_repeated(
         stop(client.by_number_pager(&ByNumberRequest::default())).await,
         (2, PageErrorKind::Repeated)
     );
-    assert_eq!(script.requests(), ["/v1/number", "/v1/number?page=2"]);
+    assert_eq!(script.requests(), ["/v1/number?page=1", "/v1/number?page=2"]);
 }
 
 #[tokio::test]
@@ -230,7 +232,7 @@ async fn a_count_of_pages_leads_past_empty_ones() {
         .await
         .unwrap();
     assert_eq!(pages.iter().map(|page| page.items().concat()).collect::<Vec<_>>(), ["a", "", "b"]);
-    assert_eq!(script.requests(), ["/v1/count", "/v1/count?index=1", "/v1/count?index=2"]);
+    assert_eq!(script.requests(), [0, 1, 2].map(|index| format!("/v1/count?index={index}")));
 }
 
 #[tokio::test]

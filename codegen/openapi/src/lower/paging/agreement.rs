@@ -1,0 +1,65 @@
+//! Decides whether the types of a document agree with a rule, which a suggestion requires.
+//!
+//! A query is text, so a user's rule fits whatever the type of its parameter is. But a string named
+//! `offset` is usually a token, and a cursor for an integer parameter cannot be a URL.
+
+use super::conventions::folded;
+use super::first::Hints;
+use super::fit::declaration;
+use counterpart_model::{Format, Operation, PageInput, Paging, PagingStyle, Type, Types};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Number,
+    Text,
+    Url,
+    Other,
+    /// The value has no schema.
+    Unknown,
+}
+
+pub(super) fn types_agree(paging: &Paging, operation: &Operation, types: &Types) -> bool {
+    let Some(body) = operation.page_body() else { return false };
+    let accepts = |input: &PageInput, sent: &[Kind]| {
+        let Some(declared) = declaration(input, operation, types) else { return true };
+        let accepted = kinds(types, declared.ty, &[]);
+        let is_unknown = |kinds: &[Kind]| kinds.contains(&Kind::Unknown);
+        is_unknown(&accepted) || is_unknown(sent) || sent.iter().any(|kind| accepted.contains(kind))
+    };
+    match &paging.style {
+        PagingStyle::Cursor { input, next } => accepts(input, &kinds(types, body.ty, next)),
+        PagingStyle::LastItem { input } => types
+            .item_at(body.ty, &paging.items)
+            .is_some_and(|item| accepts(input, &kinds(types, item, &paging.id))),
+        PagingStyle::PageNumber { input, .. } | PagingStyle::Offset { input, .. } => {
+            accepts(input, &[Kind::Number])
+                || Hints::of(input, operation, types).has_numeric_default()
+                || is_named_as_number(input)
+        }
+        PagingStyle::Link | PagingStyle::NextUrl { .. } => true,
+    }
+}
+
+/// Some documents declare every parameter as a string, even `page_number`.
+fn is_named_as_number(input: &PageInput) -> bool {
+    let name = match input {
+        PageInput::Query(name) => Some(name),
+        PageInput::Body(path) => path.last(),
+    };
+    name.is_some_and(|name| ["pagenumber", "pageno"].contains(&folded(name).as_str()))
+}
+
+pub(super) fn has_url_format(ty: &Type) -> bool {
+    matches!(ty, Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)))
+}
+
+fn kinds(types: &Types, ty: &Type, path: &[String]) -> Vec<Kind> {
+    let kind = |ty: &Type| match ty {
+        Type::Json => Kind::Unknown,
+        Type::Integer(_) | Type::Number(_) => Kind::Number,
+        _ if has_url_format(ty) => Kind::Url,
+        Type::Text(_) | Type::Cursor(_) => Kind::Text,
+        _ => Kind::Other,
+    };
+    types.values_at(ty, path).into_iter().map(kind).collect()
+}

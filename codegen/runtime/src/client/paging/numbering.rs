@@ -1,0 +1,280 @@
+//! Counting pages and items, for the styles in which the client computes the next position.
+//!
+//! If the rule and the server disagree about the first number, every response is valid and the list
+//! is still wrong. So the counts and the items of the responses are compared with what was
+//! requested, and a contradiction is an error.
+
+use super::input::PageInput;
+use super::rule::{First, Unit};
+use crate::json::Json;
+use crate::message::{Draft, RequestSpec};
+
+/// The statement of a response about further pages.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Flag {
+    More,
+    Last,
+}
+
+/// The facts of a response that tell where it is in the list.
+#[derive(Default)]
+pub(super) struct Summary {
+    /// A fingerprint of each item, if the client computes the positions.
+    pub(super) items: Vec<u64>,
+    pub(super) length: u64,
+    pub(super) flag: Option<Flag>,
+    pub(super) page_count: Option<u64>,
+    pub(super) total: Option<u64>,
+}
+
+/// The treatment of a response.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Treatment {
+    Deliver,
+    /// It only served to find out how the server counts.
+    Discard,
+}
+
+/// The source of the position in the first request.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Start {
+    Caller(u64),
+    Rule,
+    /// The request has none.
+    Server,
+}
+
+/// The test whether a server takes the offset 0 for 1.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Probe {
+    NotSent,
+    Sent,
+    Passed,
+}
+
+pub(super) struct Numbering {
+    unit: Unit,
+    input: PageInput,
+    rule: First,
+    start: Start,
+    /// The number of the first page or item. It is below that of the rule if the caller starts at a
+    /// lower page.
+    first: u64,
+    /// The pages or items before the start.
+    skipped: u64,
+    /// The amounts that were received.
+    pages: u64,
+    items: u64,
+    longest_page: u64,
+    first_page: Summary,
+    /// Whether the counts of the latest page promise another one.
+    is_page_announced: bool,
+    probe: Probe,
+}
+
+impl Numbering {
+    /// Adds a stated first number to a request that has none. Some servers divide a list in another
+    /// way without the parameter.
+    pub(super) fn new(
+        unit: Unit,
+        input: PageInput,
+        rule: First,
+        spec: &RequestSpec,
+        draft: &mut Draft,
+    ) -> Self {
+        let start = match (input.number(draft), rule) {
+            (Some(number), _) => Start::Caller(number),
+            (None, First::Stated(first)) if input.get(draft).is_none() => {
+                input.set(draft, spec, &Json::of(&first));
+                Start::Rule
+            }
+            (None, _) => Start::Server,
+        };
+        let number = if let Start::Caller(number) = start { number } else { rule.number() };
+        let first = match unit {
+            Unit::Pages => rule.number().min(number),
+            Unit::Items => rule.number(),
+        };
+        Self {
+            unit,
+            input,
+            rule,
+            start,
+            first,
+            skipped: number.saturating_sub(first),
+            pages: 0,
+            items: 0,
+            longest_page: 0,
+            first_page: Summary::default(),
+            is_page_announced: false,
+            probe: Probe::NotSent,
+        }
+    }
+
+    /// Puts the next position into the request.
+    pub(super) fn turn(&self, spec: &RequestSpec, draft: &mut Draft) {
+        let position =
+            if self.probe == Probe::Sent { 1 } else { self.first.saturating_add(self.passed()) };
+        self.input.set(draft, spec, &Json::of(&position));
+    }
+
+    /// The pages or items before the next position.
+    fn passed(&self) -> u64 {
+        self.skipped.saturating_add(match self.unit {
+            Unit::Pages => self.pages,
+            Unit::Items => self.items,
+        })
+    }
+
+    /// Returns true if a response has neither the items nor the counts that the previous one has
+    /// promised.
+    pub(super) fn lacks_announced_page(&self, page: &Summary) -> bool {
+        let has_count = [page.page_count, page.total].into_iter().flatten().any(|count| count > 0);
+        self.is_page_announced && page.length == 0 && !has_count
+    }
+
+    /// Compares the second page with the first one, which shows whether it really follows it.
+    pub(super) fn screen(&mut self, page: &Summary) -> Result<Treatment, String> {
+        if self.pages != 1 {
+            return Ok(Treatment::Deliver);
+        }
+        match self.unit {
+            Unit::Pages => self.screen_second_page(page),
+            Unit::Items => self.screen_second_offset(page),
+        }
+    }
+
+    fn screen_second_page(&mut self, page: &Summary) -> Result<Treatment, String> {
+        // The caller has asked for page 0, and the server has taken that for page 1.
+        if self.first < self.rule.number() && self.repeats_first_page(page) {
+            self.first += 1;
+            return Ok(Treatment::Discard);
+        }
+
+        // Without a number, Meilisearch pages by offset, with another size and without a count.
+        let earlier = &self.first_page;
+        let has_new_count = earlier.page_count.is_none() && page.page_count.is_some();
+        let overlaps = || page.items.first().is_some_and(|item| earlier.items.contains(item));
+        if self.start == Start::Server
+            && has_new_count
+            && (page.length > earlier.length || overlaps())
+        {
+            return Err("the server divides the list in another way if the request has no page \
+                        number; set `first` in the rule"
+                .to_owned());
+        }
+        Ok(Treatment::Deliver)
+    }
+
+    /// A server that counts from 1 begins the second page with the last item of the first one. A
+    /// list can also have equal neighbours, so a request for the offset 1 has to tell which it is.
+    fn screen_second_offset(&mut self, page: &Summary) -> Result<Treatment, String> {
+        let is_from_zero = self.first == 0 && self.skipped == 0;
+        let overlaps = page.length > 0 && page.items.first() == self.first_page.items.last();
+        match self.probe {
+            Probe::NotSent if is_from_zero && overlaps && !self.repeats_first_page(page) => {
+                self.probe = Probe::Sent;
+                Ok(Treatment::Discard)
+            }
+            Probe::Sent if self.repeats_first_page(page) => {
+                Err("the offsets 0 and 1 select the same items; set `first = 1` in the rule"
+                    .to_owned())
+            }
+            Probe::Sent => {
+                self.probe = Probe::Passed;
+                Ok(Treatment::Discard)
+            }
+            Probe::NotSent | Probe::Passed => Ok(Treatment::Deliver),
+        }
+    }
+
+    fn repeats_first_page(&self, page: &Summary) -> bool {
+        page.length > 0 && page.items == self.first_page.items
+    }
+
+    /// Counts a page that is delivered.
+    pub(super) fn count(&mut self, page: &Summary) {
+        if self.pages == 0 {
+            self.first_page = Summary { items: page.items.clone(), ..*page };
+        }
+        self.pages = self.pages.saturating_add(1);
+        self.items = self.items.saturating_add(page.length);
+        self.longest_page = self.longest_page.max(page.length);
+        self.is_page_announced = match page.page_count {
+            Some(all) => self.passed() < all,
+            None => self.missing_items(page).is_some(),
+        };
+    }
+
+    /// Whether the counts of the latest page make it the last one; `None` if it has no counts.
+    pub(super) fn is_last(&self, page: &Summary) -> Option<bool> {
+        let Some(all) = page.page_count else {
+            // A caller who starts at 1 may know that the server counts from there. One item would
+            // then be left.
+            let is_unsure = self.unit == Unit::Items
+                && self.start == Start::Caller(1)
+                && self.rule == First::Assumed(0);
+            return page.total.map(|total| !is_unsure && self.items_so_far() == Some(total));
+        };
+        // If page 0 was empty, the pages may count from 1, and one would be left.
+        let is_unsure = self.first == 0 && self.first_page.length == 0 && all > 1;
+        // A count below what was received is wrong, so only an empty page ends such a list.
+        Some(self.passed() == all && !is_unsure || self.passed() > all && page.length == 0)
+    }
+
+    /// The number of items before the next position. It is unknown if pages were skipped.
+    fn items_so_far(&self) -> Option<u64> {
+        match self.unit {
+            Unit::Pages => (self.skipped == 0).then_some(self.items),
+            Unit::Items => Some(self.passed()),
+        }
+    }
+
+    fn missing_items(&self, page: &Summary) -> Option<u64> {
+        page.total?.checked_sub(self.items_so_far()?).filter(|missing| *missing > 0)
+    }
+
+    /// Checks that the counts of the last page leave nothing over.
+    pub(super) fn check_end(&self, page: &Summary) -> Result<(), String> {
+        let first = self.first;
+        if let Some(missing) = self.missing_items(page)
+            && (page.length == 0 || self.is_lost_by_wrong_first(missing))
+        {
+            let total = page.total.unwrap_or_default();
+            return Err(format!(
+                "the list ends after {} of {total} items; check that the server counts from \
+                 {first} (`first` in the rule), and that `total` is the number of items that it \
+                 sends",
+                total - missing
+            ));
+        }
+
+        let has_all_items = page.total.is_some_and(|total| self.items >= total);
+        let Some(all) = page.page_count.filter(|all| *all > 1 && first > 0 && !has_all_items)
+        else {
+            return Ok(());
+        };
+        let is_beyond_end = page.length == 0 && self.passed() == all;
+        let is_flagged_early = page.flag == Some(Flag::Last) && self.passed() == all - 1;
+        if is_beyond_end || is_flagged_early {
+            return Err(format!(
+                "the list ends before the last of its {all} pages, so the server may count from \
+                 {} and not from {first}; check `first` in the rule",
+                first - 1
+            ));
+        }
+        Ok(())
+    }
+
+    /// A `first` that is too high skips one item or one full page. Other differences come from a
+    /// `total` that is only an estimate.
+    fn is_lost_by_wrong_first(&self, missing: u64) -> bool {
+        let is_one_unit = match self.unit {
+            Unit::Items => missing == 1,
+            // The only page may be shorter than the skipped one.
+            Unit::Pages if self.pages == 1 => missing >= self.longest_page,
+            Unit::Pages => missing == self.longest_page,
+        };
+        self.first > 0 && self.skipped == 0 && is_one_unit
+    }
+}

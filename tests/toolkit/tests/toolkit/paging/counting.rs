@@ -1,0 +1,113 @@
+//! The first number of a list, and responses that are no pages.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use counterpart::client::{Client, PageErrorKind, PageInput, Paging};
+
+use super::script::{Prepared, Script, ok};
+use super::strict::operations::{
+    ByCursorRequest, ByNumberRequest, ByOffsetRequest, ByPageCountRequest, ByStartIndexRequest,
+    ModelError, ModelRequest, ModelResponse,
+};
+use super::{ids, serve, stop};
+
+fn responses(bodies: &[&'static str]) -> Vec<Prepared> {
+    bodies.iter().copied().map(ok).collect()
+}
+
+#[tokio::test]
+async fn offsets_follow_the_default_of_their_parameter() {
+    for start_index in [None, Some(1)] {
+        let (client, script) = serve(&responses(&[
+            r#"{"totalResults":7,"Resources":[1,2,3]}"#,
+            r#"{"totalResults":7,"Resources":[4,5,6]}"#,
+            r#"{"totalResults":7,"Resources":[7]}"#,
+        ]))
+        .await;
+        let pager = client.by_start_index_pager(&ByStartIndexRequest { start_index });
+        assert_eq!(pager.collect_all().await.unwrap(), [1, 2, 3, 4, 5, 6, 7]);
+        assert_eq!(script.requests(), [1, 4, 7].map(|at| format!("/v1/users?startIndex={at}")));
+    }
+}
+
+#[tokio::test]
+async fn a_start_below_the_first_page_neither_skips_nor_repeats_one() {
+    let from_zero = [r#"[{"id":1}]"#, r#"[{"id":2}]"#, r#"[{"id":3}]"#, "[]"];
+    let from_one = [r#"[{"id":1}]"#, r#"[{"id":1}]"#, r#"[{"id":2},{"id":3}]"#, "[]"];
+    for bodies in [from_zero, from_one] {
+        let (client, script) = serve(&responses(&bodies)).await;
+        let pets = client.by_number_pager(&ByNumberRequest { page: Some(0) }).collect_all().await;
+        assert_eq!(ids(&pets.unwrap()), [1, 2, 3]);
+        assert_eq!(script.requests(), [0, 1, 2, 3].map(|page| format!("/v1/number?page={page}")));
+    }
+}
+
+#[tokio::test]
+async fn equal_neighbours_differ_from_offsets_that_count_from_one() {
+    let first = r#"{"prices":[1,2]}"#;
+    let second = r#"{"prices":[2,3]}"#;
+    let (client, script) =
+        serve(&responses(&[first, second, r#"{"prices":[2,2]}"#, second, "{}"])).await;
+    let prices = client.by_offset_pager(&ByOffsetRequest::default()).collect_all().await.unwrap();
+    assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 2.0, 3.0]");
+    assert_eq!(script.requests(), [0, 2, 1, 2, 4].map(|at| format!("/v1/offset?%24skip={at}")));
+
+    let (client, _) = serve(&responses(&[first, second, first])).await;
+    let stopped = stop(client.by_offset_pager(&ByOffsetRequest::default())).await;
+    assert_eq!(stopped, (2, PageErrorKind::Miscounted));
+}
+
+/// Crates of earlier releases have this form of a rule too.
+#[tokio::test]
+async fn an_assumed_first_page_is_not_sent_and_counts_can_refute_it() {
+    let counts_from_zero = [r#"{"items":[1],"pages":2}"#, r#"{"items":[],"pages":2}"#];
+    let has_longer_pages = [r#"{"items":[1]}"#, r#"{"items":[3,4],"pages":2}"#];
+    let has_shorter_pages = [r#"{"items":[1,2]}"#, r#"{"items":[2],"pages":2}"#];
+    for (bodies, delivered) in
+        [(counts_from_zero, 1), (has_longer_pages, 1), (has_shorter_pages, 2)]
+    {
+        let script = Script::serve(&responses(&bodies)).await;
+        let client = Client::new(script.transport());
+        let rule = Paging::page_number(PageInput::Query("position"), 1);
+        let pager = client.pager::<_, ModelResponse, ModelError, i64>(
+            &ModelRequest::default(),
+            rule.items(&["items"]).page_count(&["pages"]),
+            |item| item.value(),
+        );
+        assert_eq!(stop(pager).await, (delivered, PageErrorKind::Miscounted), "{bodies:?}");
+        assert_eq!(script.requests(), ["/v1/model", "/v1/model?position=2"]);
+    }
+}
+
+#[tokio::test]
+async fn a_page_that_a_count_has_announced_cannot_be_missing() {
+    let first = ok(r#"{"pages":4,"result":{"rows":["a"]}}"#);
+    for second in [r#"{"error":"try again"}"#, "{}", r#"{"pages":0,"result":{"rows":[]}}"#] {
+        let (client, _) = serve(&[first, ok(second)]).await;
+        let stopped = stop(client.by_page_count_pager(&ByPageCountRequest::default())).await;
+        assert_eq!(stopped, (1, PageErrorKind::NotAPage), "{second}");
+    }
+}
+
+#[tokio::test]
+async fn only_what_is_plainly_no_page_is_an_error() {
+    for (body, is_page) in [
+        ("{}", true),
+        (r#"{"data":[]}"#, true),
+        (r#"{"data":null,"error":null}"#, true),
+        (r#"{"kind":"list"}"#, true),
+        (r#"{"kind":"list","request":7,"errors":[]}"#, true),
+        (r#"{"meta":{},"request":7}"#, true),
+        (r#"{"message":"try again"}"#, false),
+        (r#"{"kind":"list","error":"try again"}"#, false),
+        (r#"{"data":null,"success":false}"#, false),
+    ] {
+        let (client, _) = serve(&[ok(body)]).await;
+        let pager = client.by_cursor_pager(&ByCursorRequest::default());
+        if is_page {
+            assert!(pager.collect_all().await.unwrap().is_empty(), "{body}");
+        } else {
+            assert_eq!(stop(pager).await, (0, PageErrorKind::NotAPage), "{body}");
+        }
+    }
+}

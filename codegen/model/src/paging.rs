@@ -48,7 +48,7 @@ pub enum PagingStyle {
     },
     Offset {
         input: PageInput,
-        /// The offset of the first item, if the rule or the document has it. Otherwise 0 is assumed.
+        /// The offset of the first item, if the rule or the document has it; else 0 is assumed.
         first: Option<u64>,
     },
     Link,

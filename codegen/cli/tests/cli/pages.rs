@@ -352,7 +352,7 @@ fn no_rule_is_suggested_whose_types_disagree() {
 fn rules_are_only_suggested_for_the_operations_that_are_generated() {
     let printed = run(&project("pages-selected", "tag = 'cats'"), &["check"], 0);
     assert!(printed.contains("note: 1 operation looks paged"), "{printed}");
-    let rules = &printed[printed.find("[[pages]]").unwrap()..];
+    let (_, rules) = printed.split_once("`counterpart.toml`:").unwrap();
     assert_eq!(
         pagers(&project("pages-selected", &format!("tag = 'cats'\n{rules}"))),
         ["list_cats"]

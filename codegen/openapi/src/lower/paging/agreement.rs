@@ -50,7 +50,8 @@ fn is_named_as_number(input: &PageInput) -> bool {
 }
 
 pub(super) fn has_url_format(ty: &Type) -> bool {
-    matches!(ty, Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)))
+    let Type::Text(text) = ty else { return false };
+    matches!(text.format, Some(Format::Uri | Format::UriReference))
 }
 
 fn kinds(types: &Types, ty: &Type, path: &[String]) -> Vec<Kind> {

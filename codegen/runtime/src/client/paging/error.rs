@@ -39,8 +39,8 @@ pub enum PageErrorKind {
     /// The response is no page of the list, such as a documented redirect, or an error with the
     /// status 200.
     NotAPage,
-    /// The responses contradict the numbers of pages or items that the rule leads to, so items would
-    /// be missing or repeated. Usually its `first` is wrong.
+    /// The responses contradict the numbers of pages or items that the rule leads to, so items
+    /// would be missing or repeated. Usually its `first` is wrong.
     Miscounted,
 }
 

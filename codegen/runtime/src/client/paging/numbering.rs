@@ -167,7 +167,7 @@ impl Numbering {
     }
 
     /// A server that counts from 1 begins the second page with the last item of the first one. A
-    /// list can also have equal neighbours, so a request for the offset 1 has to tell which it is.
+    /// list can also have equal neighbors, so a request for the offset 1 has to tell which it is.
     fn screen_second_offset(&mut self, page: &Summary) -> Result<Treatment, String> {
         let is_from_zero = self.first == 0 && self.skipped == 0;
         let overlaps = page.length > 0 && page.items.first() == self.first_page.items.last();

@@ -1,7 +1,5 @@
 //! The first number of a list, and responses that are no pages.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use counterpart::client::{Client, PageErrorKind, PageInput, Paging};
 
 use super::script::{Prepared, Script, ok};
@@ -43,7 +41,7 @@ async fn a_start_below_the_first_page_neither_skips_nor_repeats_one() {
 }
 
 #[tokio::test]
-async fn equal_neighbours_differ_from_offsets_that_count_from_one() {
+async fn equal_neighbors_differ_from_offsets_that_count_from_one() {
     let first = r#"{"prices":[1,2]}"#;
     let second = r#"{"prices":[2,3]}"#;
     let (client, script) =

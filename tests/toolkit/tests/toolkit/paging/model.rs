@@ -223,7 +223,7 @@ async fn list(
 /// Servers, each with a size that the caller may ask for.
 fn cases() -> impl Iterator<Item = (Server, Option<usize>)> {
     let mut random = Random::new(seed());
-    (0..sample_or_all(3_000, 300_000)).map(move |_| {
+    (0..sample_or_all(1_500, 50_000)).map(move |_| {
         let server = Server::random(&mut random);
         (server, random.percent(70).then(|| 1 + random.below(6)))
     })

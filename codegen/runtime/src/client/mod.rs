@@ -35,8 +35,7 @@ mod misconfiguration;
 mod oauth2;
 mod options;
 mod outgoing;
-mod pages;
-mod paging;
+pub(crate) mod paging;
 #[cfg(feature = "plain-http")]
 mod plain_http;
 mod renewal;
@@ -70,7 +69,6 @@ pub use credential::{Credential, OAuth2Flows};
 pub use detailed::{DetailedError, DetailedFuture, Reply};
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
 pub use options::{ClientOptions, Tolerance};
-pub use pages::Pages;
 pub use paging::{Page, PageError, PageErrorKind, PageStream, Pager, PagingError};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
@@ -180,7 +178,7 @@ impl Client {
         self.change(|inner| inner.set_credential(scheme, credential))
     }
 
-    fn mode(&self) -> Mode {
+    pub(crate) fn mode(&self) -> Mode {
         match self.0.options.tolerance {
             Tolerance::AsGenerated => self.0.generated_mode,
             Tolerance::Strict => Mode::Lenient,

@@ -5,6 +5,7 @@ use crate::client::{WaitError, WaitFuture, WaitOutcome};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
+pub use super::pages::Pages;
 pub use super::retry_policy::RetryPolicy;
 
 #[doc(hidden)]

@@ -26,6 +26,7 @@ mod numbering;
 mod omitted;
 mod progress;
 mod rule;
+pub(crate) mod seen;
 mod stream;
 
 pub use error::{PageError, PageErrorKind, PagingError};

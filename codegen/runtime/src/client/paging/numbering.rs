@@ -2,7 +2,8 @@
 //!
 //! If the rule and the server disagree about the first number, every response is valid and the list
 //! is still wrong. So the counts and the items of the responses are compared with what was
-//! requested, and a contradiction is an error.
+//! requested. Counts alone prove nothing, since many are estimates: where they suggest a wrong
+//! first number, one more request finds out, and only its result can be an error.
 
 use super::input::PageInput;
 use super::rule::{First, Unit};
@@ -70,6 +71,8 @@ pub(super) struct Numbering {
     /// Whether the counts of the latest page promise another one.
     is_page_announced: bool,
     probe: Probe,
+    /// The position that is requested after the end, to find out whether the start skipped it.
+    suspect: Option<u64>,
 }
 
 impl Numbering {
@@ -108,13 +111,17 @@ impl Numbering {
             first_page: Summary::default(),
             is_page_announced: false,
             probe: Probe::NotSent,
+            suspect: None,
         }
     }
 
     /// Puts the next position into the request.
     pub(super) fn turn(&self, spec: &RequestSpec, draft: &mut Draft) {
-        let position =
-            if self.probe == Probe::Sent { 1 } else { self.first.saturating_add(self.passed()) };
+        let position = match self.suspect {
+            Some(suspect) => suspect,
+            None if self.probe == Probe::Sent => 1,
+            None => self.first.saturating_add(self.passed()),
+        };
         self.input.set(draft, spec, &Json::of(&position));
     }
 
@@ -126,11 +133,9 @@ impl Numbering {
         })
     }
 
-    /// Returns true if a response has neither the items nor the counts that the previous one has
-    /// promised.
+    /// Returns true if a response lacks the counts, although the previous one has promised a page.
     pub(super) fn lacks_announced_page(&self, page: &Summary) -> bool {
-        let has_count = [page.page_count, page.total].into_iter().flatten().any(|count| count > 0);
-        self.is_page_announced && page.length == 0 && !has_count
+        self.is_page_announced && page.page_count.is_none() && page.total.is_none()
     }
 
     /// Compares the second page with the first one, which shows whether it really follows it.
@@ -234,47 +239,59 @@ impl Numbering {
         page.total?.checked_sub(self.items_so_far()?).filter(|missing| *missing > 0)
     }
 
-    /// Checks that the counts of the last page leave nothing over.
-    pub(super) fn check_end(&self, page: &Summary) -> Result<(), String> {
-        let first = self.first;
-        if let Some(missing) = self.missing_items(page)
-            && (page.length == 0 || self.is_lost_by_wrong_first(missing))
-        {
-            let total = page.total.unwrap_or_default();
-            return Err(format!(
-                "the list ends after {} of {total} items; check that the server counts from \
-                 {first} (`first` in the rule), and that `total` is the number of items that it \
-                 sends",
-                total - missing
-            ));
-        }
-
-        let has_all_items = page.total.is_some_and(|total| self.items >= total);
-        let Some(all) = page.page_count.filter(|all| *all > 1 && first > 0 && !has_all_items)
-        else {
-            return Ok(());
+    /// Returns true if the counts of the last page are what a wrong first number would cause. The
+    /// next request is then for the position that it would have skipped.
+    pub(super) fn suspects_start(&mut self, page: &Summary) -> bool {
+        let is_suspicious = self.skipped == 0
+            && if self.first == 0 {
+                // A server that counts from 1 may have nothing at 0.
+                self.items == 0 && self.pages == 1 && self.missing_items(page).is_some()
+            } else {
+                self.lacks_one_unit(page) || self.lacks_last_page(page)
+            };
+        let suspect = match (self.first, self.start) {
+            (0, _) => 1,
+            // The first response was the server's own first page, so the gap is after it.
+            (first, Start::Server) => first,
+            (first, _) => first - 1,
         };
-        let is_beyond_end = page.length == 0 && self.passed() == all;
-        let is_flagged_early = page.flag == Some(Flag::Last) && self.passed() == all - 1;
-        if is_beyond_end || is_flagged_early {
-            return Err(format!(
-                "the list ends before the last of its {all} pages, so the server may count from \
-                 {} and not from {first}; check `first` in the rule",
-                first - 1
-            ));
-        }
-        Ok(())
+        self.suspect = is_suspicious.then_some(suspect);
+        is_suspicious
     }
 
-    /// A `first` that is too high skips one item or one full page. Other differences come from a
-    /// `total` that is only an estimate.
-    fn is_lost_by_wrong_first(&self, missing: u64) -> bool {
-        let is_one_unit = match self.unit {
+    /// A `first` that is too high skips one item or one full page.
+    fn lacks_one_unit(&self, page: &Summary) -> bool {
+        self.missing_items(page).is_some_and(|missing| match self.unit {
             Unit::Items => missing == 1,
-            // The only page may be shorter than the skipped one.
-            Unit::Pages if self.pages == 1 => missing >= self.longest_page,
-            Unit::Pages => missing == self.longest_page,
-        };
-        self.first > 0 && self.skipped == 0 && is_one_unit
+            // The pages that arrived may all be shorter than the skipped one.
+            Unit::Pages => missing >= self.longest_page,
+        })
+    }
+
+    /// With a `first` that is too high, the list ends one page earlier than its count says.
+    fn lacks_last_page(&self, page: &Summary) -> bool {
+        let has_all_items = page.total.is_some_and(|total| self.items >= total);
+        page.page_count.filter(|all| *all > 1 && !has_all_items).is_some_and(|all| {
+            let is_beyond_end = page.length == 0 && self.passed() == all;
+            let is_flagged_early = page.flag == Some(Flag::Last) && self.passed() == all - 1;
+            is_beyond_end || is_flagged_early
+        })
+    }
+
+    pub(super) fn is_checking_start(&self) -> bool {
+        self.suspect.is_some()
+    }
+
+    /// Judges the response for the suspected position. A server for which that is no position sends
+    /// nothing, or its first page again.
+    pub(super) fn check_start(&self, page: &Summary) -> Result<(), String> {
+        match self.suspect {
+            Some(suspect) if page.length > 0 && !self.repeats_first_page(page) => Err(format!(
+                "the list lacks the items at position {suspect}, so the server does not count from \
+                 {}; correct `first` in the rule",
+                self.first
+            )),
+            _ => Ok(()),
+        }
     }
 }

@@ -9,7 +9,7 @@ use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
 use super::omitted::{Declarations, check_empty_page};
 use super::rule::{Paging, Path, Style, Unit};
-use crate::client::pages::{REPEATED_CURSOR, Seen, fingerprint};
+use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
 use crate::json::{Decode, Json, Kind, Mode, Value};
 use crate::message::draft::{Payload, header_value};
@@ -140,8 +140,11 @@ impl Progress {
             PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"))
         };
         if status == StatusCode::NO_CONTENT {
-            self.refuse_missing_page(&Summary::default()).map_err(no_page)?;
-            return Ok(Treatment::Deliver);
+            return Ok(if self.is_checking_start() {
+                Treatment::Discard
+            } else {
+                Treatment::Deliver
+            });
         }
 
         // This converts JSON in another charset, as the call itself has done.
@@ -170,13 +173,18 @@ impl Progress {
             None if status == StatusCode::OK => {
                 check_empty_page(root, page.headers, &self.paging, self.declarations)
                     .map_err(|reason| no_page(&reason))?;
+                self.refuse_missing_page(root).map_err(no_page)?;
                 Vec::new()
             }
             _ => return Err(no_page("has no array of items")),
         };
         let summary = self.summary(root, &items);
-        self.refuse_missing_page(&summary).map_err(no_page)?;
 
+        if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
+            let checked = numbering.check_start(&summary);
+            checked.map_err(|reason| self.error(PageErrorKind::Miscounted, reason))?;
+            return Ok(Treatment::Discard);
+        }
         if self.screen(&summary)? == Treatment::Discard {
             self.next = self.turn_to_number();
             return Ok(Treatment::Discard);
@@ -213,11 +221,19 @@ impl Progress {
         }
     }
 
-    fn refuse_missing_page(&self, page: &Summary) -> Result<(), &'static str> {
-        if self.numbering.as_ref().is_some_and(|numbering| numbering.lacks_announced_page(page)) {
-            return Err("has no items, although the count in the previous page announces more");
+    /// Judges a response without the array of items. `{}` is how many servers write an empty page.
+    fn refuse_missing_page(&self, root: Value<'_>) -> Result<(), &'static str> {
+        let page = self.summary(root, &[]);
+        let is_blank = root.nodes() == 1 || page.flag.is_some();
+        if !is_blank && self.numbering.as_ref().is_some_and(|it| it.lacks_announced_page(&page)) {
+            return Err("has neither items nor counts, although the previous page announces more");
         }
         Ok(())
+    }
+
+    /// Returns true if the list is complete, and the current request only checks its start.
+    pub(super) fn is_checking_start(&self) -> bool {
+        self.numbering.as_ref().is_some_and(Numbering::is_checking_start)
     }
 
     fn screen(&mut self, page: &Summary) -> Result<Treatment, PageError> {
@@ -249,16 +265,14 @@ impl Progress {
     }
 
     /// Ends the list, unless its last page shows that items are left.
-    fn end(&self, page: &Summary) -> Next {
+    fn end(&mut self, page: &Summary) -> Next {
         if page.flag == Some(Flag::More) {
             let reason =
                 "the response announces more items, but has nothing that selects the next page";
             return Next::Error(self.error(PageErrorKind::NoPosition, reason));
         }
-        match self.numbering.as_ref().map(|numbering| numbering.check_end(page)) {
-            Some(Err(reason)) => Next::Error(self.error(PageErrorKind::Miscounted, reason)),
-            Some(Ok(())) | None => Next::End,
-        }
+        let needs_check = self.numbering.as_mut().is_some_and(|it| it.suspects_start(page));
+        if needs_check { self.turn_to_number() } else { Next::End }
     }
 
     /// Prepares the request for the next page; `None` if the response leads to no further one.

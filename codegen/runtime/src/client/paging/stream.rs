@@ -1,6 +1,6 @@
 //! The streams of items and of pages.
 
-use super::error::{PageError, PagingError};
+use super::error::{PageError, PageErrorKind, PagingError};
 use super::numbering::Treatment;
 use super::progress::{Next, Progress, RawPage};
 use crate::client::{CallFuture, Client, DetailedFuture, Reply};
@@ -174,8 +174,12 @@ impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, 
             let outcome = ready!(Pin::new(call).poll(context));
             this.pending = None;
 
-            let page = match outcome {
-                Ok(reply) => this.page(reply).map_err(PagingError::Page),
+            // Many servers refuse a position before their first one, which confirms the rule.
+            let is_check = this.progress.is_checking_start();
+            let page = match outcome.map(|reply| this.page(reply)) {
+                Ok(Err(error)) if is_check && error.kind() != PageErrorKind::Miscounted => Ok(None),
+                Err(_) if is_check => Ok(None),
+                Ok(page) => page.map_err(PagingError::Page),
                 Err(error) => Err(PagingError::Call(error)),
             };
             if let Some(page) = page.transpose() {

@@ -58,13 +58,14 @@ async fn equal_neighbors_differ_from_offsets_that_count_from_one() {
 /// Crates of earlier releases have this form of a rule too.
 #[tokio::test]
 async fn an_assumed_first_page_is_not_sent_and_counts_can_refute_it() {
-    let counts_from_zero = [r#"{"items":[1],"pages":2}"#, r#"{"items":[],"pages":2}"#];
-    let has_longer_pages = [r#"{"items":[1]}"#, r#"{"items":[3,4],"pages":2}"#];
-    let has_shorter_pages = [r#"{"items":[1,2]}"#, r#"{"items":[2],"pages":2}"#];
+    let counts_from_zero: &[&str] =
+        &[r#"{"items":[1],"pages":2}"#, r#"{"items":[],"pages":2}"#, r#"{"items":[2],"pages":2}"#];
+    let has_longer_pages: &[&str] = &[r#"{"items":[1]}"#, r#"{"items":[3,4],"pages":2}"#];
+    let has_shorter_pages: &[&str] = &[r#"{"items":[1,2]}"#, r#"{"items":[2],"pages":2}"#];
     for (bodies, delivered) in
         [(counts_from_zero, 1), (has_longer_pages, 1), (has_shorter_pages, 2)]
     {
-        let script = Script::serve(&responses(&bodies)).await;
+        let script = Script::serve(&responses(bodies)).await;
         let client = Client::new(script.transport());
         let rule = Paging::page_number(PageInput::Query("position"), 1);
         let pager = client.pager::<_, ModelResponse, ModelError, i64>(
@@ -73,17 +74,37 @@ async fn an_assumed_first_page_is_not_sent_and_counts_can_refute_it() {
             |item| item.value(),
         );
         assert_eq!(stop(pager).await, (delivered, PageErrorKind::Miscounted), "{bodies:?}");
-        assert_eq!(script.requests(), ["/v1/model", "/v1/model?position=2"]);
+        let requests = ["/v1/model", "/v1/model?position=2", "/v1/model?position=1"];
+        assert_eq!(script.requests(), requests[..bodies.len()]);
+    }
+}
+
+#[tokio::test]
+async fn a_count_that_is_too_high_is_no_error() {
+    let first = ok(r#"{"totalResults":3,"Resources":[1,2]}"#);
+    let last = ok(r#"{"totalResults":3,"Resources":[]}"#);
+    // The ways in which a server that counts from 1 treats the position 0.
+    for before_first in [first, last, Prepared { status: 400, ..ok("") }] {
+        let (client, script) = serve(&[first, last, before_first]).await;
+        let pager = client.by_start_index_pager(&ByStartIndexRequest::default());
+        assert_eq!(pager.collect_all().await.unwrap(), [1, 2]);
+        assert_eq!(script.requests(), [1, 3, 0].map(|at| format!("/v1/users?startIndex={at}")));
     }
 }
 
 #[tokio::test]
 async fn a_page_that_a_count_has_announced_cannot_be_missing() {
     let first = ok(r#"{"pages":4,"result":{"rows":["a"]}}"#);
-    for second in [r#"{"error":"try again"}"#, "{}", r#"{"pages":0,"result":{"rows":[]}}"#] {
+    for second in [r#"{"error":"try again"}"#, r#"{"result":{}}"#] {
         let (client, _) = serve(&[first, ok(second)]).await;
         let stopped = stop(client.by_page_count_pager(&ByPageCountRequest::default())).await;
         assert_eq!(stopped, (1, PageErrorKind::NotAPage), "{second}");
+    }
+    // The list may have become shorter in the meantime.
+    for second in ["{}", r#"{"pages":0,"result":{"rows":[]}}"#, r#"{"pages":1}"#] {
+        let (client, _) = serve(&[first, ok(second)]).await;
+        let pager = client.by_page_count_pager(&ByPageCountRequest::default());
+        assert_eq!(pager.collect_all().await.unwrap(), ["a"], "{second}");
     }
 }
 

@@ -50,6 +50,8 @@ struct Server {
     style: Style,
     signs: Signs,
     length: usize,
+    /// The amount by which `total` is too high.
+    overestimate: usize,
     /// The number of the first page or item.
     first: usize,
     size_cap: usize,
@@ -77,13 +79,14 @@ impl Server {
             total: is_numbered && random.percent(50),
             page_count: style == PageNumber && random.percent(50),
         };
-        // Without a sign, an empty page is how such a list ends.
-        let has_sign = signs.more || signs.total || signs.page_count;
+        // Without a sign, an empty page is how such a list ends. A total may be an estimate.
+        let has_sign = signs.more || signs.page_count;
         let allows_empty_page = has_sign || matches!(style, Cursor | Link | NextUrl);
         Self {
             style,
             signs,
             length: random.below(13),
+            overestimate: *random.one(&[0, 0, 1, 3]),
             first: random.below(2),
             size_cap: 1 + random.below(5),
             has_other_mode: is_numbered && random.percent(30),
@@ -159,7 +162,7 @@ impl Server {
             ("next", next.filter(|_| self.style == Style::Cursor).map(|next| json!(next))),
             ("url", url.as_ref().filter(|_| self.style == Style::NextUrl).map(|url| json!(url))),
             ("more", self.signs.more.then(|| json!(has_more))),
-            ("total", self.signs.total.then(|| json!(self.length))),
+            ("total", self.signs.total.then(|| json!(self.length + self.overestimate))),
             ("pages", self.signs.page_count.then(|| json!(self.pages(size).len()))),
         ];
         let present =
@@ -240,7 +243,7 @@ async fn a_right_rule_gives_the_exact_list_or_an_error() {
         let passes_empty_page =
             matches!(server.style, Style::Cursor | Style::Link | Style::NextUrl);
         match outcome {
-            Ok(items) => assert!(items == server.items() && !server.has_failed(), "{case}"),
+            Ok(items) => assert_eq!(items, server.items(), "{case}"),
             Err(_) => assert!(
                 server.has_failed() || server.empty_page.is_some() && !passes_empty_page,
                 "{case}"
@@ -252,7 +255,8 @@ async fn a_right_rule_gives_the_exact_list_or_an_error() {
 #[tokio::test]
 async fn a_count_reveals_a_wrong_first() {
     for (server, size) in cases().filter(|(server, _)| server.is_numbered()) {
-        let server = Arc::new(Server { empty_page: None, ..server });
+        let server =
+            Arc::new(Server { empty_page: None, overestimate: 0, failure: None, ..server });
         // The only page of a list, requested by the wrong number, looks like an empty list.
         let pages = server.pages(size.unwrap_or(3).min(server.size_cap)).len();
         let shows_overlap = server.style == Style::Offset && server.first == 1 && server.clamps;

@@ -1,13 +1,12 @@
-//! Iterating over the items of all pages.
+//! The stream that generated clients return for an operation with `x-counterpart.page`. It came
+//! before [`Pager`](crate::client::Pager), and has the error of a call, so it is no adapter.
 
-use super::Client;
-use super::call_future::CallFuture;
-use super::error::CallError;
+use crate::client::paging::seen::{REPEATED_CURSOR, Seen};
+use crate::client::{CallError, CallFuture, Client};
 use crate::message::{Read, Request, Response, Write};
 use crate::types::Cursor;
 use futures_core::Stream;
-use std::collections::{HashSet, VecDeque};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
+use std::collections::VecDeque;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
@@ -22,6 +21,7 @@ type Split<R, I, P> = fn(R) -> Option<(Vec<I>, Option<Cursor<P>>)>;
 ///
 /// If the server sends a cursor for the second time, the list would never end. The next request is
 /// then not sent, and the error is [`CallError::InvalidRequest`].
+#[doc(hidden)]
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct Pages<'c, Q, R, E, I, P> {
     client: &'c Client,
@@ -40,23 +40,6 @@ enum State {
     /// The error follows the items that have arrived.
     Repeating,
     Ended,
-}
-
-pub(super) const REPEATED_CURSOR: &str = "the server sent the same cursor for the second time";
-
-/// The cursors of a list so far. Only hashes are kept, because a list can have millions of pages.
-#[derive(Default)]
-pub(super) struct Seen(HashSet<u64>);
-
-impl Seen {
-    /// Records a value, and returns false if it was recorded before.
-    pub(super) fn is_new(&mut self, value: &(impl Hash + ?Sized)) -> bool {
-        self.0.insert(fingerprint(value))
-    }
-}
-
-pub(super) fn fingerprint(value: &(impl Hash + ?Sized)) -> u64 {
-    BuildHasherDefault::<DefaultHasher>::default().hash_one(value)
 }
 
 impl Client {

@@ -4,8 +4,10 @@
 //! changed. The references in the value follow the digest, since they decide the order of changes.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use counterpart_formats::redaction::{find_secrets, replace_ranges};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -93,22 +95,39 @@ impl Secrets {
             });
         }
         parts.retain(|part| part.len() >= SHORTEST_PART && !part.contains("${{"));
-        parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
-        let mut text = parts.iter().fold(text.to_owned(), |text, part| text.replace(part, MASK));
+
+        let mut ranges = find_secrets(text, parts);
+        ranges.extend(self.find_secret_words(text, &known));
+        let text = replace_ranges(text, ranges, MASK);
         if known.values().any(Option::is_none) {
             // Only the digest of a replaced secret is left, and the provisioner may quote its
             // value.
-            text = replace_quotations(&text, MASK);
+            return replace_quotations(&text, MASK);
         }
-        let hide = |word: &str| {
+        text
+    }
+
+    /// Whole words are compared by their digests, which also finds short and replaced secrets.
+    fn find_secret_words(
+        &self,
+        text: &str,
+        known: &BTreeMap<String, Option<Value>>,
+    ) -> Vec<Range<usize>> {
+        let mut ranges = Vec::new();
+        let mut word_start = 0;
+        for word in text.split_inclusive(char::is_whitespace) {
             let bare = word.trim().trim_matches(['"', '\'', '`', '(', ')', ',', '.', ':', ';']);
             let values =
                 [Some(word.trim().into()), Some(bare.into()), bare.parse().ok().map(Value::Number)];
             let is_secret =
                 values.iter().flatten().any(|value| known.contains_key(&self.sealed_form(value)));
-            if is_secret && !bare.is_empty() { word.replace(bare, MASK) } else { word.to_owned() }
-        };
-        text.split_inclusive(char::is_whitespace).map(hide).collect()
+            if is_secret && let Some(offset) = word.find(bare) {
+                let start = word_start + offset;
+                ranges.push(start..start + bare.len());
+            }
+            word_start += word.len();
+        }
+        ranges
     }
 
     /// From now on, [`redact`](Self::redact) hides the value.
@@ -181,4 +200,27 @@ pub(crate) fn is_sealed(value: &Value) -> bool {
 
 fn sealed(value: &Value) -> Option<&str> {
     value.as_str().filter(|text| text.starts_with(SEAL))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Secrets;
+
+    #[test]
+    fn words_and_parts_are_found_in_the_same_text() {
+        let replaced = Secrets::new(String::new()).seal_value(&"abcdef-old".into());
+        let secrets = Secrets::new(String::new());
+        for value in ["abcdef".into(), "defghi".into(), "ab".into(), 7.into(), replaced] {
+            secrets.seal_value(&value);
+        }
+
+        for (text, shown) in [
+            ("abcdefghi", "(sensitive)"),
+            ("was abcdef-old.", "was (sensitive)."),
+            ("ab, about 7 of 77", "(sensitive), about (sensitive) of 77"),
+            ("from \"any text\"", "from (sensitive)"),
+        ] {
+            assert_eq!(secrets.redact(text), shown);
+        }
+    }
 }

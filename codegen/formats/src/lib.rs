@@ -1,5 +1,6 @@
 //! The rules for one string or number: formats such as `date-time`, those of
-//! [Kubernetes](kubernetes), patterns, and exact [decimal numbers](decimal).
+//! [Kubernetes](kubernetes), patterns, exact [decimal numbers](decimal), and the
+//! [removal of secrets](redaction).
 //!
 //! The generator validates defaults with the same code that generated crates use for received
 //! values, so that the two always agree.
@@ -33,6 +34,7 @@ pub mod kubernetes;
 pub mod path_template;
 pub mod protovalidate;
 pub mod re2;
+pub mod redaction;
 pub mod regex;
 pub mod uri;
 pub mod uri_template;

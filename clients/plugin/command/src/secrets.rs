@@ -4,6 +4,7 @@
 //! printed unchanged, since programs and later commands need them as they are.
 
 use counterpart_clients::console::printable;
+use counterpart_formats::redaction;
 use counterpart_plugin_launcher::redact;
 use serde_json::Value as Json;
 
@@ -64,19 +65,7 @@ impl Secrets {
 
     /// Removes known secrets, and text that looks like one.
     fn remove(&self, text: &str) -> String {
-        // All are searched in the original text, since they can overlap.
-        let found = self.values.iter().flat_map(|value| text.match_indices(value.as_str()));
-        let mut found: Vec<_> = found.map(|(start, value)| start..start + value.len()).collect();
-        found.sort_by_key(|range| range.start);
-        let mut rest = String::new();
-        let mut end = 0;
-        for range in found {
-            if let Some(between) = text.get(end..range.start) {
-                rest.extend([between, "[redacted]"]);
-            }
-            end = end.max(range.end);
-        }
-        redact(&(rest + &text[end..]))
+        redact(&redaction::redact(text, &self.values, "[redacted]"))
     }
 }
 

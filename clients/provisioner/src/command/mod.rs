@@ -13,6 +13,7 @@ use control_plane::{
 };
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use counterpart_clients::journal::LockWait;
+use counterpart_formats::redaction::redact;
 use serde::Serialize;
 
 use self::arguments::{Command, CommandLine};
@@ -41,16 +42,11 @@ pub(crate) fn run() -> Result<ExitCode, Failure> {
 /// Errors repeat an argument that is in the wrong place, and it may be the address of the state.
 fn hide_passwords(message: &str) -> String {
     let arguments = std::env::args_os().map(|argument| argument.to_string_lossy().into_owned());
-    arguments.filter(|argument| has_password(argument)).fold(
-        message.to_owned(),
-        |message, argument| {
-            let value = argument
-                .strip_prefix("--")
-                .and_then(|flag| flag.split_once('='))
-                .map_or(&*argument, |(_, value)| value);
-            message.replace(value, "(an address with a password)")
-        },
-    )
+    let addresses = arguments.filter(|argument| has_password(argument)).map(|argument| {
+        let flag = argument.strip_prefix("--").and_then(|flag| flag.split_once('='));
+        flag.map_or(argument.as_str(), |(_, value)| value).to_owned()
+    });
+    redact(message, addresses, "(an address with a password)")
 }
 
 /// Whether an argument looks like an address with a password, even a mistyped one.

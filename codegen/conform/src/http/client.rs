@@ -195,7 +195,7 @@ impl Client {
     /// Replaces secrets in a text.
     pub fn redact(&self, text: &str) -> String {
         let secrets = self.secrets.iter().filter(|secret| secret.len() > 2);
-        secrets.fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), "***"))
+        counterpart_formats::redaction::redact(text, secrets, "***")
     }
 
     /// Sends a request and reads the response.

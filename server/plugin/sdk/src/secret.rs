@@ -1,17 +1,18 @@
 //! Texts that must not appear in logs, events and errors.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
+use counterpart_formats::redaction::redact;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const REPLACEMENT: &str = "[redacted]";
 
 const MIN_LINE: usize = 8;
 
-/// All secrets of this process, the longest first, so that none of them hides the rest of a longer
-/// one.
-static KNOWN: RwLock<Vec<String>> = RwLock::new(Vec::new());
+/// All secrets of this process.
+static KNOWN: RwLock<BTreeSet<String>> = RwLock::new(BTreeSet::new());
 
 /// A text that is removed from the log and from errors, even if it is part of a message of the
 /// cloud.
@@ -40,12 +41,7 @@ impl Secret {
         // A log has each line of a key separately. Short lines, such as `}`, are too common to be
         // replaced.
         let lines = text.lines().map(str::trim).filter(|line| line.len() >= MIN_LINE);
-        for form in [text.as_str(), &escaped].into_iter().chain(lines) {
-            if !form.is_empty() && !known.iter().any(|secret| secret == form) {
-                let place = known.partition_point(|secret| secret.len() > form.len());
-                known.insert(place, form.to_owned());
-            }
-        }
+        known.extend([text.as_str(), &escaped].into_iter().chain(lines).map(str::to_owned));
         Self(text)
     }
 
@@ -81,8 +77,7 @@ impl Serialize for Secret {
 /// Use it only for free text, not for IDs and plain outputs: callers need those unchanged.
 pub fn redacted(text: &str) -> String {
     let known = KNOWN.read().unwrap_or_else(PoisonError::into_inner);
-    let found = known.iter().filter(|secret| text.contains(secret.as_str()));
-    found.fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), REPLACEMENT))
+    redact(text, known.iter(), REPLACEMENT)
 }
 
 #[cfg(test)]

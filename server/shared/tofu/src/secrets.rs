@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use counterpart_formats::redaction::redact;
 use serde_json::Value;
 
 use crate::state::{Outputs, State};
@@ -40,21 +41,7 @@ impl Secrets {
     }
 
     pub(crate) fn redact(&self, text: &str) -> String {
-        let mut redacted = String::new();
-        // Secrets can overlap, so each position is checked, also inside another secret.
-        let mut hidden_until = 0;
-        for (index, character) in text.char_indices() {
-            let found = self.0.iter().filter(|secret| text[index..].starts_with(secret.as_str()));
-            let length = found.map(String::len).max();
-            if index >= hidden_until {
-                match length {
-                    Some(_) => redacted.push_str("(sensitive)"),
-                    None => redacted.push(character),
-                }
-            }
-            hidden_until = hidden_until.max(index + length.unwrap_or(0));
-        }
-        redacted
+        redact(text, &self.0, "(sensitive)")
     }
 }
 

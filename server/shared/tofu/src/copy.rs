@@ -16,12 +16,13 @@ use crate::folder::{LOCK, read_if_present};
 
 /// The copy, from the folder of the instance. It never moves, because states can contain its path.
 pub(crate) const COPY: &str = "copy/_/_/_/_/_/_";
+pub(crate) const LOCK_FILE: &str = ".terraform.lock.hcl";
 const LEVELS: usize = 6;
 const MANIFEST: &str = "copied.json";
 const SKIPPED: &[&str] = &[".git", ".terraform", ".counterpart"];
 
 /// The digests of the module's files, by their relative paths.
-type Manifest = BTreeMap<PathBuf, String>;
+pub(crate) type Manifest = BTreeMap<PathBuf, String>;
 
 /// Updates the copy. If it differs from the module, the files `derived` are deleted from the
 /// instance's folder first.
@@ -35,10 +36,7 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
         )));
     }
     let copy = folder.join(COPY);
-    let manifest = folder.join(MANIFEST);
-    let copied: Manifest = read_if_present(&manifest)?
-        .and_then(|bytes| serde_json::from_slice(&bytes).ok())
-        .unwrap_or_default();
+    let copied = manifest(folder)?;
     if copied != scan.files || !copy.exists() {
         // Files that the module has written itself are in neither list, and stay.
         let outdated = copied.keys().chain(scan.files.keys()).map(|path| copy.join(path));
@@ -49,18 +47,32 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
         }
         // An interrupted copy matches no module, and all its files are listed.
         write_manifest(
-            &manifest,
+            folder,
             &scan.files.keys().map(|path| (path.clone(), String::new())).collect(),
         )?;
         for path in scan.files.keys() {
             copy_entry(&module.join(path), &copy.join(path))?;
         }
-        write_manifest(&manifest, &scan.files)?;
+        write_manifest(folder, &scan.files)?;
     }
     // A module outside of the copy can call one that is further up.
     let levels = if scan.levels == 0 { 0 } else { LEVELS };
     let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(levels);
     surroundings.try_for_each(|(original, links)| link_entries(original, links))
+}
+
+/// The files that were copied into the folder of an instance.
+pub(crate) fn manifest(folder: &Path) -> Result<Manifest, Error> {
+    let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
+    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+}
+
+/// Whether an entry of a module's folder is no part of the module.
+pub(crate) fn is_skipped(path: &Path) -> bool {
+    let name = path.file_name().and_then(OsStr::to_str);
+    // The folders of instances can be inside the module.
+    let is_instance = path.join(LOCK).exists();
+    is_instance || name.is_none_or(|name| SKIPPED.contains(&name) || name.contains(".tfstate"))
 }
 
 /// Whether OpenTofu reads values of variables from a file of the module.
@@ -88,10 +100,7 @@ impl Scan<'_> {
             let entry = entry.at(&parent)?;
             let path = entry.path();
             let name = entry.file_name();
-            // The folders of instances can be inside the module.
-            let is_instance = path == self.folder || path.join(LOCK).exists();
-            let is_skipped = |name: &str| SKIPPED.contains(&name) || name.contains(".tfstate");
-            if is_instance || name.to_str().is_none_or(is_skipped) {
+            if path == self.folder || is_skipped(&path) {
                 continue;
             }
             if path.is_file() {
@@ -126,7 +135,7 @@ pub(crate) fn digest(content: &[u8]) -> String {
     text
 }
 
-fn is_configuration(path: &Path) -> bool {
+pub(crate) fn is_configuration(path: &Path) -> bool {
     let name = path.to_string_lossy();
     matches!(
         Path::new(name.trim_end_matches(".json")).extension().and_then(OsStr::to_str),
@@ -134,8 +143,10 @@ fn is_configuration(path: &Path) -> bool {
     )
 }
 
-fn write_manifest(path: &Path, manifest: &Manifest) -> Result<(), Error> {
-    fs::write(path, serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed")).at(path)
+fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {
+    let path = folder.join(MANIFEST);
+    let bytes = serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed");
+    fs::write(&path, bytes).at(&path)
 }
 
 fn copy_entry(from: &Path, to: &Path) -> Result<(), Error> {

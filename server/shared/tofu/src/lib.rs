@@ -21,6 +21,7 @@
 mod commands;
 mod copy;
 mod error;
+mod fingerprint;
 mod folder;
 mod messages;
 mod plan;
@@ -33,6 +34,7 @@ mod workspace;
 
 pub use commands::{BACKUP_FILE, Commands};
 pub use error::{Error, Problem};
+pub use fingerprint::Fingerprint;
 pub use messages::Event;
 pub use plan::{Action, Change, Effect, Plan};
 pub use process::Canceller;

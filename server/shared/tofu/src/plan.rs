@@ -21,6 +21,8 @@ pub struct Plan {
     resources: Vec<String>,
     outputs: Outputs,
     digest: String,
+    /// The output of `tofu show -json`, with secrets.
+    pub(crate) shown: Arc<Value>,
     /// The workspace recognizes its latest plan by this allocation.
     pub(crate) variables: Arc<Variables>,
 }
@@ -88,6 +90,13 @@ impl Plan {
     /// What was updated or deleted outside of OpenTofu since the state was written.
     pub fn drift(&self) -> &[Change] {
         &self.drift
+    }
+
+    /// The addresses of the resources that the state has, and that were not found. They may only be
+    /// out of reach, as on another server. Applying the plan creates them again or forgets them.
+    pub fn vanished(&self) -> Vec<&str> {
+        let deleted = self.drift.iter().filter(|drift| drift.action == Action::Delete);
+        deleted.map(|drift| drift.address.as_str()).collect()
     }
 
     /// The sorted addresses of the managed resources that exist before the changes.
@@ -177,6 +186,7 @@ impl Plan {
             resources: resources.into_iter().collect(),
             outputs,
             digest,
+            shown: Arc::new(plan),
             variables,
         })
     }
@@ -283,7 +293,7 @@ fn public_values(change: &Value, secrets: &mut Secrets) -> Value {
 }
 
 /// Moves the parts of a value for which `marks` has `true` to `secrets`.
-fn mask(value: &Value, marks: &Value, secrets: &mut Secrets) -> Value {
+pub(crate) fn mask(value: &Value, marks: &Value, secrets: &mut Secrets) -> Value {
     match value {
         _ if *marks == true => {
             secrets.add(value);

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::state::{Outputs, State};
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Secrets(BTreeSet<String>);
 
 impl Secrets {
@@ -38,6 +38,24 @@ impl Secrets {
     pub(crate) fn add_state(&mut self, state: &State) {
         self.add_outputs(state.outputs());
         state.sensitive_attributes.iter().for_each(|value| self.add(value));
+    }
+
+    /// Whether the whole text is a secret, apart from white space around it, as in a file.
+    pub(crate) fn contains(&self, text: &str) -> bool {
+        self.0.contains(text) || self.0.contains(text.trim())
+    }
+
+    /// Replaces each string and number that is a secret by `null`.
+    pub(crate) fn mask(&self, value: &Value) -> Value {
+        match value {
+            Value::String(text) if self.contains(text) => Value::Null,
+            Value::Number(number) if self.contains(&number.to_string()) => Value::Null,
+            Value::Array(items) => items.iter().map(|item| self.mask(item)).collect(),
+            Value::Object(properties) => {
+                properties.iter().map(|(name, item)| (name.clone(), self.mask(item))).collect()
+            }
+            _ => value.clone(),
+        }
     }
 
     pub(crate) fn redact(&self, text: &str) -> String {

@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Weak};
 
+use serde_json::Value;
 use tokio::process::Child;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
-use crate::copy::{self, COPY};
+use crate::copy::{self, COPY, LOCK_FILE};
 use crate::error::{AtPath, Error};
 use crate::folder::{APPLY_LOG, Folder, LOCK, PREVIOUS_STATE, STATE};
 use crate::messages::{self, Event};
@@ -37,7 +38,7 @@ pub struct Workspace {
     pub(crate) tofu: Tofu,
     pub(crate) module: PathBuf,
     pub(crate) canceller: Canceller,
-    folder: Folder,
+    pub(crate) folder: Folder,
     secrets: Secrets,
     events: Option<UnboundedSender<Event>>,
     /// Identifies the plan in the file [`PLAN`].
@@ -220,6 +221,16 @@ impl Workspace {
         Ok(workspace)
     }
 
+    /// The module with those that it calls, as in a plan. Required variables may be missing.
+    pub(crate) async fn configuration(&mut self, known: &Variables) -> Result<Value, Error> {
+        self.initialize(known).await?;
+        let values = self.path_flag("-var-file", VARIABLES);
+        let shown =
+            self.run_initialized(&["show", "-json", "-no-color", "-config", &values]).await?;
+        serde_json::from_slice(&shown)
+            .map_err(|_| Error::Failed("its description of the module is not JSON".to_owned()))
+    }
+
     fn declared(&self) -> Result<Vec<Variable>, Error> {
         let mut declared = variables::parse(&self.folder.read(DECLARATIONS)?.unwrap_or_default())?;
         let has_values = copy::has_values(&self.module);
@@ -263,6 +274,10 @@ impl Workspace {
 
     async fn prepare(&mut self, variables: &Variables) -> Result<(), Error> {
         self.check(variables).await?;
+        self.initialize(variables).await
+    }
+
+    async fn initialize(&mut self, variables: &Variables) -> Result<(), Error> {
         self.write_variables(VARIABLES, variables)?;
         if self.folder.path(INITIALIZED).exists() { Ok(()) } else { self.init().await }
     }
@@ -273,7 +288,7 @@ impl Workspace {
         let values = self.path_flag("-var-file", VARIABLES);
         let mut arguments =
             vec!["init", "-json", "-input=false", "-backend=false", values.as_str()];
-        let has_lock_file = self.module.join(".terraform.lock.hcl").exists();
+        let has_lock_file = self.module.join(LOCK_FILE).exists();
         match self.run_tofu(&arguments, OUTPUT).await {
             // The lock file of an earlier `init` keeps the providers' versions only while the
             // module allows them.
@@ -297,19 +312,22 @@ impl Workspace {
         let mut arguments = vec!["plan", "-json", "-input=false"];
         arguments.extend(mode);
         arguments.extend(files.iter().map(String::as_str));
-        match self.run_tofu(&arguments, OUTPUT).await {
-            Err(error) if needs_init(&error) => {
-                self.init().await?;
-                self.run_tofu(&arguments, OUTPUT).await?
-            }
-            result => result?,
-        };
+        self.run_initialized(&arguments).await?;
         let file = self.folder.path(PLAN);
         let shown =
             self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
         let plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
         self.saved_plan = Arc::downgrade(&plan.variables);
         Ok(plan)
+    }
+
+    /// Runs a command that changes nothing, again after `init` if it asks for that.
+    async fn run_initialized(&mut self, arguments: &[&str]) -> Result<Vec<u8>, Error> {
+        match self.run_tofu(arguments, OUTPUT).await {
+            Err(error) if needs_init(&error) => self.init().await?,
+            result => return result,
+        }
+        self.run_tofu(arguments, OUTPUT).await
     }
 
     async fn change(&mut self, flags: &[&str]) -> Result<(), Error> {

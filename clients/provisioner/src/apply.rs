@@ -13,6 +13,7 @@ use tokio::task::JoinSet;
 use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, Outcome, Response};
 use crate::control_plane::{ControlPlane, next};
+use crate::fingerprint;
 use crate::judge::{check_outputs, judge};
 use crate::loss::Effect;
 use crate::plan::{PlannedChange, Reason, output};
@@ -414,7 +415,7 @@ async fn apply_batch(
     let noun = if records.len() == 1 { "change" } else { "changes" };
     provisioner.show(&format!("applying {} {noun}", records.len()));
     state.lock().await.begin(&mut records).await?;
-    let outcome = match call::apply(&provisioner.client, set).await {
+    let outcome = match call::apply(&provisioner.client, set, fingerprint::header(&changes)).await {
         Ok(Response::Finished(outcome)) => Ok(outcome),
         Ok(Response::Accepted(operation)) => {
             state.lock().await.accept(&mut records, operation).await?;

@@ -21,6 +21,7 @@ use provisioner::types::{
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
+use crate::fingerprint::FINGERPRINT;
 use crate::loss::EFFECT;
 
 /// The contract's limit for texts.
@@ -88,8 +89,17 @@ pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, S
 }
 
 /// Sends a change set to `apply`.
-pub(crate) async fn apply(client: &Client, body: ChangeSet) -> Result<Response, String> {
-    match client.apply(&ApplyRequest { body }).with_timeout(RESPONSE_TIMEOUT).await {
+pub(crate) async fn apply(
+    client: &Client,
+    body: ChangeSet,
+    fingerprints: Option<String>,
+) -> Result<Response, String> {
+    let request = ApplyRequest { body };
+    let mut call = client.apply(&request).with_timeout(RESPONSE_TIMEOUT);
+    if let Some(fingerprints) = fingerprints {
+        call = call.with_header(FINGERPRINT, fingerprints.as_str());
+    }
+    match call.await {
         Ok(ApplyResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(ApplyResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
         Err(CallError::Problem(ApplyError::BadRequest(problem))) => Err(refused(&problem.detail)),

@@ -20,6 +20,7 @@ mod call;
 mod control_plane;
 mod error;
 mod files;
+mod fingerprint;
 mod inspect;
 mod judge;
 mod loss;

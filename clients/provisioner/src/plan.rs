@@ -43,6 +43,9 @@ pub struct PlannedChange {
     /// their data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub creates_missing: bool,
+    /// The provisioner's fingerprint of its plan. After the proposal, only a saved plan keeps it.
+    #[serde(skip)]
+    pub(crate) fingerprint: Option<String>,
     /// What the effect needs from the operator, or the absence of a resource that has vanished.
     #[serde(skip)]
     pub(crate) agreement: Agreement,
@@ -226,6 +229,7 @@ impl PlannedChange {
             },
             deletes_data: action == Action::Removed,
             creates_missing: false,
+            fingerprint: None,
             agreement: Agreement::Needless,
             hindrance: None,
             is_forced: false,

@@ -17,6 +17,10 @@ use crate::state::Amendment;
 pub struct Scope {
     pub(crate) environment: Option<String>,
     pub(crate) refresh: bool,
+    /// Whether it is the scope of a saved plan, whose changes must keep their fingerprints. Other
+    /// applies work even if a provisioner reads data that always differs.
+    #[serde(default)]
+    pub(crate) is_saved: bool,
     /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
     #[serde(skip)]
     pub(crate) flags: RiskFlags,

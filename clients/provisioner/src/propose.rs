@@ -64,6 +64,15 @@ impl ControlPlane {
         let mut changes = self.consult(compare(&resources, &knowledge)).await;
         changes.iter_mut().for_each(|change| self.lifecycle.guard(change, &knowledge, scope.flags));
 
+        let basis = Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
+            .bound_to(&self.state_name, &resources)
+            .with_fingerprints(&changes);
+        if !scope.is_saved {
+            for change in &mut changes {
+                change.fingerprint = None;
+            }
+        }
+
         let protections = self.follow_file(&resources, &changes, &mut next_records);
         let Gaps { notes, unknown, unchecked } = Gaps::new(&records, &inspections);
         let mut proposal = Proposal {
@@ -79,8 +88,7 @@ impl ControlPlane {
             unchecked,
             similar_applications: self.similar_applications(&stored).await?,
             scope: scope.clone(),
-            basis: Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
-                .bound_to(&self.state_name, &resources),
+            basis,
         };
         hold_back_losses(&mut proposal);
         Ok(proposal)

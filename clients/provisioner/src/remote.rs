@@ -15,6 +15,7 @@ use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, LONGEST_TEXT, Outcome, Polling, Response};
 use crate::control_plane::Options;
 use crate::files::ResourceType;
+use crate::fingerprint;
 use crate::inspect::object;
 use crate::judge::judge;
 use crate::loss::{Updates, creates_missing};
@@ -164,6 +165,7 @@ impl Provisioner {
             .unwrap_or_default();
         self.hide_sensitive(change, &outputs);
         change.creates_missing = creates_missing(&outputs);
+        change.fingerprint = fingerprint::stated_in(&outputs);
         let stated = Updates::stated_in(&outputs);
         change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);

@@ -1,9 +1,10 @@
 //! A plan in a file, for review.
 //!
 //! The file has no settings that could be sent. `apply` plans again, and goes on only if the files,
-//! the state, the resources and the resulting changes are all the same. So the file needs no
-//! secrets, and an edited one has no effect.
+//! the state, the resources, the resulting changes and their [fingerprints](crate::fingerprint) are
+//! all the same. So the file needs no secrets, and an edited one has no effect.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -16,7 +17,7 @@ use serde_json::{Value, json};
 
 use crate::error::ControlError;
 use crate::inspect::Inspection;
-use crate::plan::{Knowledge, drift};
+use crate::plan::{Knowledge, PlannedChange, drift};
 use crate::proposal::{Proposal, Scope};
 use crate::resource::Resource;
 use crate::secrets::{digest, mask_secrets};
@@ -44,6 +45,9 @@ pub(crate) struct Basis {
     location: Option<String>,
     /// Includes the values of `!env` and `!file`, unlike `files`.
     settings: Option<String>,
+    /// Those that the provisioners have reported, by resource. Plans of earlier releases have none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    fingerprints: BTreeMap<String, String>,
 }
 
 impl Basis {
@@ -71,6 +75,7 @@ impl Basis {
             resources: digest(&inspections.collect()),
             location: None,
             settings: None,
+            fingerprints: BTreeMap::new(),
         }
     }
 
@@ -82,6 +87,22 @@ impl Basis {
             ..self
         }
     }
+
+    pub(crate) fn with_fingerprints(self, changes: &[PlannedChange]) -> Self {
+        // A resource that changes its type is removed and created under the same name.
+        let fingerprints =
+            changes.iter().filter_map(|PlannedChange { key, fingerprint, .. }| {
+                Some((format!("{key} ({})", key.pair), fingerprint.clone()?))
+            });
+        Self { fingerprints: fingerprints.collect(), ..self }
+    }
+
+    /// The first resource whose provisioner no longer reports the saved fingerprint.
+    fn changed_fingerprint(&self, present: &Self) -> Option<&str> {
+        let mut saved = self.fingerprints.iter();
+        let changed = saved.find(|(key, saved)| present.fingerprints.get(*key) != Some(saved));
+        changed.map(|(key, _)| key.as_str())
+    }
 }
 
 impl SavedPlan {
@@ -90,7 +111,7 @@ impl SavedPlan {
         mask_secrets(&mut plan);
         Self {
             format: FORMAT.to_owned(),
-            scope: proposal.scope.clone(),
+            scope: Scope { is_saved: true, ..proposal.scope.clone() },
             basis: proposal.basis.clone(),
             plan,
         }
@@ -177,7 +198,16 @@ impl SavedPlan {
             (None, None) if !is_same => {
                 stale("the provisioners plan something else now, or the file was edited")
             }
-            (None, None) => return Ok(()),
+            (None, None) => {
+                let Some(key) = self.basis.changed_fingerprint(&present.basis) else {
+                    return Ok(());
+                };
+                stale(&format!(
+                    "for `{}`, a value that would be set has changed, or something that its \
+                     provisioner reads, such as the files of a module",
+                    printable(key, 500)
+                ))
+            }
         }))
     }
 }

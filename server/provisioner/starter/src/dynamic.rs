@@ -12,7 +12,7 @@ use crate::resource_type::{
     ResourceType, Step, Success, Work, applied, check_resolved, inspected, planned_removal,
     planned_with_placeholders,
 };
-use crate::settings::{read_settings, to_object};
+use crate::settings::read_settings;
 use crate::target::Target;
 
 /// Like [`Resource`](crate::Resource), for a type that a program reads from its configuration.
@@ -36,6 +36,17 @@ pub trait DynamicResource: Send + Sync + 'static {
         action: Action,
         settings: Map<String, Value>,
     ) -> impl Future<Output = Result<Planned, Failure>> + Send;
+
+    /// Is called instead of [`plan`](Self::plan) while a setting is not known yet, with the others.
+    /// It can [report a fingerprint](Target::report_fingerprint). Must not change the resource.
+    fn plan_unresolved(
+        &self,
+        target: &Target,
+        known: Map<String, Value>,
+    ) -> impl Future<Output = Result<(), Failure>> + Send {
+        let _ = (target, known);
+        std::future::ready(Ok(()))
+    }
 
     /// The names of the settings whose values a plan must not show, even if the catalogue does not
     /// mark them.
@@ -109,6 +120,11 @@ pub(crate) struct Dynamic<D>(pub(crate) D);
 impl<D: DynamicResource> Dynamic<D> {
     async fn plan(&self, change: &Change, target: &Target) -> Result<Success, Failure> {
         if !change.unresolved_fields.is_empty() {
+            if let Some(settings) = &change.spec {
+                let mut known: Map<String, Value> = read_settings(settings)?;
+                known.retain(|name, _| !change.unresolved_fields.contains(name));
+                self.0.plan_unresolved(target, known).await?;
+            }
             return self
                 .name_sensitive(planned_with_placeholders(change, target, Effect::Unknown)?)
                 .await;
@@ -123,17 +139,13 @@ impl<D: DynamicResource> Dynamic<D> {
 
     /// Like the effect, the output `x-sensitive` only reaches a control plane that has asked for
     /// effects.
-    async fn name_sensitive(&self, mut planned: Success) -> Result<Success, Failure> {
+    async fn name_sensitive(&self, planned: Success) -> Result<Success, Failure> {
         let names = self.0.sensitive_settings().await?;
-        if !names.is_empty() {
-            let mut outputs: Map<String, Value> = match &planned.outputs {
-                Some(outputs) => read_settings(outputs)?,
-                None => Map::new(),
-            };
-            outputs.insert("x-sensitive".to_owned(), names.into());
-            planned.outputs = Some(to_object(&outputs)?);
+        if names.is_empty() {
+            Ok(planned)
+        } else {
+            planned.with_output("x-sensitive", names.into())
         }
-        Ok(planned)
     }
 
     async fn apply(&self, change: &Change, target: &Target) -> Result<Success, Failure> {

@@ -15,6 +15,7 @@ use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::batch::Batch;
+use crate::fingerprint::{self, SavedFingerprints};
 use crate::operations::{OperationRecord, Operations};
 use crate::outcome::{
     change_result, inspect_result, operation_outcome, summarize, without_results,
@@ -45,6 +46,7 @@ pub(crate) struct Job {
     /// Whether the results of a plan have effects. It is not saved, so after a restart the effects
     /// are unknown.
     pub(crate) states_effects: bool,
+    pub(crate) fingerprints: SavedFingerprints,
     /// In the order of the changes.
     results: Vec<Option<ResultSchema>>,
     deadline: Instant,
@@ -64,6 +66,7 @@ impl Job {
             step,
             set,
             states_effects: false,
+            fingerprints: SavedFingerprints::default(),
             results,
             deadline,
             progress,
@@ -126,6 +129,7 @@ impl Engine {
             let mut job = Job::new(unfinished.step, set);
             job.deadline = Instant::now() + OPERATION_LIMIT.saturating_sub(unfinished.age);
             job.operation = Some(unfinished.id);
+            job.fingerprints = unfinished.fingerprints;
             for (position, result) in unfinished.results {
                 job.set_result(position, result);
             }
@@ -165,7 +169,7 @@ impl Engine {
         if job.answer.is_none() {
             return;
         }
-        match self.operations.accept(job.step, &job.set, &job.results).await {
+        match self.operations.accept(job.step, &job.set, &job.fingerprints, &job.results).await {
             Ok(id) => {
                 self.running().insert(id, job.progress.clone());
                 job.operation = Some(id);
@@ -212,12 +216,11 @@ impl Engine {
             .enumerate()
             .filter(|(_, (_, result))| result.is_none());
         let work = changes.map(|(position, (change, _))| {
-            let target = Target {
-                application: *job.set.application_id.get(),
-                environment: change.environment.clone(),
-                id: change.id.as_str().to_owned(),
-                progress: job.progress.clone(),
-            };
+            let application = *job.set.application_id.get();
+            let target =
+                Target::new(application, change.environment.as_deref(), change.id.as_str());
+            let mut target = Target { progress: job.progress.clone(), ..target };
+            let saved_fingerprint = job.fingerprints.get(position, job.set.changes.len());
             let change = change.clone();
             let step = job.step;
             let deadline = job.deadline;
@@ -225,14 +228,20 @@ impl Engine {
             let has_outputs = step == Step::Apply || job.states_effects;
             let work: Work<ResultSchema> = Box::pin(async move {
                 let late = || Failure::new("the change did not end within 30 minutes");
-                let done = match resource_type {
-                    Err(reason) => Err(Failure::new(reason)),
-                    Ok(_) if Instant::now() >= deadline => Err(late()),
-                    Ok(resource_type) => {
-                        let work = resource_type.run_change(step, change.clone(), target);
-                        timeout_at(deadline, work).await.unwrap_or_else(|_| Err(late()))
+                let work = async {
+                    let resource_type = resource_type.map_err(Failure::new)?;
+                    if Instant::now() >= deadline {
+                        return Err(late());
+                    }
+                    target.saved_fingerprint = saved_fingerprint?;
+                    let done =
+                        resource_type.run_change(step, change.clone(), target.clone()).await?;
+                    match step {
+                        Step::Plan => fingerprint::add_reported(done, &target),
+                        Step::Apply => Ok(done),
                     }
                 };
+                let done = timeout_at(deadline, work).await.unwrap_or_else(|_| Err(late()));
                 let mut result = change_result(&change, done);
                 result.outputs.take_if(|_| !has_outputs);
                 result
@@ -257,12 +266,11 @@ impl Engine {
     pub(crate) async fn inspect(&self, request: InspectRequest) -> InspectOutcome {
         let InspectRequest { application_id, environment, resources } = request;
         let work = resources.iter().enumerate().map(|(position, resource)| {
-            let target = Target {
-                application: *application_id.get(),
-                environment: Some(environment.as_str().to_owned()),
-                id: resource.id.as_str().to_owned(),
-                progress: Progress::default(),
-            };
+            let target = Target::new(
+                *application_id.get(),
+                Some(environment.as_str()),
+                resource.id.as_str(),
+            );
             (position, self.inspection(resource.clone(), target))
         });
         let mut batch = Batch::new(work.collect());

@@ -56,6 +56,7 @@ mod batch;
 mod dynamic;
 mod effect;
 mod engine;
+mod fingerprint;
 mod operations;
 mod outcome;
 mod program;

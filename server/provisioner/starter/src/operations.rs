@@ -12,12 +12,16 @@ use sqlx::sqlite::SqliteLockingMode;
 use sqlx::{Connection, Row, SqliteConnection, query};
 use tokio::sync::Mutex;
 
+use crate::fingerprint::SavedFingerprints;
 use crate::resource_type::Step;
 
 /// How long ended operations are kept.
 const KEPT: Duration = Duration::from_hours(7 * 24);
 
-const SCHEMA: Schema = Schema::new(*b"CPO1", &[include_str!("operations.sql")]);
+const SCHEMA: Schema = Schema::new(
+    *b"CPO1",
+    &[include_str!("operations.sql"), include_str!("operations_fingerprints.sql")],
+);
 
 /// The database of operations. Clones share it.
 #[derive(Debug, Clone)]
@@ -30,6 +34,7 @@ pub(crate) struct Unfinished {
     pub(crate) step: Step,
     /// `None` if another version of the contract was used.
     pub(crate) set: Option<ChangeSet>,
+    pub(crate) fingerprints: SavedFingerprints,
     /// Positions of changes, with their results.
     pub(crate) results: Vec<(usize, ResultSchema)>,
 }
@@ -61,6 +66,7 @@ impl Operations {
         &self,
         step: Step,
         set: &ChangeSet,
+        fingerprints: &SavedFingerprints,
         results: &[Option<ResultSchema>],
     ) -> Result<Uuid, sqlx::Error> {
         let id = Uuid::now_v7();
@@ -69,11 +75,16 @@ impl Operations {
         let mut transaction = connection.begin().await?;
         let expired = query("DELETE FROM operations WHERE outcome IS NOT NULL AND accepted < ?");
         expired.bind(seconds(now.saturating_sub(KEPT))).execute(&mut *transaction).await?;
-        query("INSERT INTO operations (id, accepted, is_plan, changes) VALUES (?, ?, ?, ?)")
+        let insert = query(
+            "INSERT INTO operations (id, accepted, is_plan, changes, fingerprints) \
+             VALUES (?, ?, ?, ?, ?)",
+        );
+        insert
             .bind(id.to_string())
             .bind(seconds(now))
             .bind(step == Step::Plan)
             .bind(encode_to_string(set))
+            .bind(fingerprints.0.as_deref())
             .execute(&mut *transaction)
             .await?;
         for (position, result) in
@@ -134,8 +145,8 @@ impl Operations {
     pub(crate) async fn unfinished(&self) -> Result<Vec<Unfinished>, Failure> {
         let mut connection = self.0.lock().await;
         let rows = query(
-            "SELECT id, accepted, is_plan, changes FROM operations WHERE outcome IS NULL ORDER BY \
-             position",
+            "SELECT id, accepted, is_plan, changes, fingerprints FROM operations \
+             WHERE outcome IS NULL ORDER BY position",
         );
         let mut unfinished = Vec::new();
         for row in rows.fetch_all(&mut *connection).await? {
@@ -152,6 +163,7 @@ impl Operations {
                 age: since_1970().saturating_sub(accepted),
                 step: if row.try_get(2)? { Step::Plan } else { Step::Apply },
                 set: decode(row.try_get(3)?).ok(),
+                fingerprints: SavedFingerprints(row.try_get(4)?),
                 results,
             });
         }

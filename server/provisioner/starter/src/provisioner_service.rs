@@ -17,6 +17,7 @@ use provisioner::version;
 use crate::dynamic::{Dynamic, DynamicResource};
 use crate::effect;
 use crate::engine::{Answer, Engine, Job};
+use crate::fingerprint::SavedFingerprints;
 use crate::operations::Operations;
 use crate::readiness::Readiness;
 use crate::resource::Resource;
@@ -122,11 +123,13 @@ impl provisioner::server::Provisioner for Handlers {
 
     async fn apply(
         &self,
-        _call: Call,
+        call: Call,
         request: ApplyRequest,
     ) -> Result<ApplyResponse, Failure<ApplyError>> {
         let ApplyRequest { body } = request;
-        Ok(match self.run(Job::new(Step::Apply, body)).await? {
+        let mut job = Job::new(Step::Apply, body);
+        job.fingerprints = SavedFingerprints::from_call(&call);
+        Ok(match self.run(job).await? {
             Answer::Done(outcome) => ApplyResponse::Ok(outcome),
             Answer::Accepted(id) => ApplyResponse::Accepted(accepted(id)?),
         })

@@ -37,6 +37,15 @@ impl Success {
             outputs: effect.to_outputs()?,
         })
     }
+
+    pub(crate) fn with_output(self, name: &str, value: Value) -> Result<Self, Failure> {
+        let mut outputs: Map<String, Value> = match &self.outputs {
+            Some(outputs) => read_settings(outputs)?,
+            None => Map::new(),
+        };
+        outputs.insert(name.to_owned(), value);
+        Ok(Self { outputs: Some(to_object(&outputs)?), ..self })
+    }
 }
 
 pub(crate) trait ResourceType: Send + Sync {

@@ -1,7 +1,7 @@
 //! The resource that a call is about.
 
 use std::fmt::Write;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart::Uuid;
 use sha2::{Digest, Sha256};
@@ -17,6 +17,9 @@ pub struct Target {
     pub(crate) environment: Option<String>,
     pub(crate) id: String,
     pub(crate) progress: Progress,
+    pub(crate) saved_fingerprint: Option<String>,
+    /// Clones share it.
+    pub(crate) reported_fingerprint: Arc<OnceLock<String>>,
 }
 
 impl Target {
@@ -24,7 +27,14 @@ impl Target {
     pub fn new(application: Uuid, environment: Option<&str>, id: &str) -> Self {
         let environment = environment.map(str::to_owned);
         let id = id.to_owned();
-        Self { application, environment, id, progress: Progress::default() }
+        Self {
+            application,
+            environment,
+            id,
+            progress: Progress::default(),
+            saved_fingerprint: None,
+            reported_fingerprint: Arc::default(),
+        }
     }
 
     /// A resource in the environment `test`, for tests.
@@ -79,6 +89,21 @@ impl Target {
     /// while slow work continues.
     pub fn report_progress(&self, note: &str) {
         self.progress.lock().note = format!("{}: {note}", text::shorten_name(&self.id));
+    }
+
+    /// Binds a saved plan to inputs that the control plane cannot see, such as a template on this
+    /// machine. Call it once while you plan, with 1 to 64 ASCII letters, digits and dots that change
+    /// whenever the apply would do something else.
+    ///
+    /// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random key.
+    pub fn report_fingerprint(&self, fingerprint: &str) {
+        self.reported_fingerprint.get_or_init(|| fingerprint.to_owned());
+    }
+
+    /// While a saved plan is applied, the fingerprint that was reported for it. Fail without a
+    /// change if the present one differs.
+    pub fn saved_fingerprint(&self) -> Option<&str> {
+        self.saved_fingerprint.as_deref()
     }
 }
 

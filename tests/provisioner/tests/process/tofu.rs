@@ -1,6 +1,7 @@
 //! OpenTofu modules as types of resources, with the real OpenTofu.
 
 mod database;
+mod saved_plans;
 mod scene;
 
 use counterpart_provisioner_tests::Report;

@@ -4,20 +4,25 @@
 //! Without it, a lost state would look like a resource that never existed: an apply would make it
 //! anew, and a removal would leave it behind.
 
-use std::fs::DirBuilder;
-use std::io::ErrorKind;
-use std::os::unix::fs::DirBuilderExt;
+use std::fmt;
+use std::fs::{DirBuilder, File};
+use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::State;
+use ring::rand::{SecureRandom, SystemRandom};
 use tokio::fs;
 
-#[derive(Debug)]
+/// The file with the key of fingerprints. No resource has a dot in its name.
+const KEY: &str = "fingerprint.key";
+
 pub(crate) struct Instances {
     states: PathBuf,
     register: PathBuf,
+    key: [u8; 32],
 }
 
 /// The files of one resource.
@@ -36,7 +41,14 @@ impl Instances {
             let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
             created.map_err(|error| Failure::in_file(folder, &error))?;
         }
-        Ok(Self { states, register })
+        let path = states.join(KEY);
+        let key = read_or_create_key(&path).map_err(|error| Failure::in_file(&path, &error))?;
+        Ok(Self { states, register, key })
+    }
+
+    /// Random bytes that keep the readers of a fingerprint from testing guesses of a secret.
+    pub(super) fn key(&self) -> &[u8] {
+        &self.key
     }
 
     /// Without the folder, for example because a disk is not mounted, it is unknown which resources
@@ -94,6 +106,12 @@ impl Instances {
     }
 }
 
+impl fmt::Debug for Instances {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Instances").field("states", &self.states).finish_non_exhaustive()
+    }
+}
+
 impl Instance {
     pub(super) fn workspace(&self) -> PathBuf {
         self.folder.join("tofu")
@@ -128,6 +146,20 @@ impl Instance {
             .await
             .map_err(|error| Failure::in_file(&self.folder, &error))
     }
+}
+
+/// A key that is lost or cut off is replaced, which only makes saved plans stale.
+fn read_or_create_key(path: &Path) -> io::Result<[u8; 32]> {
+    if let Some(key) = std::fs::read(path).ok().and_then(|bytes| bytes.try_into().ok()) {
+        return Ok(key);
+    }
+
+    let mut key = [0; 32];
+    SystemRandom::new().fill(&mut key).map_err(|_| io::Error::other("no random numbers"))?;
+    let mut file =
+        File::options().mode(0o600).write(true).create(true).truncate(true).open(path)?;
+    file.write_all(&key)?;
+    Ok(key)
 }
 
 async fn exists(path: &Path) -> Result<bool, Failure> {

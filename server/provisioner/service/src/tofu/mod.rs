@@ -3,9 +3,10 @@
 //!
 //! The API has no id that leads from a plan to its apply. So a plan records which of its steps put
 //! data at risk, and an apply plans again, compares the risks with that record, and has OpenTofu
-//! apply exactly this second plan.
+//! apply exactly this second plan. The apply of a saved plan also compares its [`fingerprint`].
 
 mod declaration;
+mod fingerprint;
 mod instance;
 mod record;
 mod review;
@@ -50,18 +51,25 @@ impl DynamicResource for Module {
     ) -> Result<Planned, Failure> {
         let variables = self.declaration.complete(target, settings)?;
         let instance = self.instances.find_for(target, action).await?;
-        if instance.state.is_none() {
-            let mut workspace =
-                self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
-            return Ok(Review::new(&workspace.plan(&variables).await?, action).planned());
-        }
-        let mut workspace = self.open(&instance, target).await?;
+        let mut workspace = self.open_for_plan(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
+        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan).await?);
+
         let review = Review::new(&plan, action);
-        let mut record = Record::read(&instance).await?;
-        record.show(&variables, review.risks());
-        record.write(&instance).await?;
+        if instance.state.is_some() {
+            let mut record = Record::read(&instance).await?;
+            record.show(&variables, review.risks());
+            record.write(&instance).await?;
+        }
         Ok(review.planned())
+    }
+
+    async fn plan_unresolved(&self, target: &Target, known: Variables) -> Result<(), Failure> {
+        let known = self.declaration.complete(target, known)?;
+        let instance = self.instances.find(target).await?;
+        let mut workspace = self.open_for_plan(&instance, target).await?;
+        target.report_fingerprint(&self.module_fingerprint(&mut workspace, target, &known).await?);
+        Ok(())
     }
 
     async fn sensitive_settings(&self) -> Result<Vec<String>, Failure> {
@@ -81,10 +89,9 @@ impl DynamicResource for Module {
         }
         let mut workspace = self.open(&instance, target).await?;
         let variables = self.last_variables(&mut workspace, target).await?;
-        Ok(Some(format!(
-            "{}; all their data is deleted",
-            workspace.plan_destroy(&variables).await?.summary()
-        )))
+        let plan = workspace.plan_destroy(&variables).await?;
+        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan).await?);
+        Ok(Some(format!("{}; all their data is deleted", plan.summary())))
     }
 
     async fn apply(
@@ -97,6 +104,7 @@ impl DynamicResource for Module {
         let instance = self.instances.find_for(target, action).await?;
         let mut workspace = self.open(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
+        self.require_saved(&mut workspace, target, &plan, &variables).await?;
         let mut record = Record::read(&instance).await?;
         let admitted = record.admit(&variables, &Review::new(&plan, action).risks());
         record.write(&instance).await?;
@@ -119,6 +127,11 @@ impl DynamicResource for Module {
         // state.
         let mut workspace = self.open(&instance, target).await?;
         let variables = self.last_variables(&mut workspace, target).await?;
+        if target.saved_fingerprint().is_some() && !instance.is_empty() {
+            let plan = workspace.plan_destroy(&variables).await?;
+            self.require_saved(&mut workspace, target, &plan, &variables).await?;
+            workspace.apply(&plan).await?;
+        }
         // Even without a state: it fails if a killed OpenTofu has left resources that it did not
         // record.
         workspace.destroy(&variables).await?;
@@ -177,6 +190,19 @@ impl Module {
         } else {
             Err(format!("--module `{name}`: {}", Error::Settings(problems)))
         }
+    }
+
+    /// A resource whose first apply was refused has a folder without a state. Its downloads can be
+    /// newer than those for other new resources, and only a plan with them can be applied there.
+    async fn open_for_plan(
+        &self,
+        instance: &Instance,
+        target: &Target,
+    ) -> Result<Workspace, Failure> {
+        if instance.has_folder().await? {
+            return self.open(instance, target).await;
+        }
+        Ok(self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?)
     }
 
     /// Locks the resource until the workspace is dropped, and reports the progress of OpenTofu.

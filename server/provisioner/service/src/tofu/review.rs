@@ -22,30 +22,31 @@ impl<'p> Review<'p> {
     pub(super) fn risks(&self) -> BTreeSet<String> {
         let losses =
             self.plan.losses().into_iter().map(|address| format!("delete or replace {address}"));
-        losses
-            .chain(self.made_anew().into_iter().map(|address| format!("make {address} anew")))
-            .collect()
+        let vanished = self.vanished().into_iter().map(|address| {
+            if self.creates(address) {
+                format!("make {address} anew")
+            } else {
+                format!("forget {address}")
+            }
+        });
+        losses.chain(vanished).collect()
     }
 
     pub(super) fn planned(&self) -> Planned {
-        if self.plan.changes().is_empty() && !self.is_creation {
+        if self.plan.changes().is_empty() && self.vanished().is_empty() && !self.is_creation {
             return Planned::new("needs no change of its resources", Effect::KeepsData);
         }
         let verb = if self.is_creation { "will be created" } else { "will change" };
         let summary = self.plan.summary();
-        let made_anew = self.made_anew();
         let (warning, effect) = if !self.plan.losses().is_empty() {
             (
                 format!("the data of {} is deleted; ", self.plan.losses().join(", ")),
                 Effect::MayDeleteData,
             )
-        } else if !made_anew.is_empty() {
+        } else if !self.vanished().is_empty() {
             // The data may only be out of reach, and the application would go on with an empty
             // resource.
-            (
-                format!("{} is lost, and is made anew without data; ", made_anew.join(", ")),
-                Effect::CreatesMissing,
-            )
+            (self.describe_vanished(), Effect::CreatesMissing)
         } else {
             (String::new(), Effect::KeepsData)
         };
@@ -53,19 +54,26 @@ impl<'p> Review<'p> {
         Planned::new(format!("{verb}: {warning}{summary}"), effect)
     }
 
-    /// The resources that have vanished, and that the plan creates again.
-    fn made_anew(&self) -> Vec<&'p str> {
-        let is_made_anew = |change: &&Change| {
-            let has_vanished =
-                drift_of(self.plan, change).is_some_and(|drift| drift.action == Step::Delete);
-            !self.is_creation && change.action == Step::Create && has_vanished
-        };
-        self.plan
-            .changes()
-            .iter()
-            .filter(is_made_anew)
-            .map(|change| change.address.as_str())
-            .collect()
+    fn vanished(&self) -> Vec<&'p str> {
+        if self.is_creation { Vec::new() } else { self.plan.vanished() }
+    }
+
+    /// A vanished resource that the module no longer has is not created, only forgotten.
+    fn creates(&self, address: &str) -> bool {
+        let mut changes = self.plan.changes().iter();
+        changes.any(|change| change.address == address && change.action == Step::Create)
+    }
+
+    fn describe_vanished(&self) -> String {
+        let (made_anew, forgotten): (Vec<_>, Vec<_>) =
+            self.vanished().into_iter().partition(|address| self.creates(address));
+        let mut text = String::new();
+        for (addresses, fate) in [(made_anew, "made anew without data"), (forgotten, "forgotten")] {
+            if !addresses.is_empty() {
+                text += &format!("{} is lost, and is {fate}; ", addresses.join(", "));
+            }
+        }
+        text
     }
 }
 

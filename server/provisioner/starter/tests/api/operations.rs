@@ -6,7 +6,9 @@ use std::time::Duration;
 use counterpart_provisioner_starter::api::client::Client;
 use counterpart_provisioner_starter::api::counterpart::Uuid;
 use counterpart_provisioner_starter::api::counterpart::client::CallError;
-use counterpart_provisioner_starter::api::operations::{GetOperationError, GetOperationRequest};
+use counterpart_provisioner_starter::api::operations::{
+    ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest,
+};
 use counterpart_provisioner_starter::api::types::OperationId;
 use counterpart_provisioner_starter::api::version::V0_2_0;
 use counterpart_provisioner_starter::{Operations, Provisioner};
@@ -14,7 +16,7 @@ use serde_json::{Value, json};
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{Connection, SqliteConnection};
 
-use crate::support::{Memory, apply, change, change_set, end, operation, plan};
+use crate::support::{Memory, apply, change, change_set, decode, end, operation, plan, to_value};
 
 /// A client of a provisioner whose change sets become operations after this time.
 async fn client(memory: &Memory, database: &Path, patience: u64) -> Client {
@@ -128,6 +130,44 @@ fn operations_continue_after_a_restart() {
             assert_eq!(end(&client, accepted).await["outcome"], "succeeded");
         }
     });
+}
+
+#[test]
+fn the_fingerprints_of_a_saved_plan_outlast_a_restart() {
+    let folder = tempfile::tempdir().unwrap();
+    let memory = Memory::default();
+    let database = folder.path().join("a.db");
+    let request = ApplyRequest { body: decode(&change_set(&[quick("a"), slow("b"), quick("c")])) };
+    let apply_saved = async |client: &Client, header: &str| match client
+        .apply(&request)
+        .with_header("x-fingerprint", header)
+        .await
+        .unwrap()
+    {
+        ApplyResponse::Accepted(accepted) => to_value(&accepted),
+        ApplyResponse::Ok(_) => panic!("the change set is no operation"),
+    };
+    let take_received = || json!(std::mem::take(&mut *memory.fingerprints.lock().unwrap()));
+
+    let accepted = process(async {
+        let client = client(&memory, &database, 0).await;
+        let refused = end(&client, &apply_saved(&client, "first,second").await).await;
+        assert_eq!(
+            refused["results"][0]["description"],
+            "the header `x-fingerprint` needs an item for each of the 3 changes, but has 2"
+        );
+
+        let accepted = apply_saved(&client, "first, second, -").await;
+        wait_for_b(&client, &accepted).await;
+        accepted
+    });
+    assert_eq!(take_received(), json!({ "a": "first", "b": "second" }));
+
+    process(async {
+        execute_when_unlocked(&database, "SELECT count(*) FROM operations").await;
+        wait_for_b(&client(&memory, &database, 0).await, &accepted).await;
+    });
+    assert_eq!(take_received(), json!({ "b": "second" }));
 }
 
 #[test]

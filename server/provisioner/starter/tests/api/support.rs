@@ -23,6 +23,8 @@ pub(crate) struct Memory {
     pub(crate) resources: Arc<Mutex<BTreeMap<String, Settings>>>,
     /// The ids of all calls of `apply` and `remove`, in their order.
     pub(crate) calls: Arc<Mutex<Vec<String>>>,
+    /// The saved fingerprints that calls of `apply` have received, by their ids.
+    pub(crate) fingerprints: Arc<Mutex<BTreeMap<String, String>>>,
     /// Lets one change with the setting `waits` continue.
     pub(crate) gate: Arc<tokio::sync::Notify>,
 }
@@ -57,6 +59,8 @@ impl Resource for Memory {
 
     async fn apply(&self, target: &Target, settings: Settings) -> Result<Outputs, Failure> {
         self.calls.lock().unwrap().push(target.id().to_owned());
+        let saved = target.saved_fingerprint().map(|it| (target.id().to_owned(), it.to_owned()));
+        self.fingerprints.lock().unwrap().extend(saved);
         self.plan(target, &settings).await?;
         assert_ne!(settings.panics, Some(true), "as the settings demand");
         if settings.waits == Some(true) {

@@ -35,6 +35,8 @@ output "key" {
 pub(super) struct Scene {
     provisioner: Option<Provisioner>,
     pub(super) world: World,
+    /// The header `x-fingerprint` of the following requests.
+    pub(super) fingerprint: Option<String>,
     tofu: OfflineTofu,
 }
 
@@ -52,7 +54,12 @@ impl Scene {
         for folder in ["module", "mirror"] {
             std::fs::create_dir(world.file(folder)).unwrap();
         }
-        Some(Self { provisioner: None, tofu: offline(&world.file("mirror"))?, world })
+        Some(Self {
+            provisioner: None,
+            fingerprint: None,
+            tofu: offline(&world.file("mirror"))?,
+            world,
+        })
     }
 
     /// Writes the settings file, and starts a provisioner with it.
@@ -144,7 +151,8 @@ impl Scene {
     }
 
     fn send(&self, request: &Request) -> Value {
-        let headers = vec![("Prefer".to_owned(), "x-effect".to_owned())];
+        let mut headers = vec![("Prefer".to_owned(), "x-effect".to_owned())];
+        headers.extend(self.fingerprint.clone().map(|value| ("x-fingerprint".to_owned(), value)));
         let client = Client::new(&format!("http://{}", self.address()), headers, PATIENCE).unwrap();
         client.send(request).unwrap().json().unwrap_or_default()
     }

@@ -1,0 +1,58 @@
+//! Binds an apply to the plan that was saved for review.
+//!
+//! The API has nothing that leads from a plan to its apply. So the result of a plan can have the
+//! output `x-fingerprint`, which is only sent together with [effects](crate::effect). When the
+//! control plane applies a saved plan, it returns them in a header of the same name: one for each
+//! change, in their order and separated by commas, with `-` for a change that has none.
+
+use counterpart::server::Call;
+use counterpart_process::Failure;
+
+use crate::resource_type::Success;
+use crate::target::Target;
+
+/// The name of the output, and of the header.
+const FINGERPRINT: &str = "x-fingerprint";
+
+const NONE: &str = "-";
+
+/// In bytes, so that those of 100 changes fit into a header.
+const MAX_LENGTH: usize = 64;
+
+/// The header of an apply. It is saved with an operation, so it also holds after a restart.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct SavedFingerprints(pub(crate) Option<String>);
+
+impl SavedFingerprints {
+    pub(crate) fn from_call(call: &Call) -> Self {
+        let values = call.headers().get_all(FINGERPRINT).iter();
+        let lists: Vec<_> = values.map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
+        Self((!lists.is_empty()).then(|| lists.join(",")))
+    }
+
+    /// The fingerprint of the change at a position, in a change set with `count` changes.
+    pub(crate) fn get(&self, position: usize, count: usize) -> Result<Option<String>, Failure> {
+        let Some(list) = &self.0 else { return Ok(None) };
+        let items: Vec<&str> = list.split(',').map(str::trim).collect();
+        match items.get(position) {
+            Some(&item) if items.len() == count => Ok((item != NONE).then(|| item.to_owned())),
+            _ => Err(Failure::new(format!(
+                "the header `{FINGERPRINT}` needs an item for each of the {count} changes, but has {}",
+                items.len()
+            ))),
+        }
+    }
+}
+
+/// Adds the fingerprint that a resource has reported to the outputs of its plan.
+pub(crate) fn add_reported(planned: Success, target: &Target) -> Result<Success, Failure> {
+    let Some(fingerprint) = target.reported_fingerprint.get() else { return Ok(planned) };
+    let is_valid = (1..=MAX_LENGTH).contains(&fingerprint.len())
+        && fingerprint.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.');
+    if !is_valid {
+        return Err(Failure::new(format!(
+            "the fingerprint of a plan must be 1 to {MAX_LENGTH} ASCII letters, digits and dots"
+        )));
+    }
+    planned.with_output(FINGERPRINT, fingerprint.as_str().into())
+}

@@ -1,6 +1,7 @@
 //! The operations on one instance of a module.
 
 use std::fs::File;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Weak};
@@ -192,6 +193,7 @@ impl Workspace {
         }
         let folder = Folder::lock(folder, tofu.lock_wait).await?;
         folder.recover()?;
+        folder.remove(&state_link())?;
         // The task owns the lock, since it goes on if this future is dropped.
         let original = module.clone();
         let copying = tokio::task::spawn_blocking(move || {
@@ -283,6 +285,20 @@ impl Workspace {
     }
 
     async fn init(&mut self) -> Result<(), Error> {
+        // To delete the last resource of a provider that the module no longer names, `init` has to
+        // find it in the state, and it has no `-state`. The link does not stay, since a module can
+        // pack its own folder into an archive.
+        let link = self.folder.path(&state_link());
+        self.folder.remove(&state_link())?;
+        symlink(self.folder.path(STATE), &link).at(&link)?;
+        let installed = self.install().await;
+        self.folder.remove(&state_link())?;
+
+        installed?;
+        self.folder.write(INITIALIZED, b"")
+    }
+
+    async fn install(&mut self) -> Result<(), Error> {
         // A backend of the module is never contacted; the next run reports it. Sources of modules
         // can use variables.
         let values = self.path_flag("-var-file", VARIABLES);
@@ -294,11 +310,10 @@ impl Workspace {
             // module allows them.
             Err(Error::Failed(text)) if !has_lock_file && text.contains("init -upgrade") => {
                 arguments.push("-upgrade");
-                self.run_tofu(&arguments, OUTPUT).await?
+                self.run_tofu(&arguments, OUTPUT).await.map(drop)
             }
-            result => result?,
-        };
-        self.folder.write(INITIALIZED, b"")
+            result => result.map(drop),
+        }
     }
 
     async fn save_plan(&mut self, mode: &[&str], variables: &Variables) -> Result<Plan, Error> {
@@ -433,6 +448,11 @@ impl<'a> Reporter<'a> {
             _ = sender.send(event);
         }
     }
+}
+
+/// Where OpenTofu looks for a state by default.
+fn state_link() -> String {
+    format!("{COPY}/{STATE}")
 }
 
 /// A module outside of the copy can change unnoticed, and the cache of providers can be deleted.

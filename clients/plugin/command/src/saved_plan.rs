@@ -1,8 +1,8 @@
 //! A plan in a file, for review.
 //!
 //! The file has nothing that could be sent. `apply` plans again, and goes on only if the state, the
-//! settings, the provider, the changes and their effects are all the same. So the file needs no
-//! secrets, and an edit cannot change what is applied.
+//! settings, the provider, the changes, their effects and the provider's fingerprint of them are
+//! all the same. So the file needs no secrets, and an edit cannot change what is applied.
 
 use std::fs::{self, OpenOptions};
 use std::io::{self, Write};
@@ -34,6 +34,8 @@ pub(crate) struct Proposal<'p> {
     pub(crate) record: Option<&'p Record>,
     /// Nothing if the provider has no preview.
     pub(crate) changes: Option<&'p ChangeReport>,
+    /// Nothing if the provider has none.
+    pub(crate) fingerprint: Option<&'p str>,
     pub(crate) risks: &'p [Risk],
     /// What stacks that are no longer in the configuration demand.
     pub(crate) for_names: Agreement,
@@ -56,6 +58,10 @@ struct Basis {
     location: String,
     state: String,
     settings: String,
+    /// Covers what only the provider sees, such as the files of a module. Plans of earlier releases
+    /// lack it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fingerprint: Option<String>,
 }
 
 impl SavedPlan {
@@ -108,6 +114,10 @@ impl SavedPlan {
         })
     }
 
+    pub(crate) fn fingerprint(&self) -> Option<&str> {
+        self.basis.fingerprint.as_deref()
+    }
+
     /// Checks that a new proposal is this plan.
     pub(crate) fn check(
         &self,
@@ -128,6 +138,11 @@ impl SavedPlan {
             (
                 self.preview != present.preview,
                 "the provider plans other changes now, or the file was edited",
+            ),
+            (
+                self.fingerprint().is_some() && self.fingerprint() != present.fingerprint(),
+                "a value that would be set has changed, or something that the provider reads, such \
+                 as the files of a module",
             ),
             (
                 self.effects != present.effects,
@@ -166,6 +181,7 @@ impl Basis {
             // With the record, which the file does not have, so that a weak password cannot be
             // guessed from the digest.
             settings: digest(&[settings.to_string().into_bytes(), record].concat()),
+            fingerprint: proposal.fingerprint.map(str::to_owned),
         })
     }
 }

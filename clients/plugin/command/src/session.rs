@@ -90,6 +90,10 @@ impl<'h> Session<'h> {
         })
     }
 
+    pub(crate) fn has_capability(&self, name: &str) -> bool {
+        self.provider.description().capabilities.iter().any(|capability| capability == name)
+    }
+
     /// Calls an operation that changes nothing, again after errors for which the contract allows
     /// it.
     pub(crate) async fn read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, Failure>

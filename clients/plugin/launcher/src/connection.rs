@@ -3,6 +3,7 @@
 mod checkpoints;
 mod cleanup;
 mod deploy;
+mod fingerprint;
 
 use std::ops::Deref;
 use std::process::ExitStatus;

@@ -25,6 +25,7 @@ pub mod environment;
 mod generated;
 mod handshake;
 mod log_entry;
+pub mod preview;
 mod tls;
 mod transcode;
 

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use counterpart_plugin_sdk::Outcome;
 use counterpart_plugin_sdk::problem::{Invalid, Upstream};
 use counterpart_tofu::Error;
+use uuid::Uuid;
 
 use crate::failure::machine;
 
@@ -17,6 +18,7 @@ pub(crate) const WORK: &str = "work";
 pub(crate) const MODULE: &str = "module";
 pub(crate) const BACKUPS: &str = "backups";
 const MARK: &str = "ahead-of-host";
+const KEY: &str = "fingerprint.key";
 
 /// Leaves time for the work itself within the 60 seconds of `Status`.
 pub(crate) const LOCK_WAIT: Duration = Duration::from_secs(40);
@@ -57,6 +59,19 @@ impl Folder {
     pub(crate) fn unmark(&self) {
         // A mark that stays loses nothing, and the next operation tries again.
         let _ = fs::remove_file(self.path.join(MARK));
+    }
+
+    /// A random UUID that only this folder has.
+    pub(crate) fn key(&self) -> io::Result<String> {
+        let path = self.path.join(KEY);
+        let stored = fs::read_to_string(&path).ok().filter(|key| Uuid::parse_str(key).is_ok());
+        if let Some(key) = stored {
+            return Ok(key);
+        }
+
+        let key = Uuid::new_v4().to_string();
+        fs::write(path, &key)?;
+        Ok(key)
     }
 
     pub(crate) fn is_ahead(&self) -> bool {

@@ -14,6 +14,7 @@ mod folder;
 mod logs;
 mod module;
 mod outputs;
+mod previews;
 mod provider;
 mod reports;
 mod settings;

@@ -1,8 +1,5 @@
 //! The operations of the contract.
 
-use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
-
 use counterpart_plugin_sdk::event::Steps;
 use counterpart_plugin_sdk::events::{
     ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender,
@@ -13,6 +10,7 @@ use counterpart_plugin_sdk::operations::{
     PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
     RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
+use counterpart_plugin_sdk::preview::{self, FingerprintRequest, NAMES_MISSING};
 use counterpart_plugin_sdk::problem::{Conflict, Invalid};
 use counterpart_plugin_sdk::settings::invalid;
 use counterpart_plugin_sdk::types::exec_input::Input;
@@ -21,11 +19,11 @@ use counterpart_plugin_sdk::types::{self, DataClass, Tier};
 use counterpart_plugin_sdk::{
     Call, Interrupted, Outcome, Profile, Provider, Receiver, State, method, output, version,
 };
-use counterpart_tofu::{Effect, Plan};
 
 use crate::change::Change;
 use crate::failure::{unchanged, unsupported};
 use crate::folder::Folder;
+use crate::previews::Previews;
 use crate::stack::{Stack, StackState};
 use crate::{backups, exec, logs, outputs, reports, settings, teardown};
 
@@ -36,14 +34,13 @@ pub(crate) const PROFILE: Profile = Profile {
     settings_schema: settings::SCHEMA,
     // They depend on the module.
     outputs: &[],
-    capabilities: &["logs.follow"],
+    capabilities: &["logs.follow", NAMES_MISSING],
     unsupported: &[&method::REFRESH_CREDENTIALS],
 };
 
 #[derive(Default)]
 pub(crate) struct TofuProvider {
-    /// The digest of the changes that `Preview` has reported, by the ID of the host's plan.
-    previews: Mutex<HashMap<String, String>>,
+    previews: Previews,
 }
 
 impl Provider for TofuProvider {
@@ -97,8 +94,14 @@ impl Provider for TofuProvider {
             .plan(&stack.state.settings.variables)
             .await
             .map_err(unchanged::<PreviewError>)?;
-        let mut previews = self.previews.lock().unwrap_or_else(PoisonError::into_inner);
-        previews.insert(plan_id(&request).to_owned(), plan.digest().to_owned());
+
+        for address in plan.vanished() {
+            steps.log(preview::missing(address)).await?;
+        }
+        let asked = FingerprintRequest::from_call(&call);
+        if let Some(fingerprint) = self.previews.note(&request, asked, &stack, &plan).await? {
+            steps.log(preview::fingerprint(&fingerprint)).await?;
+        }
         Ok(reports::preview(&plan))
     }
 
@@ -117,7 +120,7 @@ impl Provider for TofuProvider {
             .plan(&stack.state.settings.variables)
             .await
             .map_err(unchanged::<ApplyError>)?;
-        self.require_previewed(&request, &plan)?;
+        self.previews.require(&request, &stack, &plan).await?;
         let counts = reports::counts(&plan, plan.changes());
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
@@ -331,34 +334,6 @@ impl Provider for TofuProvider {
     ) -> Result<types::RefreshCredentialsResponse, RefreshCredentialsError> {
         Err(refusal("the provider has no credentials; use the outputs of the module").into())
     }
-}
-
-impl TofuProvider {
-    /// A host that has not asked for a preview gets only changes that keep all data.
-    fn require_previewed(
-        &self,
-        request: &types::StackRequest,
-        plan: &Plan,
-    ) -> Result<(), Conflict> {
-        let previews = self.previews.lock().unwrap_or_else(PoisonError::into_inner);
-        let reason = match previews.get(plan_id(request)) {
-            Some(previewed) if previewed != plan.digest() => {
-                "the changes differ from their preview"
-            }
-            None if plan.effect() == Effect::DeletesData => {
-                "changes that delete data need a preview"
-            }
-            _ => return Ok(()),
-        };
-        Err(Conflict::new(
-            Outcome::NothingChanged,
-            format!("{reason}, so review them again: {}", plan.summary()),
-        ))
-    }
-}
-
-fn plan_id(request: &types::StackRequest) -> &str {
-    request.plan.as_ref().map_or("", |plan| &plan.plan_id)
 }
 
 fn refusal(message: &str) -> Invalid {

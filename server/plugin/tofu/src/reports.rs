@@ -17,8 +17,7 @@ pub(crate) fn action(action: TofuAction) -> Action {
     }
 }
 
-/// What `apply` would do. A resource that has vanished is created, which is how the host recognizes
-/// it.
+/// What `apply` would do.
 pub(crate) fn preview(plan: &Plan) -> ChangeReport {
     let changes = plan.changes().iter().map(|change| ResourceChange {
         resource: change.address.clone(),

@@ -63,7 +63,7 @@ impl StackState {
         self.tofu = Some(String::from_utf8_lossy(state.as_bytes()).into_owned());
     }
 
-    fn tofu_state(&self) -> Result<Option<TofuState>, Error> {
+    pub(crate) fn tofu_state(&self) -> Result<Option<TofuState>, Error> {
         self.tofu.clone().map(|text| TofuState::from_bytes(text.into_bytes())).transpose()
     }
 }

@@ -1,5 +1,8 @@
 //! The provider for OpenTofu modules, with the real `tofu`.
 
+mod missing;
+mod saved_plans;
+
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
@@ -54,6 +57,15 @@ impl Project {
     /// The next command has only the host's state, like that of a colleague.
     fn change_machine(&self) {
         fs::remove_dir_all(self.scratch.path().join("root")).unwrap();
+    }
+
+    /// From now on, each run of OpenTofu begins with this line of a shell script.
+    fn run_before_tofu(&mut self, line: &str) {
+        let path = self.world.path("wrapped-tofu");
+        let script = format!("#!/bin/sh\n{line}\nexec '{}' \"$@\"\n", self.tofu.display());
+        fs::write(&path, script).unwrap();
+        fs::set_permissions(&path, Permissions::from_mode(0o700)).unwrap();
+        self.world.set("COUNTERPART_TOFU", path.to_str().unwrap());
     }
 
     /// Starts an `apply`, and returns when it has created the resource `after` and waits in a
@@ -269,15 +281,7 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
 fn changes_that_differ_from_their_preview_are_refused() {
     let Some(mut project) = Project::new() else { return };
     let input = project.world.path("input");
-    let tofu = project.world.path("changing-tofu");
-    let script = format!(
-        "#!/bin/sh\necho more >>'{}'\nexec '{}' \"$@\"\n",
-        input.display(),
-        project.tofu.display()
-    );
-    fs::write(&tofu, script).unwrap();
-    fs::set_permissions(&tofu, Permissions::from_mode(0o700)).unwrap();
-    project.world.set("COUNTERPART_TOFU", tofu.to_str().unwrap());
+    project.run_before_tofu(&format!("echo more >>'{}'", input.display()));
     project.write(
         "main.tf",
         &format!(

@@ -5,7 +5,7 @@ use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
 use plugin::types::StackResult;
 
 use super::consent::{self, Subject};
-use super::review::{Review, announced_losses, is_conclusive, losses};
+use super::review::{Purpose, Review, announced_losses, is_conclusive, losses};
 use super::{client, renames, report};
 use crate::arguments::Apply;
 use crate::host::Project;
@@ -31,8 +31,14 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
         let planned = Record { plan, facts: attempt.facts.clone() };
         let client = client(session, arguments.limit);
         let subject = Subject { name: &environment.envelope.stack, record: before.as_ref() };
-        let review =
-            Review { project, session, client: &client, stack: subject, planned: &planned };
+        let review = Review {
+            project,
+            session,
+            client: &client,
+            limit: arguments.limit,
+            stack: subject,
+            planned: &planned,
+        };
         let announced =
             Box::pin(approve(review, &mut stack.store, arguments, saved.as_ref())).await?;
 
@@ -74,15 +80,17 @@ async fn approve(
     saved: Option<&SavedPlan>,
 ) -> Result<Option<usize>, Failure> {
     let Review { project, session, stack: Subject { name, record }, planned, .. } = review;
-    let changes = review.preview().await?;
+    let preview = review.preview(saved.map_or(Purpose::Apply, Purpose::ApplySaved)).await?;
+    let changes = preview.as_ref().map(|preview| &preview.changes);
     if record.is_none() && !arguments.take_over {
-        renames::refuse_take_over(project, name, changes.as_ref()).await?;
+        renames::refuse_take_over(project, name, changes).await?;
     }
     let for_names = renames::note_orphans(project, store, &planned.plan, record).await?;
-    let risks = review.risks(changes.as_ref()).await;
+    let risks = review.risks(preview.as_ref()).await;
     if let Some(saved) = saved {
+        let fingerprint = preview.as_ref().and_then(|preview| preview.fingerprint.as_deref());
         let proposal =
-            Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+            Proposal { stack: name, record, changes, fingerprint, risks: &risks, for_names };
         saved.check(project, session, &proposal)?;
     }
     let agreement = review.judge(&risks, arguments.risks)?.max(for_names);
@@ -91,5 +99,5 @@ async fn approve(
         consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?"))
             .await?;
     }
-    Ok(changes.filter(is_conclusive).as_ref().map(announced_losses))
+    Ok(changes.filter(|changes| is_conclusive(changes)).map(announced_losses))
 }

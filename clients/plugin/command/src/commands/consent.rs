@@ -12,17 +12,14 @@ use counterpart_clients::console::{
 use counterpart_grpc::{CallError, EventMessage, EventStream, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
-use plugin::types::{
-    BackupItem, ChangeReport, OperationError, OwnedResource, TeardownRequest, TeardownResult,
-};
+use plugin::types::{BackupItem, OperationError, OwnedResource, TeardownRequest, TeardownResult};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
 use super::data::{backup_name, class};
-use crate::call_failure::CallFailure;
 use crate::host::Project;
 use crate::session::Session;
-use crate::stack::{call_context, stack_request};
+use crate::stack::call_context;
 use crate::store::record::Record;
 
 /// A stack, which need not be locked.
@@ -131,28 +128,6 @@ pub(super) async fn require_agreement(
         answer = answer => answer??,
     };
     if agrees { Ok(()) } else { Err(Failure::work("not confirmed; nothing was changed")) }
-}
-
-/// What `apply` would do with the plan of a record.
-pub(super) async fn preview(
-    session: &Session<'_>,
-    client: &Client,
-    record: &Record,
-) -> Result<ChangeReport, Failure> {
-    try_preview(session, client, record)
-        .await
-        .map_err(|failure| failed_check(&session.reporter.failed(&failure)))
-}
-
-pub(super) async fn try_preview(
-    session: &Session<'_>,
-    client: &Client,
-    record: &Record,
-) -> Result<ChangeReport, CallFailure> {
-    let request =
-        || stack_request(call_context(Uuid::now_v7()), record.plan.clone(), record.ownership());
-    let call = || result(client.preview(request()));
-    Box::pin(session.try_read(call)).await
 }
 
 /// What a teardown would delete and keep.

@@ -5,6 +5,7 @@ use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};
 
+use super::preview::Preview;
 use super::{client, consent, renames, report};
 use crate::arguments::Destroy;
 use crate::call_failure::CallFailure;
@@ -51,7 +52,8 @@ async fn show_losses(
     let ours = envelope(&record.plan);
     let mut lines = Vec::new();
     if session.offers(&PREVIEW) {
-        let count = renames::existing_resources(&consent::preview(session, client, record).await?);
+        let preview = Preview::read(session, client, record).await?;
+        let count = renames::existing_resources(&preview.changes);
         lines.push(format!("  number of resources that the provider finds: {count}"));
         if count == 0 && record.has_resources() {
             consent::note_missing(session, &ours.stack, "the stack stays, but counts as destroyed");

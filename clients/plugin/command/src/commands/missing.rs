@@ -1,16 +1,21 @@
 //! Resources that the state knows, and that the provider does not find.
 //!
 //! The contract has no mark for them: a preview creates them like new ones. But whatever a preview
-//! of the *stored* plan creates has existed before.
+//! of the *stored* plan creates has existed before. That does not show what only the new settings fail to
+//! find, as on another server, so a provider can also name the missing resources in each preview.
 
 use counterpart_clients::console::Risk;
+use counterpart_plugin_launcher::preview::NAMES_MISSING;
 use plugin::client::Client;
 use plugin::method::PREVIEW;
 use plugin::types::progress::Action;
-use plugin::types::{ChangeCounts, ChangeReport, ResourceChange};
+use plugin::types::{ChangeCounts, ChangeReport};
 
-use super::consent;
+use super::consent::{self, Protection};
+use super::preview::Preview;
 use super::renames::existing_resources;
+use crate::call_failure::CallFailure;
+use crate::host::Project;
 use crate::session::Session;
 use crate::store::record::{Expectation, Record, envelope};
 
@@ -19,6 +24,7 @@ const PROCESS: &str = "process";
 
 /// Looks for the missing resources of a stack, and warns about them.
 pub(super) struct Search<'s> {
+    pub(super) project: &'s Project,
     pub(super) session: &'s Session<'s>,
     pub(super) client: &'s Client,
     /// The record before the command.
@@ -26,21 +32,34 @@ pub(super) struct Search<'s> {
 }
 
 impl Search<'_> {
-    /// The risk that an `apply` with this preview creates resources again, without their data.
-    pub(super) async fn before_apply(&self, changes: &ChangeReport) -> Option<Risk> {
+    /// The risk that an `apply` with this preview creates resources again without their data, or
+    /// forgets them.
+    pub(super) async fn before_apply(&self, preview: &Preview) -> Option<Risk> {
         const CONSEQUENCE: &str = "`apply` creates a second stack without its data";
+        let changes = &preview.changes;
+        if !preview.missing.is_empty() && self.relies_on_provider() {
+            if existing_resources(changes) == 0 {
+                return Some(self.all_missing(CONSEQUENCE));
+            }
+            return self.some_missing(
+                &Missing::named_in(preview),
+                "`apply` creates them again without their data, or forgets them",
+            );
+        }
+
         let expectation = self.record.expectation();
-        if expectation == Expectation::Nothing || Creations::of(changes).with_data == 0 {
+        if expectation == Expectation::Nothing || Missing::created_in(changes).with_data == 0 {
             return None;
         }
         let finds_nothing = existing_resources(changes) == 0;
         if expectation == Expectation::Part {
             return finds_nothing.then(|| self.all_missing(CONSEQUENCE));
         }
-        match consent::try_preview(self.session, self.client, self.record).await {
+        match self.stored_preview().await.map(|stored| stored.changes) {
             // The stack has no resources yet.
             Ok(stored)
-                if existing_resources(&stored) == 0 && Creations::of(&stored).with_data == 0 =>
+                if existing_resources(&stored) == 0
+                    && Missing::created_in(&stored).with_data == 0 =>
             {
                 None
             }
@@ -48,7 +67,7 @@ impl Search<'_> {
             // everything.
             _ if finds_nothing => Some(self.all_missing(CONSEQUENCE)),
             Ok(stored) => self.some_missing(
-                &Creations::of(&stored),
+                &Missing::created_in(&stored),
                 "`apply` creates them again without their data",
             ),
             // The stored plan may have credentials that this `apply` is meant to renew.
@@ -68,7 +87,12 @@ impl Search<'_> {
         const CONSEQUENCE: &str = "the state would forget resources that still exist";
         let finds_nothing = [counts.create, counts.update, counts.replace, counts.same] == [0; 4];
         let forgets_all = finds_nothing && counts.delete > 0;
-        match self.record.expectation() {
+        let expectation = if counts.delete > 0 && self.relies_on_provider() {
+            Expectation::All
+        } else {
+            self.record.expectation()
+        };
+        match expectation {
             Expectation::Nothing => return None,
             _ if forgets_all => return Some(self.all_missing(CONSEQUENCE)),
             // The incomplete `apply` may have deleted some.
@@ -77,16 +101,31 @@ impl Search<'_> {
             Expectation::All => {}
         }
         // The counts name no resources, and a provider need not send any.
-        let mut stored = ChangeReport::default();
+        let mut stored = Preview::default();
         if self.session.offers(&PREVIEW) {
-            stored = consent::try_preview(self.session, self.client, self.record)
-                .await
-                .unwrap_or_default();
+            stored = self.stored_preview().await.unwrap_or_default();
         }
-        let mut missing = Creations::of(&stored);
+        let mut missing = if stored.missing.is_empty() {
+            Missing::created_in(&stored.changes)
+        } else {
+            Missing::named_in(&stored)
+        };
         missing.with_data =
             missing.with_data.max((counts.delete as usize).saturating_sub(missing.processes));
         self.some_missing(&missing, CONSEQUENCE)
+    }
+
+    /// Whether the provider tells what is missing, which it also knows after an incomplete `apply`.
+    /// A stack of which nothing is expected may be half destroyed, unless it is protected.
+    fn relies_on_provider(&self) -> bool {
+        let stack = envelope(&self.record.plan).stack;
+        let is_protected = Protection::of(self.project, &stack, Some(self.record)).is_some();
+        let is_expected = is_protected || self.record.expectation() != Expectation::Nothing;
+        is_expected && self.session.has_capability(NAMES_MISSING)
+    }
+
+    async fn stored_preview(&self) -> Result<Preview, CallFailure> {
+        Preview::try_read(self.session, self.client, self.record).await
     }
 
     fn all_missing(&self, consequence: &str) -> Risk {
@@ -94,7 +133,7 @@ impl Search<'_> {
         Risk::Missing
     }
 
-    fn some_missing(&self, missing: &Creations<'_>, consequence: &str) -> Option<Risk> {
+    fn some_missing(&self, missing: &Missing<'_>, consequence: &str) -> Option<Risk> {
         if missing.with_data == 0 {
             return None;
         }
@@ -105,29 +144,40 @@ impl Search<'_> {
              `{stack}`; {consequence}",
             missing.with_data
         ));
-        for ResourceChange { resource, r#type, .. } in &missing.listed {
+        for (r#type, resource) in &missing.listed {
             reporter.note(&format!("  {} `{resource}`", format!("missing {type}").trim_end()));
         }
         Some(Risk::Missing)
     }
 }
 
-/// The resources that a preview creates.
-struct Creations<'r> {
+/// The resources that are missing, according to a preview.
+struct Missing<'r> {
     /// The number of those that may hold data.
     with_data: usize,
-    /// Those of them that the preview names.
-    listed: Vec<&'r ResourceChange>,
+    /// The types and names of those of them that the preview names.
+    listed: Vec<(&'r str, &'r str)>,
     processes: usize,
 }
 
-impl<'r> Creations<'r> {
-    fn of(changes: &'r ChangeReport) -> Self {
+impl<'r> Missing<'r> {
+    fn created_in(changes: &'r ChangeReport) -> Self {
         let created = changes.changes.iter().filter(|change| change.action() == Action::Create);
-        let (processes, listed): (Vec<_>, Vec<_>) =
-            created.partition(|change| change.r#type == PROCESS);
+        let (processes, listed): (Vec<_>, Vec<_>) = created
+            .map(|change| (change.r#type.as_str(), change.resource.as_str()))
+            .partition(|(r#type, _)| *r#type == PROCESS);
         let counted =
             changes.counts.map(|counts| (counts.create as usize).saturating_sub(processes.len()));
         Self { with_data: counted.unwrap_or(listed.len()), listed, processes: processes.len() }
+    }
+
+    fn named_in(preview: &'r Preview) -> Self {
+        // A resource that is not created again has no change, which would tell its type.
+        let with_type = |name: &'r String| {
+            let change = preview.changes.changes.iter().find(|change| change.resource == *name);
+            (change.map_or("", |change| change.r#type.as_str()), name.as_str())
+        };
+        let listed: Vec<_> = preview.missing.iter().map(with_type).collect();
+        Self { with_data: listed.len(), listed, processes: 0 }
     }
 }

@@ -9,6 +9,7 @@ mod exec;
 mod lists;
 mod missing;
 mod plans;
+mod preview;
 mod providers;
 mod refresh;
 mod renames;

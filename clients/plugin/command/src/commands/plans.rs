@@ -12,7 +12,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::consent::Subject;
-use super::review::{Review, is_complete};
+use super::review::{Purpose, Review, is_complete};
 use super::{Exit, client, renames};
 use crate::arguments::{Plan, Preview, Stack};
 use crate::config::Environment;
@@ -108,8 +108,14 @@ pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Fail
         if let Some(path) = &arguments.out {
             let client = client(session, arguments.limit);
             let stack = Subject { name: &name, record: draft.present.as_ref() };
-            let review =
-                Review { project, session, client: &client, stack, planned: &draft.planned };
+            let review = Review {
+                project,
+                session,
+                client: &client,
+                limit: arguments.limit,
+                stack,
+                planned: &draft.planned,
+            };
             if let Some(changes) = Box::pin(save(review, draft.for_names, path)).await? {
                 report = with_changes(report, &changes);
             }
@@ -126,18 +132,19 @@ async fn save(
     path: &Path,
 ) -> Result<Option<ChangeReport>, Failure> {
     let Review { project, session, stack: Subject { name, record }, .. } = review;
-    let changes = review.preview().await?;
-    let risks = review.risks(changes.as_ref()).await;
+    let preview = review.preview(Purpose::Save).await?;
+    let risks = review.risks(preview.as_ref()).await;
     // A plan that no flag of `apply` can make possible is not saved.
     review.judge(&risks, RiskFlags { allow_unknown_effect: true, allow_missing: true })?;
-    let proposal =
-        Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+    let changes = preview.as_ref().map(|preview| &preview.changes);
+    let fingerprint = preview.as_ref().and_then(|preview| preview.fingerprint.as_deref());
+    let proposal = Proposal { stack: name, record, changes, fingerprint, risks: &risks, for_names };
     SavedPlan::new(project, session, &proposal)?.save(path)?;
     session.reporter.note(&format!(
         "note: `apply {name} {}` applies this plan without a question",
         path.display()
     ));
-    Ok(changes)
+    Ok(preview.map(|preview| preview.changes))
 }
 
 pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure> {

@@ -40,7 +40,7 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
             record.ownership(),
         ));
         let result = change.call(0, call, |done: &StackResult| done.state.clone()).await;
-        let search = Search { session, client: &client, record: &record };
+        let search = Search { project, session, client: &client, record: &record };
         if let Ok(done) = &result
             && Box::pin(search.after_refresh(done.counts.unwrap_or_default())).await.is_some()
             && let Err(failure) = accept_missing(session).await

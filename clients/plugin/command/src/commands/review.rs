@@ -9,8 +9,11 @@ use plugin::types::{ChangeCounts, ChangeReport, ResourceChange};
 
 use super::consent::{self, Subject};
 use super::missing::Search;
+use super::preview::Preview;
+use crate::arguments::Limit;
 use crate::event::action;
 use crate::host::Project;
+use crate::saved_plan::SavedPlan;
 use crate::session::Session;
 use crate::store::record::{Record, is_same_place, place};
 
@@ -19,29 +22,50 @@ pub(super) struct Review<'r> {
     pub(super) project: &'r Project,
     pub(super) session: &'r Session<'r>,
     pub(super) client: &'r Client,
+    pub(super) limit: Limit,
     pub(super) stack: Subject<'r>,
     /// The record with the new plan.
     pub(super) planned: &'r Record,
 }
 
+/// A preview for a saved plan also asks for the provider's fingerprint.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose<'p> {
+    Apply,
+    Save,
+    ApplySaved(&'p SavedPlan),
+}
+
 impl Review<'_> {
     /// Returns nothing if the provider has no preview.
-    pub(super) async fn preview(&self) -> Result<Option<ChangeReport>, Failure> {
-        if !self.session.offers(&PREVIEW) {
+    pub(super) async fn preview(&self, purpose: Purpose<'_>) -> Result<Option<Preview>, Failure> {
+        let Self { session, client, planned, .. } = *self;
+        if !session.offers(&PREVIEW) {
             return Ok(None);
         }
-        consent::preview(self.session, self.client, self.planned).await.map(Some)
+        let saved = match purpose {
+            Purpose::Apply => return Preview::read(session, client, planned).await.map(Some),
+            Purpose::Save => None,
+            Purpose::ApplySaved(saved) => saved.fingerprint(),
+        };
+
+        let mut client = session.provider.fingerprint_client(saved);
+        if let Some(timeout) = self.limit.timeout {
+            client = client.with_timeout(timeout);
+        }
+        Preview::read(session, &client, planned).await.map(Some)
     }
 
     /// Shows how the changes may lose data.
-    pub(super) async fn risks(&self, changes: Option<&ChangeReport>) -> Vec<Risk> {
-        let Self { session, client, stack, .. } = *self;
-        let Some(changes) = changes.filter(|changes| is_conclusive(changes)) else {
+    pub(super) async fn risks(&self, preview: Option<&Preview>) -> Vec<Risk> {
+        let Self { project, session, client, stack, .. } = *self;
+        let Some(preview) = preview.filter(|preview| is_conclusive(&preview.changes)) else {
             return self.without_preview().into_iter().collect();
         };
-        let mut risks: Vec<Risk> = self.show_losses(changes).into_iter().collect();
+        let mut risks: Vec<Risk> = self.show_losses(&preview.changes).into_iter().collect();
         if let Some(record) = stack.record {
-            risks.extend(Box::pin(Search { session, client, record }.before_apply(changes)).await);
+            let search = Search { project, session, client, record };
+            risks.extend(Box::pin(search.before_apply(preview)).await);
         }
         risks
     }

@@ -1,0 +1,22 @@
+//! What a provider can add to a preview, for which the contract has no fields.
+//!
+//! Each addition is a `log` event of `Preview` with a certain `source`, so hosts and providers that
+//! do not know it keep working with those that do.
+
+/// The capability of a provider whose previews name every resource that its state has and that it
+/// does not find. Its `Refresh` counts only those as deleted.
+pub const NAMES_MISSING: &str = "preview.missing";
+
+/// The source of a line whose message is the name of such a resource.
+pub const MISSING: &str = "missing";
+
+/// The metadata with which a host asks for a fingerprint, and the source of the line that has it.
+///
+/// A fingerprint is a short text in printable ASCII that changes with anything that decides what
+/// `Apply` does. The host writes it into a saved plan, so it must reveal no secret. The value of the
+/// metadata is [`NEW_FINGERPRINT`], or the fingerprint of the saved plan that the host is about to
+/// apply, which the provider returns if it still holds.
+pub const FINGERPRINT: &str = "x-fingerprint";
+
+/// Asks for the fingerprint of a plan that is about to be saved.
+pub const NEW_FINGERPRINT: &str = "new";

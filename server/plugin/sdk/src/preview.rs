@@ -1,0 +1,52 @@
+//! Optional additions to a preview: resources that have vanished, and a fingerprint for saved plans.
+//!
+//! Send the lines with [`Steps::log`](crate::event::Steps::log).
+
+use counterpart_grpc::Call;
+pub use counterpart_plugin_protocol::preview::NAMES_MISSING;
+use counterpart_plugin_protocol::preview::{FINGERPRINT, MISSING, NEW_FINGERPRINT};
+use plugin::types::LogLine;
+use plugin::types::log_line::Level;
+
+use crate::event::{log, now};
+
+/// A host's request for the fingerprint of a preview.
+///
+/// Answer it if `apply` depends on more than the settings and the reported changes, such as files.
+/// The `apply` of the same plan must then refuse changes with another fingerprint.
+#[derive(Debug, Clone)]
+pub struct FingerprintRequest {
+    saved: Option<String>,
+}
+
+impl FingerprintRequest {
+    /// Returns `None` unless the host is about to save a plan, or to apply a saved one.
+    pub fn from_call(call: &Call) -> Option<Self> {
+        let value = call.metadata().get(FINGERPRINT)?.to_str().ok()?;
+        Some(Self { saved: (value != NEW_FINGERPRINT).then(|| value.to_owned()) })
+    }
+
+    /// The fingerprint in the saved plan. The host refuses that plan unless it receives the same.
+    pub fn saved(&self) -> Option<&str> {
+        self.saved.as_deref()
+    }
+}
+
+/// The line that answers a [`FingerprintRequest`] with a short text in printable ASCII.
+///
+/// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random key.
+pub fn fingerprint(text: &str) -> LogLine {
+    LogLine {
+        at: now(),
+        level: Level::Debug.into(),
+        source: FINGERPRINT.to_owned(),
+        message: text.to_owned(),
+        truncated: false,
+    }
+}
+
+/// The line for a resource that the state has, and that is not found. Hosts rely on these lines if
+/// the [capabilities](crate::Profile::capabilities) have [`NAMES_MISSING`].
+pub fn missing(resource: &str) -> LogLine {
+    log(Level::Warn, MISSING, resource)
+}

@@ -1,0 +1,115 @@
+//! Makes sure that `Apply` does what was previewed, and what a saved plan has shown.
+//!
+//! The fingerprint in a saved plan covers secrets, so it needs a key that the plan's readers lack
+//! and all machines have. That is the lineage of OpenTofu's state, a random UUID. Before the first
+//! apply there is none, and machines share no secret. Then the fingerprint is a digest without
+//! secrets, followed by one with them that only the machine which has made it can check.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use counterpart_plugin_sdk::Outcome;
+use counterpart_plugin_sdk::operations::{ApplyError, PreviewError};
+use counterpart_plugin_sdk::preview::FingerprintRequest;
+use counterpart_plugin_sdk::problem::Conflict;
+use counterpart_plugin_sdk::types::StackRequest;
+use counterpart_tofu::{Effect, Fingerprint, Plan};
+
+use crate::failure::{machine, unchanged};
+use crate::stack::Stack;
+
+/// What `Preview` has reported, by the ID of the host's plan.
+#[derive(Default)]
+pub(crate) struct Previews(Mutex<HashMap<String, Preview>>);
+
+#[derive(Clone)]
+struct Preview {
+    digest: String,
+    /// Only for a saved plan. Other applies work even if the module reads data that always differs.
+    fingerprint: Option<Fingerprint>,
+}
+
+impl Previews {
+    /// Notes a preview, and returns the fingerprint if the host has asked for it.
+    pub(crate) async fn note(
+        &self,
+        request: &StackRequest,
+        asked: Option<FingerprintRequest>,
+        stack: &Stack,
+        plan: &Plan,
+    ) -> Result<Option<String>, PreviewError> {
+        let mut preview = Preview { digest: plan.digest().to_owned(), fingerprint: None };
+        let mut answer = None;
+        if let Some(asked) = asked {
+            let fingerprint =
+                stack.workspace.fingerprint(plan).await.map_err(unchanged::<PreviewError>)?;
+            let state = stack.state.tofu_state().map_err(unchanged::<PreviewError>)?;
+            answer = Some(match state.filter(|state| !state.lineage().is_empty()) {
+                Some(state) => fingerprint.with_key(state.lineage().as_bytes()),
+                None => {
+                    let key = stack.folder.key().map_err(machine("store the key for plans"))?;
+                    before_first_apply(&fingerprint, &key, asked.saved())
+                }
+            });
+            preview.fingerprint = Some(fingerprint);
+        }
+
+        self.lock().insert(plan_id(request).to_owned(), preview);
+        Ok(answer)
+    }
+
+    /// A host that has not asked for a preview gets only changes that keep all data.
+    pub(crate) async fn require(
+        &self,
+        request: &StackRequest,
+        stack: &Stack,
+        plan: &Plan,
+    ) -> Result<(), ApplyError> {
+        let preview = self.lock().get(plan_id(request)).cloned();
+        let is_protected = request.envelope.as_ref().is_some_and(|envelope| envelope.protected);
+        let reason = match preview {
+            Some(preview) if preview.digest != plan.digest() => {
+                "the changes differ from their preview"
+            }
+            Some(Preview { fingerprint: Some(previewed), .. }) => {
+                let present =
+                    stack.workspace.fingerprint(plan).await.map_err(unchanged::<ApplyError>)?;
+                if present == previewed {
+                    return Ok(());
+                }
+                "the saved plan is stale: an input of its changes has just changed"
+            }
+            None if plan.effect() == Effect::DeletesData => {
+                "changes that delete data need a preview"
+            }
+            None if is_protected && !plan.vanished().is_empty() => {
+                "resources of the protected stack are missing, and the changes had no preview"
+            }
+            _ => return Ok(()),
+        };
+        let message = format!("{reason}, so review them again: {}", plan.summary());
+        Err(Conflict::new(Outcome::NothingChanged, message).into())
+    }
+
+    fn lock(&self) -> MutexGuard<'_, HashMap<String, Preview>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Returns `PUBLIC.MACHINE.KEYED`, or the saved fingerprint if it has the same public part and is
+/// from another machine.
+fn before_first_apply(fingerprint: &Fingerprint, key: &str, saved: Option<&str>) -> String {
+    let public = format!("{}.", fingerprint.without_secrets());
+    // The rest of the UUID has 90 random bits.
+    let machine = format!("{public}{}.", key.get(..8).unwrap_or_default());
+    match saved {
+        Some(saved) if saved.starts_with(&public) && !saved.starts_with(&machine) => {
+            saved.to_owned()
+        }
+        _ => machine + &fingerprint.with_key(key.as_bytes()),
+    }
+}
+
+fn plan_id(request: &StackRequest) -> &str {
+    request.plan.as_ref().map_or("", |plan| &plan.plan_id)
+}

@@ -1,0 +1,117 @@
+//! A saved plan applies what was reviewed, or is refused.
+
+use std::fs;
+
+use serde_json::Value;
+
+use super::Project;
+
+const SAVE: &[&str] = &["plan", "staging", "--out", "next.plan"];
+const APPLY_SAVED: &[&str] = &["apply", "staging", "next.plan"];
+
+const SECRET_MODULE: &str = "variable \"word\" {\nsensitive = true\n}\n\
+                             resource \"terraform_data\" \"a\" {\ninput = var.word\n}\n";
+
+impl Project {
+    fn write_size(&self, size: u32) {
+        let module = format!(
+            "resource \"terraform_data\" \"size\" {{\ninput = {size}\n}}\n\
+             output \"size\" {{\nvalue = terraform_data.size.output\n}}\n"
+        );
+        self.write("main.tf", &module);
+    }
+
+    fn applied_size(&self) -> Value {
+        self.result(&["outputs", "staging", "size"])["outputs"][0]["value"].take()
+    }
+
+    #[track_caller]
+    fn assert_stale(&self) {
+        let refused = self.world.run(APPLY_SAVED);
+        let is_explained = refused.stderr.contains("is stale: a value that would be set");
+        assert!(refused.code == Some(2) && is_explained, "{}", refused.text());
+    }
+}
+
+#[test]
+fn a_plan_holds_on_another_machine_until_the_module_is_edited() {
+    let Some(project) = Project::new() else { return };
+    // The first plan has no state from which machines could take a common key.
+    for size in [10, 20] {
+        project.write_size(size);
+        project.world.succeed(SAVE);
+        project.change_machine();
+        project.write_size(0);
+        project.assert_stale();
+
+        project.write_size(size);
+        project.world.succeed(APPLY_SAVED);
+        assert_eq!(project.applied_size(), size);
+    }
+
+    // Earlier releases wrote the same file without the fingerprint.
+    project.write_size(30);
+    project.world.succeed(SAVE);
+    let path = project.world.path("next.plan");
+    let mut plan: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
+    plan["basis"].as_object_mut().unwrap().remove("fingerprint").unwrap();
+    fs::write(path, plan.to_string()).unwrap();
+    project.world.succeed(APPLY_SAVED);
+    assert_eq!(project.applied_size(), 30);
+}
+
+#[test]
+fn a_changed_secret_is_noticed_but_cannot_be_guessed() {
+    let Some(mut project) = Project::new() else { return };
+    project.write("main.tf", SECRET_MODULE);
+    project.world.set("TF_VAR_word", "first");
+    project.world.succeed(SAVE);
+    project.world.set("TF_VAR_word", "second");
+    project.assert_stale();
+
+    // Someone who has the module and the right guess, but not the machine, gets the same as with a
+    // wrong one: the public part.
+    let saved = |project: &Project| {
+        let plan: Value =
+            serde_json::from_slice(&fs::read(project.world.path("next.plan")).unwrap()).unwrap();
+        let (public, keyed) = plan["basis"]["fingerprint"].as_str()?.split_once('.')?;
+        Some((public.to_owned(), keyed.rsplit('.').next()?.to_owned()))
+    };
+    let (public, keyed) = saved(&project).unwrap();
+    for guess in ["first", "second"] {
+        project.change_machine();
+        project.world.set("TF_VAR_word", guess);
+        project.world.succeed(SAVE);
+        let guessed = saved(&project).unwrap();
+        assert!(guessed.0 == public && guessed.1 != keyed, "{guess}");
+    }
+
+    project.world.succeed(APPLY_SAVED);
+    project.world.set("TF_VAR_word", "third");
+    project.world.succeed(SAVE);
+    project.change_machine();
+    project.world.set("TF_VAR_word", "fourth");
+    project.assert_stale();
+}
+
+#[test]
+fn an_edit_between_the_check_and_the_apply_is_refused() {
+    let Some(mut project) = Project::new() else { return };
+    let input = project.world.path("input");
+    fs::write(&input, "reviewed").unwrap();
+    // The changes do not show a sensitive value.
+    let module = format!(
+        "resource \"terraform_data\" \"a\" {{\ninput = sensitive(file(\"{}\"))\n}}\n",
+        input.display()
+    );
+    project.write("main.tf", &module);
+    project.world.succeed(SAVE);
+
+    // The preview, which the host compares with the file, is the first to show a plan.
+    project.run_before_tofu(&format!(
+        "case \"$*\" in show*tfplan) echo edited >'{}';; esac",
+        input.display()
+    ));
+    project.refuse(APPLY_SAVED, &["(CONFLICT)", "the saved plan is stale"]);
+    project.refuse(&["status", "staging"], &["does not exist yet"]);
+}

@@ -5,13 +5,11 @@
 //! all the same. So the file needs no secrets, and an edited one has no effect.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use counterpart_clients::console::printable;
 use counterpart_clients::journal::{Entry, Location};
-use counterpart_database::private_file;
+use counterpart_clients::plan_file::{self, PlanFile};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -105,6 +103,12 @@ impl Basis {
     }
 }
 
+impl PlanFile for SavedPlan {
+    fn has_known_format(&self) -> bool {
+        self.format == FORMAT
+    }
+}
+
 impl SavedPlan {
     pub fn new(proposal: &Proposal) -> Self {
         let mut plan = json!(proposal);
@@ -118,30 +122,12 @@ impl SavedPlan {
     }
 
     pub fn read(path: &Path) -> Result<Self, ControlError> {
-        let refusal =
-            |reason: &str| ControlError::Refused(format!("`{}` {reason}", path.display()));
-        let bytes = fs::read(path).map_err(|error| refusal(&format!("cannot be read: {error}")))?;
-        let saved = serde_json::from_slice::<Self>(
-            bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes),
-        );
-        saved
-            .ok()
-            .filter(|saved| saved.format == FORMAT)
-            .ok_or_else(|| refusal("is not a file of `plan --out`"))
+        plan_file::read(path).map_err(ControlError::Refused)
     }
 
     /// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
     pub fn save(&self, path: &Path) -> Result<(), ControlError> {
-        let write = || {
-            if fs::metadata(path).is_ok_and(|file| file.len() > 0) && Self::read(path).is_err() {
-                return Err(io::Error::other("it exists, and is not a plan"));
-            }
-            let mut file = private_file().write(true).create(true).truncate(true).open(path)?;
-            file.write_all((serde_json::to_string_pretty(self)? + "\n").as_bytes())
-        };
-        write().map_err(|error| {
-            ControlError::Refused(format!("`{}` cannot be written: {error}", path.display()))
-        })
+        plan_file::write(self, path).map_err(ControlError::Refused)
     }
 
     /// The scope for which to propose again.

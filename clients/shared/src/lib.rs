@@ -3,3 +3,4 @@
 pub mod console;
 pub mod journal;
 pub mod marks;
+pub mod plan_file;

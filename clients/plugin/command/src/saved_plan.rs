@@ -4,15 +4,14 @@
 //! settings, the provider, the changes, their effects and the provider's fingerprint of them are
 //! all the same. So the file needs no secrets, and an edit cannot change what is applied.
 
-use std::fs::{self, OpenOptions};
-use std::io::{self, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::io;
 use std::path::Path;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_clients::console::{Agreement, Failure, Risk};
 use counterpart_clients::journal::Location;
+use counterpart_clients::plan_file::{self, PlanFile};
 use plugin::types::progress::Action;
 use plugin::types::{ChangeCounts, ChangeReport, ResourceChange};
 use prost::Message;
@@ -64,6 +63,12 @@ struct Basis {
     fingerprint: Option<String>,
 }
 
+impl PlanFile for SavedPlan {
+    fn has_known_format(&self) -> bool {
+        self.format == FORMAT
+    }
+}
+
 impl SavedPlan {
     pub(crate) fn new(
         project: &Project,
@@ -84,34 +89,12 @@ impl SavedPlan {
     }
 
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
-        let refusal = |reason: &str| Failure::usage(format!("`{}` {reason}", path.display()));
-        let bytes = fs::read(path).map_err(|error| refusal(&format!("cannot be read: {error}")))?;
-        let saved = serde_json::from_slice::<Self>(
-            bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes),
-        );
-        saved
-            .ok()
-            .filter(|saved| saved.format == FORMAT)
-            .ok_or_else(|| refusal("is not a file of `plan --out`"))
+        plan_file::read(path).map_err(Failure::usage)
     }
 
     /// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
     pub(crate) fn save(&self, path: &Path) -> Result<(), Failure> {
-        let write = || {
-            if fs::metadata(path).is_ok_and(|file| file.len() > 0) && Self::read(path).is_err() {
-                return Err(io::Error::other("it exists, and is not a plan"));
-            }
-            let mut file = OpenOptions::new()
-                .mode(0o600)
-                .write(true)
-                .create(true)
-                .truncate(true)
-                .open(path)?;
-            file.write_all((serde_json::to_string_pretty(self)? + "\n").as_bytes())
-        };
-        write().map_err(|error| {
-            Failure::usage(format!("`{}` cannot be written: {error}", path.display()))
-        })
+        plan_file::write(self, path).map_err(Failure::usage)
     }
 
     pub(crate) fn fingerprint(&self) -> Option<&str> {

@@ -1,0 +1,36 @@
+//! The file that `plan --out` writes and `apply` reads. Each program has its own content.
+
+use std::fs;
+use std::io::{self, Write};
+use std::path::Path;
+
+use counterpart_database::private_file;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// The content of a saved plan, which is stored as JSON.
+pub trait PlanFile: Serialize + DeserializeOwned {
+    /// Whether the plan is of this program, in a format that this version reads.
+    fn has_known_format(&self) -> bool;
+}
+
+/// Reads a plan. The error is a sentence for the user.
+pub fn read<P: PlanFile>(path: &Path) -> Result<P, String> {
+    let name = path.display();
+    let bytes = fs::read(path).map_err(|error| format!("`{name}` cannot be read: {error}"))?;
+    let json = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
+    let plan = serde_json::from_slice(json).ok().filter(P::has_known_format);
+    plan.ok_or_else(|| format!("`{name}` is not a file of `plan --out`"))
+}
+
+/// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
+pub fn write<P: PlanFile>(plan: &P, path: &Path) -> Result<(), String> {
+    let write = || {
+        if fs::metadata(path).is_ok_and(|file| file.len() > 0) && read::<P>(path).is_err() {
+            return Err(io::Error::other("it exists, and is not a plan"));
+        }
+        let mut file = private_file().write(true).create(true).truncate(true).open(path)?;
+        file.write_all((serde_json::to_string_pretty(plan)? + "\n").as_bytes())
+    };
+    write().map_err(|error| format!("`{}` cannot be written: {error}", path.display()))
+}

@@ -120,7 +120,10 @@ fn check_outputs(fixture: &Fixture, outputs: &Value) -> Option<Broken> {
     let schema = fixture.outputs.as_ref()?;
     let validator = Validator::new(&schema.document.contract.types, Side::Response);
     let violation = validator.check(schema.ty()?, outputs).err()?;
-    Some(("P-13", violation.to_string().replacen("the body", "the object of outputs", 1)))
+    if violation.pointer.is_empty() {
+        return Some(("P-13", format!("the object of outputs {}", violation.message)));
+    }
+    Some(("P-13", violation.to_string()))
 }
 
 /// `https://host/…`, without user name and password.

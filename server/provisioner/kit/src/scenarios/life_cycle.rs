@@ -65,6 +65,7 @@ fn compare_with_new(
         (vec![resource.updated(own)], "an update to other settings and back"),
         (vec![resource.removed(), resource.clone()], "a removal and another creation"),
     ] {
+        let is_recreation = steps.contains(&resource.removed());
         session.prepare(&[resource.updated(other)])?;
         let mut last = None;
         for step in steps {
@@ -72,7 +73,6 @@ fn compare_with_new(
         }
         let Some(work) = last else { continue };
         // Other failures have rules of their own.
-        let is_recreation = event.starts_with("a removal");
         session.require("P-39", work.succeeded() || !is_recreation, &work.request, || {
             format!("a resource that was removed cannot be created again: {}", work.reason())
         });

@@ -20,6 +20,7 @@
 
 mod commands;
 mod copy;
+mod encryption;
 mod error;
 mod fingerprint;
 mod folder;

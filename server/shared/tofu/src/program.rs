@@ -90,14 +90,14 @@ impl Tofu {
 
     /// The value that the environment gives to a variable of the module.
     pub(crate) fn preset(&self, variable: &str) -> Option<String> {
-        let name = format!("TF_VAR_{variable}");
+        self.variable(&format!("TF_VAR_{variable}"))
+    }
+
+    /// A variable of OpenTofu's environment.
+    pub(crate) fn variable(&self, name: &str) -> Option<String> {
         let added =
-            self.environment.iter().rfind(|(added, _)| added.as_os_str() == OsStr::new(&name));
-        added
-            .map(|(_, value)| value.clone())
-            .or_else(|| std::env::var_os(&name))?
-            .into_string()
-            .ok()
+            self.environment.iter().rfind(|(added, _)| added.as_os_str() == OsStr::new(name));
+        added.map(|(_, value)| value.clone()).or_else(|| std::env::var_os(name))?.into_string().ok()
     }
 }
 

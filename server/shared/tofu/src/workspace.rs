@@ -25,7 +25,7 @@ use crate::variables::{self, Variable, Variables};
 const INITIALIZED: &str = "initialized";
 /// The description of the present copy.
 const DECLARATIONS: &str = "module.json";
-const VARIABLES: &str = "variables.tfvars.json";
+pub(crate) const VARIABLES: &str = "variables.tfvars.json";
 const APPLIED_VARIABLES: &str = "applied.tfvars.json";
 const PLAN: &str = "saved.tfplan";
 const OUTPUT: &str = "output.log";
@@ -270,13 +270,14 @@ impl Workspace {
         }
     }
 
-    fn path_flag(&self, flag: &str, name: &str) -> String {
+    pub(crate) fn path_flag(&self, flag: &str, name: &str) -> String {
         format!("{flag}={}", self.folder.path(name).display())
     }
 
     async fn prepare(&mut self, variables: &Variables) -> Result<(), Error> {
         self.check(variables).await?;
-        self.initialize(variables).await
+        self.initialize(variables).await?;
+        self.refuse_encryption().await
     }
 
     async fn initialize(&mut self, variables: &Variables) -> Result<(), Error> {
@@ -337,7 +338,7 @@ impl Workspace {
     }
 
     /// Runs a command that changes nothing, again after `init` if it asks for that.
-    async fn run_initialized(&mut self, arguments: &[&str]) -> Result<Vec<u8>, Error> {
+    pub(crate) async fn run_initialized(&mut self, arguments: &[&str]) -> Result<Vec<u8>, Error> {
         match self.run_tofu(arguments, OUTPUT).await {
             Err(error) if needs_init(&error) => self.init().await?,
             result => return result,

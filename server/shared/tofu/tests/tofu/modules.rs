@@ -154,6 +154,43 @@ async fn a_backend_is_refused_until_it_is_removed() {
 }
 
 #[tokio::test]
+async fn an_encrypted_state_is_refused_before_any_change() {
+    let Some(mut fixture) = Fixture::new(r#"resource "terraform_data" "a" {}"#) else { return };
+    let methods = r#"
+        key_provider "pbkdf2" "key" {
+          passphrase = "correct-horse-battery"
+          iterations = 200000
+        }
+        method "aes_gcm" "secret" { keys = key_provider.pbkdf2.key }
+        method "unencrypted" "plain" {}
+    "#;
+    let state = "state { method = method.aes_gcm.secret }";
+    let is_refused =
+        async |fixture: &Fixture| match fixture.open().await.plan(&Variables::new()).await {
+            Ok(_) => false,
+            Err(Error::Module(text)) if text.contains("would encrypt the state") => true,
+            Err(error) => panic!("{error}"),
+        };
+
+    for (block, expected) in [
+        (state, true),
+        (
+            "state {\nmethod = method.aes_gcm.secret\nfallback { method = method.unencrypted.plain }\n}",
+            true,
+        ),
+        ("plan { method = method.aes_gcm.secret }", false),
+    ] {
+        let text = format!("terraform {{\nencryption {{\n{methods}\n{block}\n}}\n}}");
+        fixture.write("module/keys.tf", &text);
+        assert_eq!(is_refused(&fixture).await, expected, "{block}");
+    }
+
+    fixture.write("module/keys.tf", "");
+    fixture.tofu = fixture.tofu.env("TF_ENCRYPTION", format!("{methods}\n{state}"));
+    assert!(is_refused(&fixture).await);
+}
+
+#[tokio::test]
 async fn an_unrelated_state_does_not_replace_one_with_resources() {
     let Some(fixture) = Fixture::new("") else { return };
     let state = |lineage: &str| {

@@ -60,7 +60,7 @@ mod temporary;
 mod trust;
 
 pub use connection::{Checkpoints, Connection, PendingCheckpoint};
-pub use counterpart_plugin_protocol::{LogLevel, preview, transcode};
+pub use counterpart_plugin_protocol::{LogLevel, TEARDOWN_NEEDS_DESTROY, preview, transcode};
 pub use error::{ProviderError, Reason};
 pub use install::{Comparison, InstallError, InstallRequest, Installation, Reproduction};
 pub use launcher::Launcher;

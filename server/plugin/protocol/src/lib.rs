@@ -48,3 +48,7 @@ pub const MAX_ERROR_SIZE: u32 = 16 << 20;
 /// Version of the plugin interface, which hosts offer in [`environment::PROTOCOL_VERSIONS`] and
 /// plugins choose in the handshake. It equals the major version of the provider contract.
 pub const PROTOCOL_VERSION: u32 = 1;
+
+/// The capability of a provider whose `Teardown` cannot delete resources, because only its state
+/// tells where they are. Hosts refuse to skip `Destroy` while a preview finds any.
+pub const TEARDOWN_NEEDS_DESTROY: &str = "teardown.needs-destroy";

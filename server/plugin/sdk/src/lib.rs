@@ -78,6 +78,7 @@ pub mod testing;
 
 pub use checkpoint::{Checkpoint, checkpoint};
 pub use counterpart_grpc::{Call, CallError, Interrupted, MAX_MESSAGE_SIZE, Outcome, Receiver};
+pub use counterpart_plugin_protocol::TEARDOWN_NEEDS_DESTROY;
 pub use plugin::server::Provider;
 pub use plugin::{events, method, operations, problem, types, version};
 pub use profile::Profile;

@@ -17,7 +17,8 @@ use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, DataClass, Tier};
 use counterpart_plugin_sdk::{
-    Call, Interrupted, Outcome, Profile, Provider, Receiver, State, method, output, version,
+    Call, Interrupted, Outcome, Profile, Provider, Receiver, State, TEARDOWN_NEEDS_DESTROY, method,
+    output, version,
 };
 
 use crate::change::Change;
@@ -34,7 +35,7 @@ pub(crate) const PROFILE: Profile = Profile {
     settings_schema: settings::SCHEMA,
     // They depend on the module.
     outputs: &[],
-    capabilities: &["logs.follow", NAMES_MISSING],
+    capabilities: &["logs.follow", NAMES_MISSING, TEARDOWN_NEEDS_DESTROY],
     unsupported: &[&method::REFRESH_CREDENTIALS],
 };
 

@@ -260,8 +260,10 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
     project.write("../resources/first.tf", DATA);
     project.configure("{}", &json!({"module": "module/examples/basic"}));
     project.world.succeed(&["apply", "staging"]);
-    project
-        .refuse(&["teardown", "staging", "--without-destroy", "--yes"], &["still has resources"]);
+    let teardown = ["teardown", "staging", "--without-destroy", "--yes"];
+    project.refuse(&teardown, &["still has resources"]);
+    project.change_machine();
+    project.refuse(&teardown, &["still has resources", "`state forget`"]);
 
     fs::remove_file(project.world.path("resources/first.tf")).unwrap();
     project.write("../resources/second.tf", &DATA.replace("first", "second"));

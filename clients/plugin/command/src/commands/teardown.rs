@@ -1,12 +1,15 @@
 //! `teardown`. It needs no stored plan, so it also helps after the state was lost or damaged.
 
 use counterpart_clients::console::Failure;
+use counterpart_plugin_launcher::TEARDOWN_NEEDS_DESTROY;
 use plugin::client::Client;
 use plugin::method::TEARDOWN;
 use plugin::types::{Envelope, OwnedResource, TeardownRequest, TeardownResult};
 use serde_json::{Value as Json, json};
 use uuid::Uuid;
 
+use super::preview::Preview;
+use super::renames::existing_resources;
 use super::{client, consent};
 use crate::arguments::Teardown;
 use crate::call_failure::CallFailure;
@@ -48,6 +51,9 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
             return report(session, "nothing was deleted, since this was a dry run", &found);
         }
         consent::require_valid(project, session, &name).await?;
+        if let Some(record) = &record {
+            Box::pin(refuse_to_abandon(session, &client, record)).await?;
+        }
         let is_empty = show_losses(session, &client, &requests).await?;
         if record.is_none() && !is_empty && !arguments.without_destroy {
             return Err(Failure::work(format!(
@@ -86,6 +92,31 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         )
     };
     project.with_provider(provider, &[&TEARDOWN], work).await
+}
+
+/// A teardown that deletes no resources would leave them running, and the state would call them
+/// destroyed.
+async fn refuse_to_abandon(
+    session: &Session<'_>,
+    client: &Client,
+    record: &Record,
+) -> Result<(), Failure> {
+    if record.facts.is_destroyed || !session.has_capability(TEARDOWN_NEEDS_DESTROY) {
+        return Ok(());
+    }
+
+    let reason = match Preview::try_read(session, client, record).await {
+        Ok(preview) if existing_resources(&preview.changes) == 0 => return Ok(()),
+        Ok(_) => "still has resources",
+        // After an incomplete change, the preview may fail for the same reason as that did.
+        Err(_) if !record.has_resources() => return Ok(()),
+        Err(_) => "may still have resources",
+    };
+    Err(Failure::work(format!(
+        "`{}` {reason}, and the `teardown` of its provider cannot delete them, so nothing was \
+         deleted; run `destroy`, or `state forget` to give them up",
+        envelope(&record.plan).stack
+    )))
 }
 
 /// Goes on without what is damaged. A state that is only locked or out of reach may still protect

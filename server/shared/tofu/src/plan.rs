@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::copy::digest;
 use crate::error::Error;
 use crate::secrets::Secrets;
-use crate::state::{Outputs, items, known_outputs, properties, text};
+use crate::state::{Outputs, State, items, known_outputs, properties, text};
 use crate::variables::Variables;
 
 /// A saved plan of a [`Workspace`](crate::Workspace).
@@ -136,6 +136,31 @@ impl Plan {
         self.changes.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 
+    /// OpenTofu needs a provider's schema to report drift, and loads none for a provider that is
+    /// neither in the module nor in the refreshed state. So it forgets the last resources of such a
+    /// provider without a word. `state` is the one before the refresh.
+    pub(crate) fn add_unreported_drift(&mut self, state: &State) {
+        let entries = ["resource_changes", "resource_drift"].map(|list| items(&self.shown[list]));
+        let entries = entries.into_iter().flatten();
+        let moved: BTreeSet<&str> =
+            entries.clone().map(|it| text(&it["previous_address"])).collect();
+        // Types are compared, since a plan escapes some keys in addresses differently.
+        let found = managed_resources(&self.shown["prior_state"]["values"]["root_module"]);
+        let known_types: BTreeSet<&str> =
+            entries.chain(found).map(|entry| text(&entry["type"])).collect();
+
+        for (address, resource_type) in state.types() {
+            if !known_types.contains(resource_type) && !moved.contains(address) {
+                self.drift.push(Change {
+                    address: address.to_owned(),
+                    resource_type: resource_type.to_owned(),
+                    action: Action::Delete,
+                    attributes: Vec::new(),
+                });
+            }
+        }
+    }
+
     /// Reads the output of `tofu show -json`, and adds the sensitive values in it to `secrets`.
     pub(crate) fn parse(
         shown: &[u8],
@@ -174,8 +199,9 @@ impl Plan {
         let drift = drift
             .filter(|change| change.action != Action::Update || !change.attributes.is_empty())
             .collect();
-        let mut resources = BTreeSet::new();
-        collect_addresses(&plan["prior_state"]["values"]["root_module"], &mut resources);
+        let resources = managed_resources(&plan["prior_state"]["values"]["root_module"]);
+        let resources: BTreeSet<String> =
+            resources.iter().map(|resource| text(&resource["address"]).to_owned()).collect();
         let outputs = known_outputs(&plan["planned_values"]["outputs"]);
         secrets.add_outputs(&outputs);
         let digest = digest(json!(digested).to_string().as_bytes());
@@ -314,11 +340,7 @@ pub(crate) fn mask(value: &Value, marks: &Value, secrets: &mut Secrets) -> Value
     }
 }
 
-fn collect_addresses(module: &Value, addresses: &mut BTreeSet<String>) {
-    let managed =
-        items(&module["resources"]).iter().filter(|resource| resource["mode"] == "managed");
-    addresses.extend(managed.map(|resource| text(&resource["address"]).to_owned()));
-    for child in items(&module["child_modules"]) {
-        collect_addresses(child, addresses);
-    }
+fn managed_resources(module: &Value) -> Vec<&Value> {
+    let own = items(&module["resources"]).iter().filter(|resource| resource["mode"] == "managed");
+    own.chain(items(&module["child_modules"]).iter().flat_map(managed_resources)).collect()
 }

@@ -38,6 +38,7 @@ pub struct State {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Object {
     address: String,
+    resource_type: String,
     id: String,
 }
 
@@ -77,9 +78,9 @@ impl State {
             for instance in items(&resource["instances"]) {
                 if resource["mode"] == "managed" {
                     let id = instance["attributes"]["id"].to_string();
-                    state
-                        .objects
-                        .insert(Object { address: instance_address(resource, instance), id });
+                    let address = instance_address(resource, instance);
+                    let resource_type = text(&resource["type"]).to_owned();
+                    state.objects.insert(Object { address, resource_type, id });
                 }
                 let paths = items(&instance["sensitive_attributes"]).iter();
                 state
@@ -127,6 +128,12 @@ impl State {
     /// The outputs of the root module.
     pub fn outputs(&self) -> &Outputs {
         &self.outputs
+    }
+
+    /// The types of the managed resources, by their addresses.
+    pub(crate) fn types(&self) -> BTreeMap<&str, &str> {
+        let objects = self.objects.iter();
+        objects.map(|object| (object.address.as_str(), object.resource_type.as_str())).collect()
     }
 
     /// Whether this state has an object at `address` that the state `before` lacks.

@@ -332,7 +332,10 @@ impl Workspace {
         let file = self.folder.path(PLAN);
         let shown =
             self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
-        let plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
+        let mut plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
+        if let Some(state) = self.state()? {
+            plan.add_unreported_drift(&state);
+        }
         self.saved_plan = Arc::downgrade(&plan.variables);
         Ok(plan)
     }

@@ -138,6 +138,15 @@ async fn a_refresh_finds_a_vanished_resource_and_changes_nothing() {
     );
     assert!(refreshed.resources().is_empty());
     assert_eq!(workspace.state().unwrap(), state);
+
+    // OpenTofu itself reports no drift for a provider that the module no longer names.
+    drop(workspace);
+    fixture.write("module/main.tf", "");
+    let mut workspace = fixture.open().await;
+    assert_eq!(workspace.plan(&Variables::new()).await.unwrap().vanished(), ["local_file.a"]);
+    fs::write(fixture.path("a"), "a").unwrap();
+    let plan = workspace.plan(&Variables::new()).await.unwrap();
+    assert_eq!((plan.vanished(), plan.losses()), (vec![], vec!["local_file.a"]));
 }
 
 #[tokio::test]

@@ -13,9 +13,9 @@ pub const MISSING: &str = "missing";
 /// The metadata with which a host asks for a fingerprint, and the source of the line that has it.
 ///
 /// A fingerprint is a short text in printable ASCII that changes with anything that decides what
-/// `Apply` does. The host writes it into a saved plan, so it must reveal no secret. The value of the
-/// metadata is [`NEW_FINGERPRINT`], or the fingerprint of the saved plan that the host is about to
-/// apply, which the provider returns if it still holds.
+/// `Apply` does. The host writes it into a saved plan, so it must reveal no secret. The value of
+/// the metadata is [`NEW_FINGERPRINT`], or the fingerprint of the saved plan that the host is about
+/// to apply, which the provider returns if it still holds.
 pub const FINGERPRINT: &str = "x-fingerprint";
 
 /// Asks for the fingerprint of a plan that is about to be saved.

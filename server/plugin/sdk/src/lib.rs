@@ -28,7 +28,7 @@
 //! | [`Secret`] | a text that is removed from the log and from errors, wherever it appears |
 //! | [`settings`] | reads the provider's block of the user's configuration |
 //! | [`event`] | reports the steps of an operation |
-//! | [`preview`] | names vanished resources, and binds a saved plan to inputs that the host cannot see |
+//! | [`preview`] | names vanished resources, and binds a saved plan to further inputs |
 //! | [`output`] | builds the outputs of a stack |
 //! | [`deploy`] | runs the phases of a deployment, if the provider has any |
 //!

@@ -1,4 +1,4 @@
-//! Optional additions to a preview: resources that have vanished, and a fingerprint for saved plans.
+//! Optional additions to a preview: vanished resources, and a fingerprint for saved plans.
 //!
 //! Send the lines with [`Steps::log`](crate::event::Steps::log).
 

@@ -44,12 +44,12 @@ impl Previews {
             let fingerprint =
                 stack.workspace.fingerprint(plan).await.map_err(unchanged::<PreviewError>)?;
             let state = stack.state.tofu_state().map_err(unchanged::<PreviewError>)?;
-            answer = Some(match state.filter(|state| !state.lineage().is_empty()) {
-                Some(state) => fingerprint.with_key(state.lineage().as_bytes()),
-                None => {
-                    let key = stack.folder.key().map_err(machine("store the key for plans"))?;
-                    before_first_apply(&fingerprint, &key, asked.saved())
-                }
+            let state = state.filter(|state| !state.lineage().is_empty());
+            answer = Some(if let Some(state) = state {
+                fingerprint.with_key(state.lineage().as_bytes())
+            } else {
+                let key = stack.folder.key().map_err(machine("store the key for plans"))?;
+                before_first_apply(&fingerprint, &key, asked.saved())
             });
             preview.fingerprint = Some(fingerprint);
         }

@@ -37,7 +37,8 @@ impl SavedFingerprints {
         match items.get(position) {
             Some(&item) if items.len() == count => Ok((item != NONE).then(|| item.to_owned())),
             _ => Err(Failure::new(format!(
-                "the header `{FINGERPRINT}` needs an item for each of the {count} changes, but has {}",
+                "the header `{FINGERPRINT}` needs an item for each of the {count} changes, \
+                 but has {}",
                 items.len()
             ))),
         }

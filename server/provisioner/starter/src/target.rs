@@ -92,10 +92,11 @@ impl Target {
     }
 
     /// Binds a saved plan to inputs that the control plane cannot see, such as a template on this
-    /// machine. Call it once while you plan, with 1 to 64 ASCII letters, digits and dots that change
-    /// whenever the apply would do something else.
+    /// machine. Call it once while you plan, with 1 to 64 ASCII letters, digits and dots that
+    /// change whenever the apply would do something else.
     ///
-    /// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random key.
+    /// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random
+    /// key.
     pub fn report_fingerprint(&self, fingerprint: &str) {
         self.reported_fingerprint.get_or_init(|| fingerprint.to_owned());
     }

@@ -1,8 +1,9 @@
 //! Resources that the state knows, and that the provider does not find.
 //!
 //! The contract has no mark for them: a preview creates them like new ones. But whatever a preview
-//! of the *stored* plan creates has existed before. That does not show what only the new settings fail to
-//! find, as on another server, so a provider can also name the missing resources in each preview.
+//! of the *stored* plan creates has existed before. That does not show what only the new settings
+//! fail to find, as on another server, so a provider can also name the missing resources in each
+//! preview.
 
 use counterpart_clients::console::Risk;
 use counterpart_plugin_launcher::preview::NAMES_MISSING;

@@ -14,8 +14,8 @@ use tonic::{Request, Status};
 use super::Connection;
 
 impl Connection {
-    /// A client whose previews ask for a [fingerprint](crate::preview::FINGERPRINT). `saved` is that
-    /// of the plan which is about to be applied.
+    /// A client whose previews ask for a [fingerprint](crate::preview::FINGERPRINT). `saved` is
+    /// that of the plan which is about to be applied.
     pub fn fingerprint_client(&self, saved: Option<&str>) -> Client<impl Transport + use<>> {
         // No provider has made a fingerprint that cannot be sent, so it differs from a new one.
         let value = saved.and_then(|saved| saved.parse().ok());

@@ -130,7 +130,7 @@ impl Reader {
             let Some(folder) = folders.get(key.as_str()) else { continue };
             let name = format!("<module.{key}>");
             if folder.starts_with(".terraform") {
-                // `.terraform/modules/KEY` is the whole download, which the module can be a part of.
+                // `.terraform/modules/KEY` is the whole download, of which it can be a part.
                 let download: PathBuf = folder.components().take(3).collect();
                 self.add(name, &copy.join(download));
             } else if !folder.components().all(|part| matches!(part, Component::Normal(_))) {
@@ -144,7 +144,8 @@ impl Reader {
         Ok(())
     }
 
-    /// Adds a file or a folder. What cannot be read is skipped, since OpenTofu cannot use it either.
+    /// Adds a file or a folder. What cannot be read is skipped, since OpenTofu cannot use it
+    /// either.
     fn add(&mut self, name: String, path: &Path) {
         if path.is_dir() {
             self.add_folder(&name, path);

@@ -1,7 +1,8 @@
 //! The values in the JSON form of a plan that decide what its apply does.
 //!
 //! Values that change by themselves and decide nothing are skipped, or no plan would outlast its
-//! review: the time of a database's last backup, or the `Date` of a response that a data source has.
+//! review: the time of a database's last backup, or the `Date` of a response that a data source
+//! has.
 
 use std::collections::BTreeSet;
 
@@ -99,8 +100,8 @@ fn data_sources(module: &Value) -> Vec<&Value> {
 /// Stands for a reference that selects no attribute.
 const WHOLE: &str = "";
 
-/// The attributes that follow a reference such as `data.http.page` anywhere in a text. The JSON form
-/// of the configuration cannot tell them, since it lacks `locals`.
+/// The attributes that follow a reference such as `data.http.page` anywhere in a text. The JSON
+/// form of the configuration cannot tell them, since it lacks `locals`.
 fn used_attributes<'c>(code: &'c str, reference: &str) -> BTreeSet<&'c str> {
     let is_in_name = |character: char| character.is_alphanumeric() || "_-".contains(character);
     let mut used = BTreeSet::new();

@@ -184,7 +184,8 @@ async fn an_encrypted_state_is_refused_before_any_change() {
     for (block, expected) in [
         (state, true),
         (
-            "state {\nmethod = method.aes_gcm.secret\nfallback { method = method.unencrypted.plain }\n}",
+            "state {\nmethod = method.aes_gcm.secret\n\
+             fallback { method = method.unencrypted.plain }\n}",
             true,
         ),
         ("plan { method = method.aes_gcm.secret }", false),

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use super::scalar::{exact_order, key, maximum, minimum, multiple, one_of, within};
 use super::union::{Members, alternatives};
-use super::violation::{Checked, list, wrong_type};
-use super::{Validator, Violation, each, unique, unique_by};
+use super::violation::{Checked, Fault, Rule, Unit, wrong_type};
+use super::{Validator, each, unique, unique_by};
 
 /// Properties and items that were evaluated, as the `unevaluated…` keywords define it.
 #[derive(Debug, Clone, Default)]
@@ -57,13 +57,13 @@ impl Validator<'_> {
     fn assertion(&self, assertion: &Assertion, value: &Value) -> Checked<Seen> {
         let nothing = |checked: Checked| checked.map(|()| Seen::default());
         match assertion {
-            Assertion::Never => Err(Violation::not_allowed()),
+            Assertion::Never => Err(Fault::not_allowed()),
             Assertion::Types(types) => nothing(check_types(types, value)),
             Assertion::Const(literal) => nothing(one_of([literal], &self.visible(value))),
             Assertion::Enum(literals) => nothing(one_of(literals, &self.visible(value))),
             Assertion::Named(id) => nothing(self.definition(*id, value)),
             Assertion::Not(list) if self.accepts(list, value) => {
-                Err(Violation::new("matches the schema of `not`, which is forbidden"))
+                Err(Fault::new(Rule::Other, "matches the schema of `not`, which is forbidden"))
             }
             Assertion::AnyOf(lists) => self.choice(lists, value, UnionRule::AnyOf),
             Assertion::OneOf(lists) => self.choice(lists, value, UnionRule::OneOf),
@@ -90,11 +90,11 @@ impl Validator<'_> {
     fn text_assertion(&self, assertion: &Assertion, text: &str) -> Checked {
         let length = || text.chars().count();
         match assertion {
-            Assertion::MinLength(min) => within(length(), Some(*min), None, "character"),
-            Assertion::MaxLength(max) => within(length(), None, Some(*max), "character"),
+            Assertion::MinLength(min) => within(length(), Some(*min), None, Unit::Character),
+            Assertion::MaxLength(max) => within(length(), None, Some(*max), Unit::Character),
             Assertion::Pattern(pattern) => self.matches(pattern, text),
             Assertion::Format(format) if !format.is_match(text) => {
-                Err(Violation::new(format.message()))
+                Err(Fault::new(Rule::Format, format.message()))
             }
             _ => Ok(()),
         }
@@ -115,10 +115,10 @@ impl Validator<'_> {
             Assertion::Contains { items: list, min, max } => {
                 let found = items.iter().enumerate().filter(|(_, item)| self.accepts(list, item));
                 seen.items.extend(found.map(|(at, _)| at));
-                within(seen.items.len(), Some(*min), *max, "matching item")?;
+                within(seen.items.len(), Some(*min), *max, Unit::MatchingItem)?;
             }
-            Assertion::MinItems(min) => within(items.len(), Some(*min), None, "item")?,
-            Assertion::MaxItems(max) => within(items.len(), None, Some(*max), "item")?,
+            Assertion::MinItems(min) => within(items.len(), Some(*min), None, Unit::Item)?,
+            Assertion::MaxItems(max) => within(items.len(), None, Some(*max), Unit::Item)?,
             Assertion::UniqueItems => {
                 unique(items.iter().map(key), "must not contain equal items")?;
             }
@@ -142,8 +142,8 @@ impl Validator<'_> {
                 }
             }
             Assertion::Required(names) => require(names, members)?,
-            Assertion::MinMembers(min) => within(members.len(), Some(*min), None, "property")?,
-            Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), "property")?,
+            Assertion::MinMembers(min) => within(members.len(), Some(*min), None, Unit::Property)?,
+            Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), Unit::Property)?,
             Assertion::DependentRequired(name, others) if members.has(name) => {
                 require(others, members)?;
             }
@@ -174,7 +174,7 @@ impl Validator<'_> {
                 seen.members.insert(name.clone());
             }
             for list in lists {
-                self.assertions(list, value).map_err(|violation| violation.below(name))?;
+                self.assertions(list, value).map_err(|fault| fault.below(name))?;
             }
         }
         Ok(seen)
@@ -199,7 +199,7 @@ impl Validator<'_> {
                 for (name, value) in
                     members.entries().filter(|(name, _)| !before.members.contains(*name))
                 {
-                    self.assertions(list, value).map_err(|violation| violation.below(name))?;
+                    self.assertions(list, value).map_err(|fault| fault.below(name))?;
                 }
             }
             _ => {}
@@ -213,7 +213,7 @@ fn require(names: &[String], members: &Members<'_>) -> Checked {
     if missing.is_empty() {
         return Ok(());
     }
-    Err(Violation::new(format!("lacks the required {}", list("property", &missing))))
+    Err(Fault::missing(&missing))
 }
 
 fn number_assertion(assertion: &Assertion, value: &Value) -> Checked {

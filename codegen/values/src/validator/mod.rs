@@ -22,6 +22,7 @@ use scalar::{integer, key, number, one_of, within};
 use union::{HiddenTag, Members};
 pub use violation::Violation;
 use violation::{Checked, list, wrong_type};
+pub(crate) use violation::{Fault, Rule, Unit};
 
 /// The message that contains a value. Properties can be `readOnly` or `writeOnly`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,9 +77,14 @@ impl<'c> Validator<'c> {
     /// The time grows with the size of the value. A value within more than 400 nested definitions
     /// is not judged: the error then [says so](Violation::is_limit).
     pub fn check(&self, ty: &Type, value: &Value) -> Result<(), Violation> {
+        self.find_fault(ty, value).map_err(|fault| fault.violation)
+    }
+
+    /// Like [`check`](Self::check), and also tells the kind of the rule.
+    pub(crate) fn find_fault(&self, ty: &Type, value: &Value) -> Result<(), Fault> {
         let checked = self.ty(ty, value);
         self.memory.take();
-        if self.is_too_deep.take() { Err(Violation::too_deep()) } else { checked }
+        if self.is_too_deep.take() { Err(Fault::too_deep()) } else { checked }
     }
 
     /// Whether a literal is valid.
@@ -136,7 +142,7 @@ impl<'c> Validator<'c> {
         let depth = self.depth.get();
         if depth == MAX_DEPTH || self.is_too_deep.get() {
             self.is_too_deep.set(true);
-            return Err(Violation::too_deep());
+            return Err(Fault::too_deep());
         }
         self.depth.set(depth + 1);
         let mut checked = self.shape(&definition.shape, value);
@@ -153,7 +159,7 @@ impl<'c> Validator<'c> {
         let outer = self.memory.take();
         let checked = check(&name.into());
         self.memory.replace(outer);
-        checked.map_err(|violation| violation.about_name(name))
+        checked.map_err(|fault| fault.about_name(name))
     }
 
     fn shape(&self, shape: &Shape, value: &Value) -> Checked {
@@ -171,9 +177,9 @@ impl<'c> Validator<'c> {
     fn string(&self, limits: &Text, value: &Value) -> Checked {
         let text = value.as_str().ok_or_else(|| wrong_type("a string", value))?;
         let text = if limits.trim { text.trim() } else { text };
-        within(text.chars().count(), limits.min_length, limits.max_length, "character")?;
+        within(text.chars().count(), limits.min_length, limits.max_length, Unit::Character)?;
         if let Some(format) = limits.format.filter(|format| !format.is_match(text)) {
-            return Err(Violation::new(format.message()));
+            return Err(Fault::new(Rule::Format, format.message()));
         }
         limits.patterns.iter().try_for_each(|pattern| self.matches(pattern, text))
     }
@@ -186,11 +192,11 @@ impl<'c> Validator<'c> {
         if compiled.as_ref().is_none_or(|regex| regex.is_match(text)) {
             return Ok(());
         }
-        Err(Violation::new(format!("must match the pattern `{}`", pattern.ecma)))
+        Err(Fault::new(Rule::Pattern, format!("must match the pattern `{}`", pattern.ecma)))
     }
 
     fn array(&self, array: &Array, items: &[Value]) -> Checked {
-        within(items.len(), array.min_items, array.max_items, "item")?;
+        within(items.len(), array.min_items, array.max_items, Unit::Item)?;
         if array.unique {
             unique(items.iter().map(key), "must not contain equal items")?;
         }
@@ -203,7 +209,7 @@ impl<'c> Validator<'c> {
     fn tuple(&self, tuple: &Tuple, items: &[Value]) -> Checked {
         let last = tuple.rest.is_none().then_some(tuple.prefix.len() as u64);
         let most = last.into_iter().chain(tuple.max_items).min();
-        within(items.len(), Some(tuple.required as u64), most, "item")?;
+        within(items.len(), Some(tuple.required as u64), most, Unit::Item)?;
         each(items, |at, item| match tuple.prefix.get(at).or(tuple.rest.as_ref()) {
             Some(ty) => self.ty(ty, item),
             None => Ok(()),
@@ -211,12 +217,12 @@ impl<'c> Validator<'c> {
     }
 
     fn map(&self, map: &Map, members: &Members<'_>) -> Checked {
-        within(members.len(), map.min_members, map.max_members, "property")?;
+        within(members.len(), map.min_members, map.max_members, Unit::Property)?;
         for (name, value) in members.entries() {
             if let Some(keys) = &map.keys {
                 self.name(name, |name| self.string(keys, name))?;
             }
-            self.ty(&map.values, value).map_err(|violation| violation.below(name))?;
+            self.ty(&map.values, value).map_err(|fault| fault.below(name))?;
         }
         Ok(())
     }
@@ -230,19 +236,19 @@ impl<'c> Validator<'c> {
             .map(|member| &member.name.wire);
         let missing: Vec<&String> = pins.chain(fields).filter(|name| !members.has(name)).collect();
         if !missing.is_empty() {
-            return Err(Violation::new(format!(
-                "lacks the required {}",
-                list("property", &missing)
-            )));
+            return Err(Fault::missing(&missing));
         }
         let unknown: Vec<&String> =
             members.names().filter(|name| !accepts_name(self, object, name)).collect();
         if !unknown.is_empty() {
-            return Err(Violation::new(format!("has the unknown {}", list("property", &unknown))));
+            return Err(Fault::new(
+                Rule::Other,
+                format!("has the unknown {}", list("property", &unknown)),
+            ));
         }
-        within(members.len(), object.min_members, object.max_members, "property")?;
+        within(members.len(), object.min_members, object.max_members, Unit::Property)?;
         for (name, value) in members.entries() {
-            self.member(object, name, value).map_err(|violation| violation.below(name))?;
+            self.member(object, name, value).map_err(|fault| fault.below(name))?;
         }
         Ok(())
     }
@@ -278,7 +284,7 @@ impl<'c> Validator<'c> {
             (Some(Member { one_way: Some(OneWay::WriteOnly { .. }), .. }), _)
                 if self.side == Side::Response =>
             {
-                Err(Violation::new("must not be in a response, because it is `writeOnly`"))
+                Err(Fault::new(Rule::Other, "must not be in a response, because it is `writeOnly`"))
             }
             (Some(member), _) => self.ty(&member.ty, value),
             (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => {
@@ -317,14 +323,12 @@ fn items_of(value: &Value) -> Checked<&[Value]> {
 
 fn each(items: &[Value], check: impl Fn(usize, &Value) -> Checked) -> Checked {
     let mut items = items.iter().enumerate();
-    items.try_for_each(|(at, item)| {
-        check(at, item).map_err(|violation| violation.below(&at.to_string()))
-    })
+    items.try_for_each(|(at, item)| check(at, item).map_err(|fault| fault.below(&at.to_string())))
 }
 
 fn unique(mut keys: impl Iterator<Item = String>, message: &str) -> Checked {
     let mut seen = HashSet::new();
-    if keys.all(|key| seen.insert(key)) { Ok(()) } else { Err(Violation::new(message)) }
+    if keys.all(|key| seen.insert(key)) { Ok(()) } else { Err(Fault::new(Rule::Unique, message)) }
 }
 
 fn unique_by(names: &[String], items: &[Value]) -> Checked {

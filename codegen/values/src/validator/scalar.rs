@@ -6,20 +6,28 @@ use counterpart_formats::decimal::Decimal;
 use counterpart_model::{Bound, Integer, Literal, Number};
 use serde_json::Value;
 
-use super::violation::{Checked, Violation, plural, wrong_type};
+use super::violation::{Checked, Fault, Rule, Unit, plural, wrong_type};
 
 pub(super) fn integer(limits: &Integer, value: &Value) -> Checked {
     let unquoted = unquoted(value).filter(|_| limits.quoted);
     let value = unquoted.as_ref().unwrap_or(value);
     let number = whole(value).ok_or_else(|| match value {
-        Value::Number(number) => Violation::new(format!("must be an integer, not {number}")),
+        Value::Number(number) => {
+            Fault::new(Rule::Type, format!("must be an integer, not {number}"))
+        }
         other => wrong_type("an integer", other),
     })?;
     if number < limits.minimum {
-        return Err(Violation::new(format!("must be at least {}, not {number}", limits.minimum)));
+        return Err(Fault::new(
+            Rule::Minimum,
+            format!("must be at least {}, not {number}", limits.minimum),
+        ));
     }
     if number > limits.maximum {
-        return Err(Violation::new(format!("must be at most {}, not {number}", limits.maximum)));
+        return Err(Fault::new(
+            Rule::Maximum,
+            format!("must be at most {}, not {number}", limits.maximum),
+        ));
     }
     match limits.multiple_of {
         Some(factor) if number % i128::from(factor) != 0 => Err(not_multiple(&factor.to_string())),
@@ -32,8 +40,9 @@ pub(super) fn number(limits: &Number, value: &Value) -> Checked {
     let value = unquoted.as_ref().unwrap_or(value);
     let number = value.as_f64().ok_or_else(|| wrong_type("a number", value))?;
     if limits.single && !value.to_string().parse().is_ok_and(f32::is_finite) {
-        let words = if number > 0.0 { "at most " } else { "at least -" };
-        return Err(Violation::new(format!("must be {words}{:e}, not {value}", f32::MAX)));
+        let (rule, words) =
+            if number > 0.0 { (Rule::Maximum, "at most ") } else { (Rule::Minimum, "at least -") };
+        return Err(Fault::new(rule, format!("must be {words}{:e}, not {value}", f32::MAX)));
     }
     // As in generated code, the limits of a type apply to the nearest `f64`.
     let order = |bound: &Bound| number.partial_cmp(&bound.value).unwrap_or(Ordering::Equal);
@@ -61,7 +70,7 @@ pub(super) fn minimum(bound: &Bound, value: &Value, order: Ordering) -> Checked 
     if holds {
         Ok(())
     } else {
-        Err(Violation::new(format!("must be {words} {}, not {value}", bound.value)))
+        Err(Fault::new(Rule::Minimum, format!("must be {words} {}, not {value}", bound.value)))
     }
 }
 
@@ -72,7 +81,7 @@ pub(super) fn maximum(bound: &Bound, value: &Value, order: Ordering) -> Checked 
     if holds {
         Ok(())
     } else {
-        Err(Violation::new(format!("must be {words} {}, not {value}", bound.value)))
+        Err(Fault::new(Rule::Maximum, format!("must be {words} {}, not {value}", bound.value)))
     }
 }
 
@@ -81,21 +90,23 @@ pub(super) fn multiple(factor: &str, value: &Value) -> Checked {
     if holds { Ok(()) } else { Err(not_multiple(factor)) }
 }
 
-fn not_multiple(factor: &str) -> Violation {
-    Violation::new(format!("must be a multiple of {factor}"))
+fn not_multiple(factor: &str) -> Fault {
+    Fault::new(Rule::MultipleOf, format!("must be a multiple of {factor}"))
 }
 
 /// Checks a number of characters, items or properties.
-pub(super) fn within(count: usize, min: Option<u64>, max: Option<u64>, noun: &str) -> Checked {
+pub(super) fn within(count: usize, min: Option<u64>, max: Option<u64>, unit: Unit) -> Checked {
     let count = count as u64;
-    let noun = |limit: u64| if limit == 1 { noun.to_owned() } else { plural(noun) };
+    let noun = |limit: u64| if limit == 1 { unit.noun().to_owned() } else { plural(unit.noun()) };
     match (min, max) {
-        (Some(min), _) if count < min => {
-            Err(Violation::new(format!("must have at least {min} {}, not {count}", noun(min))))
-        }
-        (_, Some(max)) if count > max => {
-            Err(Violation::new(format!("must have at most {max} {}, not {count}", noun(max))))
-        }
+        (Some(min), _) if count < min => Err(Fault::new(
+            Rule::TooFew(unit),
+            format!("must have at least {min} {}, not {count}", noun(min)),
+        )),
+        (_, Some(max)) if count > max => Err(Fault::new(
+            Rule::TooMany(unit),
+            format!("must have at most {max} {}, not {count}", noun(max)),
+        )),
         _ => Ok(()),
     }
 }
@@ -113,7 +124,7 @@ pub(super) fn one_of<'l>(
     let shown: Vec<String> = literals.iter().take(MOST).map(|literal| literal.to_json()).collect();
     let more = if literals.len() > MOST { ", …" } else { "" };
     let one = if literals.len() == 1 { "" } else { "one of " };
-    Err(Violation::new(format!("must be {one}{}{more}", shown.join(", "))))
+    Err(Fault::new(Rule::Enum, format!("must be {one}{}{more}", shown.join(", "))))
 }
 
 /// The exact value of a number without a fraction.

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::Validator;
 use super::memory::address;
-use super::violation::{Checked, Violation, list, wrong_type};
+use super::violation::{Checked, Fault, Rule, list, wrong_type};
 use crate::union::tag_text;
 
 /// A discriminator that a union has read, and that the schema of its variant does not declare.
@@ -72,7 +72,7 @@ impl Validator<'_> {
     fn without_tag(&self, union: &TaggedUnion, value: &Value) -> Checked {
         match union.variants.iter().filter(|variant| self.ty(&variant.ty, value).is_ok()).count() {
             1 => Ok(()),
-            _ => Err(Violation::new(format!("lacks the required property `{}`", union.tag))),
+            _ => Err(Fault::missing(&[&union.tag])),
         }
     }
 
@@ -122,32 +122,31 @@ impl Validator<'_> {
     }
 }
 
-fn unknown_tag(variants: &[UnionVariant], property: &str) -> Violation {
+fn unknown_tag(variants: &[UnionVariant], property: &str) -> Fault {
     let tags: Vec<&String> = variants.iter().flat_map(|variant| &variant.tags).collect();
-    Violation::new(format!("must be one of {}", list("", &tags))).below(property)
+    Fault::new(Rule::Enum, format!("must be one of {}", list("", &tags))).below(property)
 }
 
 /// The results of the alternatives that accept a value. If none does, the error is that of the
 /// alternative that comes closest.
 pub(super) fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Checked<Vec<T>> {
     let mut accepted = Vec::new();
-    let mut closest = None::<Violation>;
+    let mut closest = None::<Fault>;
     for one in checked {
         match one {
             Ok(accepting) => accepted.push(accepting),
-            Err(violation)
-                if closest.as_ref().is_none_or(|best| violation.depth() > best.depth()) =>
-            {
-                closest = Some(violation);
+            Err(fault) if closest.as_ref().is_none_or(|best| fault.depth() > best.depth()) => {
+                closest = Some(fault);
             }
             Err(_) => {}
         }
     }
     match (accepted.len(), rule) {
-        (0, _) => Err(closest.unwrap_or_else(Violation::not_allowed)),
+        (0, _) => Err(closest.unwrap_or_else(Fault::not_allowed)),
         (1, _) | (_, UnionRule::AnyOf) => Ok(accepted),
-        (count, UnionRule::OneOf) => Err(Violation::new(format!(
-            "must match one alternative of `oneOf`, and matches {count}"
-        ))),
+        (count, UnionRule::OneOf) => Err(Fault::new(
+            Rule::Ambiguous,
+            format!("must match one alternative of `oneOf`, and matches {count}"),
+        )),
     }
 }

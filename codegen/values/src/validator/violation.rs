@@ -6,7 +6,7 @@ use counterpart_formats::json_pointer::escape;
 use serde_json::Value;
 
 /// The result of a check.
-pub(super) type Checked<T = ()> = Result<T, Violation>;
+pub(super) type Checked<T = ()> = Result<T, Fault>;
 
 /// The first rule that a value breaks.
 ///
@@ -20,17 +20,98 @@ pub struct Violation {
     pub message: String,
 }
 
+/// A violation with its rule, for which the public type has no field.
+#[derive(Debug, Clone)]
+pub(crate) struct Fault {
+    pub(crate) rule: Rule,
+    pub(crate) violation: Violation,
+}
+
+/// The kind of rule that a value breaks.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Rule {
+    /// The schema allows no value at all.
+    Never,
+    Type,
+    /// `enum`, `const`, or the tags of a union.
+    Enum,
+    Minimum,
+    Maximum,
+    MultipleOf,
+    TooFew(Unit),
+    TooMany(Unit),
+    Format,
+    Pattern,
+    Unique,
+    /// With the missing properties.
+    Required(Box<[String]>),
+    /// The value matches several alternatives of `oneOf`.
+    Ambiguous,
+    Other,
+}
+
+/// The things that a limit counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Unit {
+    Character,
+    Item,
+    /// An item that matches the schema of `contains`.
+    MatchingItem,
+    Property,
+}
+
+impl Unit {
+    pub(super) fn noun(self) -> &'static str {
+        match self {
+            Self::Character => "character",
+            Self::Item => "item",
+            Self::MatchingItem => "matching item",
+            Self::Property => "property",
+        }
+    }
+}
+
+impl Fault {
+    pub(crate) fn new(rule: Rule, message: impl Into<String>) -> Self {
+        Self { rule, violation: Violation::new(message) }
+    }
+
+    pub(super) fn not_allowed() -> Self {
+        Self::new(Rule::Never, "is not allowed")
+    }
+
+    pub(super) fn too_deep() -> Self {
+        Self { rule: Rule::Other, violation: Violation::too_deep() }
+    }
+
+    pub(super) fn missing(names: &[&String]) -> Self {
+        let rule = Rule::Required(names.iter().copied().cloned().collect());
+        Self::new(rule, format!("lacks the required {}", list("property", names)))
+    }
+
+    /// See [`Violation::below`].
+    pub(crate) fn below(self, step: &str) -> Self {
+        Self { violation: self.violation.below(step), ..self }
+    }
+
+    /// The same fault for the name of a property.
+    pub(super) fn about_name(self, name: &str) -> Self {
+        let message = format!("has a property `{name}`, whose name {}", self.violation.message);
+        Self::new(self.rule, message)
+    }
+
+    pub(super) fn depth(&self) -> usize {
+        self.violation.pointer.matches('/').count()
+    }
+}
+
 impl Violation {
     /// A violation of the whole value.
     pub fn new(message: impl Into<String>) -> Self {
         Self { pointer: String::new(), message: message.into() }
     }
 
-    pub(crate) fn not_allowed() -> Self {
-        Self::new("is not allowed")
-    }
-
-    pub(super) fn too_deep() -> Self {
+    fn too_deep() -> Self {
         Self::new("is nested too deeply to be checked")
     }
 
@@ -45,15 +126,6 @@ impl Violation {
     pub fn below(self, step: &str) -> Self {
         Self { pointer: format!("/{}{}", escape(step), self.pointer), ..self }
     }
-
-    /// The same violation for the name of a property.
-    pub(super) fn about_name(self, name: &str) -> Self {
-        Self::new(format!("has a property `{name}`, whose name {}", self.message))
-    }
-
-    pub(super) fn depth(&self) -> usize {
-        self.pointer.matches('/').count()
-    }
 }
 
 impl fmt::Display for Violation {
@@ -66,7 +138,7 @@ impl fmt::Display for Violation {
 }
 
 /// `must be a string, not null`
-pub(super) fn wrong_type(expected: &str, value: &Value) -> Violation {
+pub(super) fn wrong_type(expected: &str, value: &Value) -> Fault {
     let found = match value {
         Value::Null => "null",
         Value::Bool(_) => "a boolean",
@@ -75,7 +147,7 @@ pub(super) fn wrong_type(expected: &str, value: &Value) -> Violation {
         Value::Array(_) => "an array",
         Value::Object(_) => "an object",
     };
-    Violation::new(format!("must be {expected}, not {found}"))
+    Fault::new(Rule::Type, format!("must be {expected}, not {found}"))
 }
 
 /// `property `a``, or `properties `a`, `b``. Long lists are cut off.

@@ -153,8 +153,8 @@ impl<'c> Search<'c> {
             };
             let reasons =
                 |whole: &Value| rejection::reasons(&self.new_validator, new, whole, &keys);
-            let Some(violation) =
-                reasons(&whole).into_iter().find(|found| aim.fits(found, candidate))
+            let Some(fault) =
+                reasons(&whole).into_iter().find(|found| aim.fits(&found.rule, candidate))
             else {
                 continue;
             };
@@ -167,7 +167,7 @@ impl<'c> Search<'c> {
             if pair.encoding == Encoding::Json
                 || rejection::readings(candidate).into_iter().all(is_rejected)
             {
-                return Some((whole, violation));
+                return Some((whole, fault.violation));
             }
         }
         None

@@ -4,10 +4,11 @@
 //! same request. So the part that the change concerns is validated by itself too, and its violation
 //! has to be about the changed keyword.
 
-use counterpart_model::{Format, Type};
+use counterpart_model::Type;
 use serde_json::Value;
 
 use super::alternative::{Alternative, Key, alternatives};
+use crate::validator::{Fault, Rule, Unit};
 use crate::{Validator, Violation};
 
 /// The change that an example has to show.
@@ -31,37 +32,32 @@ impl Aim<'_> {
             || self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
     }
 
-    pub(super) fn fits(&self, violation: &Violation, candidate: &Value) -> bool {
-        let message = violation.message.as_str();
-        let has = |words: &[&str]| words.iter().all(|word| message.contains(word));
-        let is_above = has(&["must be at most"]) || has(&["must be less than"]);
-        let is_below = has(&["must be at least"]) || has(&["must be greater than"]);
-        let is_malformed = Format::ALL.iter().any(|format| has(&[format.message()]));
+    pub(super) fn fits(&self, rule: &Rule, candidate: &Value) -> bool {
         match self.keyword {
-            // Any change of a variant can make it overlap with another one.
-            _ if is_ambiguous(violation) => true,
-            // Limits that exclude each other leave no value at all.
-            _ if message == "is not allowed" => true,
-            "maxLength" => has(&["at most", "character"]),
-            "minLength" => has(&["at least", "character"]),
-            "maxItems" => has(&["at most", "item"]),
-            "minItems" => has(&["at least", "item"]),
-            "maxProperties" => has(&["at most", "propert"]),
-            "minProperties" => has(&["at least", "propert"]),
-            "maximum" | "exclusiveMaximum" => is_above,
-            "minimum" | "exclusiveMinimum" => is_below,
-            "multipleOf" => has(&["a multiple of"]),
-            "pattern" => has(&["the pattern"]),
-            "uniqueItems" => has(&["must not contain"]),
+            // Any change of a variant can make it overlap with another one, and limits that exclude
+            // each other leave no value at all.
+            _ if matches!(rule, Rule::Ambiguous | Rule::Never) => true,
+            "maxLength" => *rule == Rule::TooMany(Unit::Character),
+            "minLength" => *rule == Rule::TooFew(Unit::Character),
+            "maxItems" => *rule == Rule::TooMany(Unit::Item),
+            "minItems" => *rule == Rule::TooFew(Unit::Item),
+            "maxProperties" => *rule == Rule::TooMany(Unit::Property),
+            "minProperties" => *rule == Rule::TooFew(Unit::Property),
+            "maximum" | "exclusiveMaximum" => *rule == Rule::Maximum,
+            "minimum" | "exclusiveMinimum" => *rule == Rule::Minimum,
+            "multipleOf" => *rule == Rule::MultipleOf,
+            "pattern" => *rule == Rule::Pattern,
+            "uniqueItems" => *rule == Rule::Unique,
             // The format of an integer is its range.
-            "format" => is_malformed || is_above || is_below,
-            "required" => {
-                has(&["lacks"]) && self.missing.is_none_or(|name| has(&[&format!("`{name}`")]))
-            }
+            "format" => matches!(rule, Rule::Format | Rule::Minimum | Rule::Maximum),
+            "required" => match rule {
+                Rule::Required(names) => {
+                    self.missing.is_none_or(|missing| names.iter().any(|name| name == missing))
+                }
+                _ => false,
+            },
             "nullable" => candidate.is_null(),
-            "type" | "enum" | "const" => {
-                message.starts_with("must be") && !(is_above || is_below || is_malformed)
-            }
+            "type" | "enum" | "const" => matches!(rule, Rule::Type | Rule::Enum),
             _ => true,
         }
     }
@@ -74,8 +70,10 @@ pub(super) fn reasons(
     ty: &Type,
     value: &Value,
     keys: &[Key],
-) -> Vec<Violation> {
-    let Some(first) = validator.check(ty, value).err().filter(|first| !first.is_limit()) else {
+) -> Vec<Fault> {
+    let Some(first) =
+        validator.find_fault(ty, value).err().filter(|first| !first.violation.is_limit())
+    else {
         return Vec::new();
     };
     let types = validator.types();
@@ -91,7 +89,7 @@ pub(super) fn reasons(
             // The null of a nullable type rejects every other value, so its violation is ignored.
             found.extend(
                 validator
-                    .check(&alternative.ty, &seen)
+                    .find_fault(&alternative.ty, &seen)
                     .err()
                     .filter(|_| alternative.ty != Type::Null),
             );
@@ -108,24 +106,21 @@ pub(super) fn reasons(
                 );
             }
             None if rest.is_empty() && alternative.object(types).is_some() => {
-                found.push(Violation::new(format!("has the unknown property `{step}`")));
+                found.push(Fault::new(Rule::Other, format!("has the unknown property `{step}`")));
             }
             None => {}
         }
     }
     let place = pointer(keys);
     let is_at_place = first
+        .violation
         .pointer
         .strip_prefix(&place)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-    if is_at_place || (has_variant && is_ambiguous(&first)) {
+    if is_at_place || (has_variant && first.rule == Rule::Ambiguous) {
         found.insert(0, first);
     }
     found
-}
-
-fn is_ambiguous(violation: &Violation) -> bool {
-    violation.message.contains("one alternative of `oneOf`")
 }
 
 fn pointer(keys: &[Key]) -> String {

@@ -30,8 +30,9 @@ each, such as a missing property. Ids come from earlier responses. The report li
 
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
 invented data, so use it on a server for tests. It changes and deletes only resources that it has
-created, or that you name, and lists those that it leaves behind. Each failure shows its request as
-a `curl` command, without credentials.
+created, or that you name, and lists those that it leaves behind. At its end, it warns if existing
+data that it has seen is gone or changed. Each failure shows its request as a `curl` command,
+without credentials.
 
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml
@@ -263,12 +264,9 @@ fn missing_parameter<'c>(
     contract: &'c Contract,
     selection: &Selection,
 ) -> Option<&'c str> {
-    let mut failures = report.checks().iter().filter(|check| check.outcome == Outcome::Fail);
-    let has_found_nothing =
-        failures.any(|check| check.id == "run" && check.message.contains("× 404"));
     let selected = contract.operations.iter().filter(|operation| selection.contains(operation));
     let names: Vec<&str> = selected.map(first_path_parameter).collect::<Option<_>>()?;
-    names.first().copied().filter(|_| has_found_nothing)
+    names.first().copied().filter(|_| report.has_found_nothing())
 }
 
 fn first_path_parameter(operation: &Operation) -> Option<&str> {

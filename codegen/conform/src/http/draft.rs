@@ -186,6 +186,17 @@ pub(super) struct Spot {
 }
 
 impl Spot {
+    /// The property with a name, or the item with an index.
+    pub(super) fn below(&self, name: &str) -> Self {
+        Self { input: self.input, pointer: self.pointer.clone() + &step(name) }
+    }
+
+    /// `None` for the whole value of an input.
+    pub(super) fn parent(&self) -> Option<Self> {
+        let (pointer, _) = self.pointer.rsplit_once('/')?;
+        Some(Self { input: self.input, pointer: pointer.to_owned() })
+    }
+
     pub(super) fn contains(&self, other: &Self) -> bool {
         let rest = other.pointer.strip_prefix(&self.pointer);
         self.input == other.input
@@ -240,6 +251,18 @@ impl<'c> Draft<'c> {
             .at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?
             .as_object_mut()?;
         members.remove(&json_pointer::unescape(name))?;
+        Some(draft)
+    }
+
+    /// The request without an item of an array.
+    pub(super) fn without_item(&self, spot: &Spot) -> Option<Self> {
+        let index: usize = spot.pointer.rsplit('/').next()?.parse().ok()?;
+        let mut draft = self.clone();
+        let items = draft.at_mut(&spot.parent()?)?.as_array_mut()?;
+        if index >= items.len() {
+            return None;
+        }
+        items.remove(index);
         Some(draft)
     }
 

@@ -29,11 +29,11 @@ pub(super) type Key = Vec<String>;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Identity {
     /// The values that each parameter may have, from left to right. The likeliest come first.
-    parts: Vec<Vec<Mark>>,
+    parts: Vec<Vec<Identifier>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Mark {
+pub(super) struct Identifier {
     /// The stem of a property, or those of an object and its property: `owner/login`.
     pub(super) place: String,
     pub(super) text: String,
@@ -56,7 +56,7 @@ impl Identity {
         all.retain(|(name, value)| {
             *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number)
         });
-        let mut parts: Vec<Vec<Mark>> =
+        let mut parts: Vec<Vec<Identifier>> =
             leading.iter().map(|name| leading_marks(&stem(name), &all)).collect();
         let usual =
             IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
@@ -78,12 +78,13 @@ impl Identity {
     }
 
     pub(super) fn ids(&self, key: &Key) -> Option<Vec<String>> {
-        let text = |(marks, place): (&Vec<Mark>, &String)| Some(find(marks, place)?.text.clone());
+        let text =
+            |(marks, place): (&Vec<Identifier>, &String)| Some(find(marks, place)?.text.clone());
         self.parts.iter().zip(key).map(text).collect()
     }
 
     /// The values that the last parameter may have.
-    pub(super) fn aliases(&self) -> &[Mark] {
+    pub(super) fn aliases(&self) -> &[Identifier] {
         self.parts.last().map_or(&[], Vec::as_slice)
     }
 
@@ -107,15 +108,16 @@ impl Identity {
     /// Returns true if the resource that was `read` at `id` shows signs of being another one. If
     /// both have that id, other differences do not count, since a server may normalise a name.
     pub(super) fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
-        let holders: Vec<&Mark> = read.aliases().iter().filter(|mark| mark.text == id).collect();
-        let shared: Vec<&&Mark> =
+        let holders: Vec<&Identifier> =
+            read.aliases().iter().filter(|mark| mark.text == id).collect();
+        let shared: Vec<&&Identifier> =
             holders.iter().filter(|mark| self.aliases().contains(mark)).collect();
         let has_same_id = shared.iter().any(|mark| mark.place.ends_with("id"));
         !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
     }
 }
 
-pub(super) fn find<'m>(marks: &'m [Mark], place: &str) -> Option<&'m Mark> {
+pub(super) fn find<'m>(marks: &'m [Identifier], place: &str) -> Option<&'m Identifier> {
     marks.iter().find(|mark| mark.place == place)
 }
 
@@ -145,7 +147,7 @@ fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 /// The values for a parameter such as `owner`: that property, `ownerName`, or `login` within it.
-fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Mark> {
+fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Identifier> {
     let objects =
         all.iter().filter(|(name, _)| name == parameter).flat_map(|(_, object)| members(object));
     let inner = objects.filter(|(name, _)| !is_secret(name));
@@ -159,15 +161,15 @@ fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Mark> {
     )
 }
 
-fn marks(places: impl Iterator<Item = String>, all: &[(String, &Value)]) -> Vec<Mark> {
-    let mut marks: Vec<Mark> = Vec::new();
+fn marks(places: impl Iterator<Item = String>, all: &[(String, &Value)]) -> Vec<Identifier> {
+    let mut marks: Vec<Identifier> = Vec::new();
     for place in places {
         let value = all
             .iter()
             .find(|(name, value)| *name == place && (value.is_string() || value.is_number()));
         let text = value.and_then(|(_, value)| scalar(value)).filter(|text| fits_in_path(text));
         if let Some(text) = text.filter(|_| find(&marks, &place).is_none()) {
-            marks.push(Mark { place, text });
+            marks.push(Identifier { place, text });
         }
     }
     marks

@@ -1,6 +1,7 @@
 //! Sends requests to a server, and compares its responses with the contract.
 
 mod campaign;
+mod changes;
 mod client;
 mod coverage;
 mod document;

@@ -27,7 +27,7 @@ pub(super) struct Provenance {
     shown: HashSet<String>,
     written: HashSet<String>,
     /// Replacements for borrowed and guessable texts.
-    minted: HashSet<String>,
+    replacements: HashSet<String>,
     /// The ids of the resources that the run has created.
     own_ids: HashSet<String>,
 }
@@ -75,12 +75,12 @@ impl Provenance {
 
     /// The server has a resource with this name.
     pub(super) fn note_taken(&mut self, name: &str) {
-        self.minted.remove(&folded(name));
+        self.replacements.remove(&folded(name));
         self.shown.insert(folded(name));
     }
 
-    pub(super) fn note_minted(&mut self, text: &str) {
-        self.minted.insert(folded(text));
+    pub(super) fn note_replacement(&mut self, text: &str) {
+        self.replacements.insert(folded(text));
     }
 
     pub(super) fn note_own_id(&mut self, id: &str) {
@@ -103,8 +103,8 @@ impl Provenance {
         !text.trim().is_empty() && (self.is_supplied(text) || self.was_shown(text))
     }
 
-    pub(super) fn is_minted(&self, text: &str) -> bool {
-        self.minted.contains(&folded(text))
+    pub(super) fn is_replacement(&self, text: &str) -> bool {
+        self.replacements.contains(&folded(text))
     }
 
     pub(super) fn is_own_id(&self, text: &str) -> bool {
@@ -112,12 +112,12 @@ impl Provenance {
     }
 
     pub(super) fn is_unique_name(&self, text: &str) -> bool {
-        self.is_minted(text) || (is_varied(text) && !self.is_borrowed(text))
+        self.is_replacement(text) || (is_varied(text) && !self.is_borrowed(text))
     }
 
     /// Stricter than for a name, since servers assign ids in sequence.
     pub(super) fn is_unique_id(&self, id: &str) -> bool {
-        self.is_minted(id) || (is_unguessable(id) && !self.is_borrowed(id))
+        self.is_replacement(id) || (is_unguessable(id) && !self.is_borrowed(id))
     }
 }
 

@@ -6,6 +6,7 @@ use std::str::FromStr;
 use counterpart_diagnostic::render::escape;
 use serde_json::json;
 
+use super::changes::Changes;
 use super::coverage::Coverage;
 use super::leftovers::Leftovers;
 use super::results::{Difference, Results};
@@ -92,8 +93,8 @@ pub enum Format {
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
-    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage`
-    /// and `leftovers`.
+    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage`,
+    /// `leftovers` and `changes`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -120,6 +121,7 @@ pub struct Report {
     results: Option<Results>,
     coverage: Option<Coverage>,
     leftovers: Option<Leftovers>,
+    changes: Option<Changes>,
     /// The number of characters of the progress line, which is only shown in a terminal.
     progress: usize,
 }
@@ -133,6 +135,7 @@ impl Report {
             results: None,
             coverage: None,
             leftovers: None,
+            changes: None,
             progress: 0,
         }
     }
@@ -176,8 +179,8 @@ impl Report {
     }
 
     /// The text that a list of the [`differences`](Self::differences) lacks: the reason for which
-    /// the whole run has failed, and the resources that it has left behind. It is empty if there
-    /// are neither.
+    /// the whole run has failed, the existing data that has changed, and the resources that the run
+    /// has left behind. It is empty if there are none.
     pub fn remarks(&self) -> String {
         let failures = self.checks.iter().filter(|check| check.id == "run");
         let failures: String = failures.map(|check| without_colours(&text(check, &[]))).collect();
@@ -200,6 +203,18 @@ impl Report {
 
     pub(super) fn set_leftovers(&mut self, leftovers: Leftovers) {
         self.leftovers = Some(leftovers);
+    }
+
+    pub(super) fn set_changes(&mut self, changes: Changes) {
+        self.changes = Some(changes);
+    }
+
+    /// Returns true if no request of [`check_server`](super::check_server) has succeeded, and some
+    /// got the status 404. The base path is wrong then, or the run lacks an existing id.
+    pub fn has_found_nothing(&self) -> bool {
+        let operations = || self.coverage.iter().flat_map(|coverage| &coverage.operations);
+        operations().all(|reach| !reach.has_succeeded)
+            && operations().any(|reach| reach.responses.contains_key(&404))
     }
 
     /// The number of checks with this outcome.
@@ -270,6 +285,7 @@ impl Report {
         report.extend(
             self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())),
         );
+        report.extend(self.changes.as_ref().map(|changes| ("changes".to_owned(), changes.json())));
         format!("{:#}\n", serde_json::Value::Object(report))
     }
 

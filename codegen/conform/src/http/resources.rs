@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::client::Response;
 use super::hints::Link;
-use super::identity::{Identity, Key, Mark, find, id_in};
+use super::identity::{Identifier, Identity, Key, find, id_in};
 use super::names::{is_id, is_secret, stem};
 use super::paths::{
     ItemPath, item_paths, json_response, match_path, partial_templates, serial_number, template,
@@ -80,11 +80,13 @@ pub(super) struct Resources {
     /// values so far.
     keys: HashMap<String, Vec<Key>>,
     /// The identifying values of the resources.
-    aliases: HashMap<Address, Vec<Mark>>,
+    aliases: HashMap<Address, Vec<Identifier>>,
     /// The kind of resource with which each `POST` responds, by the text of its path.
     added: HashMap<String, ItemPath>,
     /// The texts of the paths at which a `POST` creates a resource.
     collections: HashSet<String>,
+    /// The stems of the last segments of the paths at which a `POST` may create a resource.
+    collection_nouns: HashSet<String>,
     /// In the order in which they became known.
     addresses: Vec<Address>,
     /// The same by their template. Building one request can look at each kind of resource.
@@ -126,6 +128,10 @@ impl Resources {
         let own = template(operation);
         let text = &operation.path.text;
         let noun = stem(own.rsplit('/').next().unwrap_or_default());
+        if operation.method == Method::Post && declares_created(operation) && !noun.is_empty() {
+            self.collection_nouns.insert(noun.clone());
+        }
+
         let width = |path: &ItemPath| self.leading(path).len() + 1;
         let is_below =
             |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
@@ -213,7 +219,7 @@ impl Resources {
         }
     }
 
-    pub(super) fn aliases(&self, address: &Address) -> &[Mark] {
+    pub(super) fn aliases(&self, address: &Address) -> &[Identifier] {
         self.aliases.get(address).map_or(&[], Vec::as_slice)
     }
 
@@ -237,8 +243,9 @@ impl Resources {
     /// The value for a reference to a resource. `teamId` needs its id, even if its path has the
     /// name.
     pub(super) fn id_for<'r>(&'r self, name: &str, address: &'r Address) -> Option<&'r str> {
-        let is_in_path =
-            |mark: &Mark| mark.place.ends_with("id") && address.ids.last() == Some(&mark.text);
+        let is_in_path = |mark: &Identifier| {
+            mark.place.ends_with("id") && address.ids.last() == Some(&mark.text)
+        };
         let aliases = self.aliases(address);
         let id = find(aliases, "id").filter(|_| !aliases.iter().any(is_in_path) && is_id(name));
         id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
@@ -319,6 +326,11 @@ impl Resources {
     /// The kind of resource that an operation lists or creates, according to its path.
     pub(super) fn collected_by(&self, operation: &Operation) -> Option<&ItemPath> {
         self.collected.get(&operation.path.text)
+    }
+
+    /// Whether the stem of a name is that of a collection, even if its items have no path.
+    pub(super) fn is_collection(&self, noun: &str) -> bool {
+        self.collection_nouns.contains(noun)
     }
 
     /// The kind of resource with which a `POST` responds.
@@ -438,24 +450,30 @@ impl Resources {
         let Some(path) = self.collected_by(success.draft.layout.operation).cloned() else { return };
         let parents = success.draft.ids();
         for item in success.listed() {
-            let identity = self.identity(&path, item, &Value::Null);
-            let guess = self.guessed(&path, item, &parents).filter(|_| !self.has_key(&path));
-            let likeliest =
-                || Some(self.candidates(&path, &identity, &parents).into_iter().next()?.address);
-            let plain = || {
-                Some(Address::below(
-                    &path,
-                    &parents,
-                    scalar(item).filter(|_| self.leading(&path).is_empty())?,
-                ))
-            };
-            if let Some(address) =
-                guess.or_else(likeliest).or_else(plain).filter(|one| self.state(one).is_none())
-            {
-                self.set_aliases(&address, &identity);
+            let address = self.listed(&path, item, &parents);
+            if let Some(address) = address.filter(|one| self.state(one).is_none()) {
+                self.set_aliases(&address, &self.identity(&path, item, &Value::Null));
                 self.set(address, State::Found);
             }
         }
+    }
+
+    /// The address of an item of a list, which is a resource or only its id.
+    pub(super) fn listed(
+        &self,
+        path: &ItemPath,
+        item: &Value,
+        parents: &[String],
+    ) -> Option<Address> {
+        if let Some(id) = scalar(item) {
+            return self.leading(path).is_empty().then(|| Address::below(path, parents, id));
+        }
+
+        let guess = self.guessed(path, item, parents).filter(|_| !self.has_key(path));
+        guess.or_else(|| {
+            let identity = self.identity(path, item, &Value::Null);
+            Some(self.candidates(path, &identity, parents).into_iter().next()?.address)
+        })
     }
 
     /// The resource with which a `POST` responds, according to a link.

@@ -7,6 +7,7 @@ use counterpart_model::{
 use serde_json::Value;
 
 use super::client::Response;
+use super::symptom;
 use super::wire::is_valid_text;
 use crate::{Validator, Violation};
 
@@ -22,9 +23,15 @@ pub struct Mismatch {
     pub is_forbidden: bool,
 }
 
-impl Mismatch {
-    fn new(cause: String, message: String) -> Self {
-        Self { cause, message, is_forbidden: true }
+/// A mismatch with its kind, for which the public type has no field.
+pub(super) struct KindedMismatch {
+    pub(super) kind: symptom::Kind,
+    pub(super) mismatch: Mismatch,
+}
+
+impl KindedMismatch {
+    fn new(kind: symptom::Kind, cause: String, message: String) -> Self {
+        Self { kind, mismatch: Mismatch { cause, message, is_forbidden: true } }
     }
 }
 
@@ -51,12 +58,12 @@ pub fn check_response(
     response: &Response,
 ) -> Result<(), Mismatch> {
     let mut first = None;
-    for candidate in candidates(contract, operation, response)? {
+    for candidate in candidates(contract, operation, response).map_err(|one| one.mismatch)? {
         match check_headers(&candidate, response)
             .and_then(|()| check_body(validator, operation, &candidate, response))
         {
             Ok(()) => return Ok(()),
-            Err(mismatch) => first = first.or(Some(mismatch)),
+            Err(one) => first = first.or(Some(one.mismatch)),
         }
     }
     first.map_or(Ok(()), Err)
@@ -69,7 +76,7 @@ pub(super) struct Comparison<'c> {
     pub(super) status: Option<Status>,
     /// The declared error whose code the response has.
     pub(super) problem: Option<&'c Problem>,
-    pub(super) mismatches: Vec<Mismatch>,
+    pub(super) mismatches: Vec<KindedMismatch>,
 }
 
 /// Like [`check_response`], but also checks the values of header fields and of text bodies, and
@@ -135,7 +142,7 @@ fn candidates<'c>(
     contract: &'c Contract,
     operation: &'c Operation,
     response: &Response,
-) -> Result<Vec<Declared<'c>>, Mismatch> {
+) -> Result<Vec<Declared<'c>>, KindedMismatch> {
     let mut declared = declared(contract, operation);
     let status = response.status;
     let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
@@ -147,7 +154,11 @@ fn candidates<'c>(
             "status {status} is not declared; the document declares {}",
             statuses(&declared)
         );
-        return Err(Mismatch::new(format!("status {status}"), message));
+        return Err(KindedMismatch::new(
+            symptom::Kind::Status,
+            format!("status {status}"),
+            message,
+        ));
     };
     declared.retain(|one| one.status == closest);
     Ok(declared)
@@ -200,7 +211,7 @@ fn statuses(declared: &[Declared<'_>]) -> String {
     }
 }
 
-fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Mismatch> {
+fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), KindedMismatch> {
     let status = response.status;
     let missing = declared.headers.iter().find(|field| {
         field.presence == Presence::Required
@@ -211,7 +222,11 @@ fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Mis
             "the response with status {status} lacks the header field `{}`",
             field.name.wire
         );
-        return Err(Mismatch::new(format!("header {status} {}", field.name.wire), message));
+        return Err(KindedMismatch::new(
+            symptom::Kind::Header,
+            format!("header {status} {}", field.name.wire),
+            message,
+        ));
     }
     Ok(())
 }
@@ -220,7 +235,7 @@ fn check_header_value(
     validator: &Validator<'_>,
     field: &HeaderField,
     response: &Response,
-) -> Result<(), Mismatch> {
+) -> Result<(), KindedMismatch> {
     let name = &field.name.wire;
     let status = response.status;
     let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
@@ -233,7 +248,11 @@ fn check_header_value(
     let message = format!(
         "in the response with status {status}, the header field `{name}` does not match its schema"
     );
-    Err(Mismatch::new(format!("header value {status} {name}"), message))
+    Err(KindedMismatch::new(
+        symptom::Kind::Header,
+        format!("header value {status} {name}"),
+        message,
+    ))
 }
 
 fn check_text(
@@ -241,7 +260,7 @@ fn check_text(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Result<(), Mismatch> {
+) -> Result<(), KindedMismatch> {
     let (Body::Media(media), true) = (&declared.body, has_body(operation, response)) else {
         return Ok(());
     };
@@ -256,7 +275,7 @@ fn check_text(
         "in the response with status {}, the text does not match its schema",
         response.status
     );
-    Err(Mismatch::new(format!("body {} ", response.status), message))
+    Err(KindedMismatch::new(symptom::Kind::Body, format!("body {} ", response.status), message))
 }
 
 pub(super) fn has_body(operation: &Operation, response: &Response) -> bool {
@@ -268,7 +287,7 @@ fn check_body(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Result<(), Mismatch> {
+) -> Result<(), KindedMismatch> {
     let status = response.status;
     if !has_body(operation, response) {
         return Ok(());
@@ -280,10 +299,9 @@ fn check_body(
             let message = format!(
                 "the response with status {status} has a body, and the document declares none"
             );
-            return Err(Mismatch {
-                is_forbidden: false,
-                ..Mismatch::new(format!("no body {status}"), message)
-            });
+            let cause = format!("no body {status}");
+            let mismatch = Mismatch { cause, message, is_forbidden: false };
+            return Err(KindedMismatch { kind: symptom::Kind::Body, mismatch });
         }
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
@@ -303,14 +321,15 @@ fn check_body(
     };
     checked.map_err(|violation| {
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
-        Mismatch::new(
+        KindedMismatch::new(
+            symptom::Kind::Body,
             format!("body {status} {place}"),
             format!("in the response with status {status}, {violation}"),
         )
     })
 }
 
-fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
+fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
     let found = if found.is_empty() {
         "no Content-Type".to_owned()
     } else {
@@ -318,7 +337,7 @@ fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
     };
     let message =
         format!("the response with status {status} has {found}; the document declares `{known}`");
-    Mismatch::new(format!("media type {status}"), message)
+    KindedMismatch::new(symptom::Kind::MediaType, format!("media type {status}"), message)
 }
 
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`.

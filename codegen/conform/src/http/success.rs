@@ -28,12 +28,9 @@ pub(super) struct Success<'s, 'c> {
 }
 
 impl Success<'_, '_> {
-    /// The items of the arrays in the body.
+    /// The first items of the arrays in the body.
     pub(super) fn listed(&self) -> impl Iterator<Item = &Value> {
-        let lists = [&self.body]
-            .into_iter()
-            .chain(self.body.as_object().into_iter().flat_map(|body| body.values()));
-        lists.filter_map(Value::as_array).flat_map(|items| items.iter().take(MAX_LISTED))
+        lists_in(&self.body).flat_map(|items| items.iter().take(MAX_LISTED))
     }
 
     /// The name and the value of the property that has the id of the resource in the body, which
@@ -108,6 +105,16 @@ impl Success<'_, '_> {
                 .1,
         )
     }
+}
+
+/// The items of a body that is an array, or of the arrays at its top.
+pub(super) fn items_in(body: &Value) -> impl Iterator<Item = &Value> {
+    lists_in(body).flatten()
+}
+
+fn lists_in(body: &Value) -> impl Iterator<Item = &Vec<Value>> {
+    let properties = body.as_object().into_iter().flat_map(|body| body.values());
+    [body].into_iter().chain(properties).filter_map(Value::as_array)
 }
 
 /// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.

@@ -368,7 +368,7 @@ pub(super) fn collect_leaves<'t>(
 
 /// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can
 /// be its own variant.
-fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
+pub(super) fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
     let types = validator.types();
     let inner = |ty: &&'t Type| {
         let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };

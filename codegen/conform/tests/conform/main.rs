@@ -5,6 +5,7 @@ mod curl;
 mod guard;
 mod harm;
 mod harm_by_address;
+mod harm_by_reference;
 mod ids;
 mod look_alikes;
 mod mock;

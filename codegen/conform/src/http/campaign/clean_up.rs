@@ -19,7 +19,7 @@ impl Campaign<'_> {
 
     /// Deletes the resources of this run, the newest first, since they may refer to older ones.
     pub(super) fn clean_up(&mut self) -> Leftovers {
-        let own: Vec<Address> = self.resources.in_state(State::Own).cloned().collect();
+        let own: Vec<Address> = self.known.resources.in_state(State::Own).cloned().collect();
         let mut statuses = HashMap::new();
         // An older resource may also refer to a newer one, which then stays until the second pass.
         for address in own.iter().rev().chain(own.iter().rev()) {
@@ -29,53 +29,60 @@ impl Campaign<'_> {
                 statuses.insert(address, status);
             }
         }
+
         let mut leftovers = Leftovers::default();
         for address in &own {
             // The removal of another resource may have taken this one with it.
-            if self.is_own(address) && self.resources.has_reached(&address.template) {
+            if self.is_own(address) && self.known.resources.has_reached(&address.template) {
                 self.visit(Method::Get, address, "a resource of this run is read at the end");
             }
+
             if self.is_own(address) {
                 let reason = self.reason_for_staying(address, statuses.get(address).copied());
                 leftovers.add(reason, self.client.redact(&address.path()));
             }
         }
-        (0..self.subjects.len()).for_each(|at| self.list_untouched(at, &mut leftovers));
+        (0..self.progress.len()).for_each(|at| self.list_untouched(at, &mut leftovers));
         leftovers
     }
 
     fn is_own(&self, address: &Address) -> bool {
-        self.resources.state(address) == Some(State::Own)
+        self.known.resources.state(address) == Some(State::Own)
     }
 
+    /// Reads or deletes a resource of the run, whatever the limit of requests is. Returns the
+    /// status.
     fn visit(&mut self, method: Method, address: &Address, description: &str) -> Option<u16> {
-        let at = self.find(method, &address.template).filter(|at| self.can_clean_up(*at))?;
+        let at =
+            self.known.find(method, &address.template).filter(|at| self.may_send_uncounted(*at))?;
         let draft = self.draft_for(at, address)?;
         let probe = Probe { purpose: Purpose::CleanUp, ..Probe::valid(draft, description) };
-        let has_succeeded = self.subjects[at].reach.has_succeeded;
+        let has_succeeded = self.progress[at].reach.has_succeeded;
         let exchange = if has_succeeded {
             self.send(at, &probe)
         } else {
-            self.send_in_any_spelling(at, &probe)
+            self.send_with_any_path_key(at, &probe)
         }?;
+
         // If no resource of this kind was ever found, the path may be wrong, and the resource is
         // still there. The same holds for a name in the path, which may have changed.
-        let is_spelled = method == Method::Delete && self.subjects[at].spelling.is_some();
-        let is_checked_later = is_spelled && self.find(Method::Get, &address.template).is_some();
+        let is_by_name = method == Method::Delete && self.known.operations[at].path_key.is_some();
+        let is_checked_later =
+            is_by_name && self.known.find(Method::Get, &address.template).is_some();
         if exchange.is_absent()
-            && self.resources.has_reached(&address.template)
+            && self.known.resources.has_reached(&address.template)
             && !is_checked_later
         {
-            self.resources.remove(address);
+            self.known.resources.remove(address);
         }
         Some(exchange.response.status)
     }
 
     fn reason_for_staying(&self, address: &Address, status: Option<u16>) -> String {
-        let Some(at) = self.find(Method::Delete, &address.template) else {
+        let Some(at) = self.known.find(Method::Delete, &address.template) else {
             return "the document has no `DELETE` that can be called".to_owned();
         };
-        let removal = title(self.subjects[at].operation);
+        let removal = title(self.operation(at));
         match status {
             Some(status) => format!("{removal} responded with {status}"),
             None => format!("{removal} could not be sent safely or in time, or got no response"),
@@ -84,18 +91,22 @@ impl Campaign<'_> {
 
     /// Adds what an operation may have created, and the run could not take for its own.
     fn list_untouched(&self, at: usize, leftovers: &mut Leftovers) {
-        let creator = title(self.subjects[at].operation);
-        let evidence = &self.subjects[at].evidence;
-        let is_gone = |address: &Address| self.resources.state(address) == Some(State::Gone);
-        for doubt in evidence.doubts.iter().filter(|doubt| !is_gone(&doubt.address)) {
+        let creator = title(self.operation(at));
+        let creations = &self.progress[at].creations;
+        let is_gone = |address: &Address| self.known.resources.state(address) == Some(State::Gone);
+
+        for one in creations.unconfirmed.iter().filter(|one| !is_gone(&one.address)) {
             let reason = format!("{creator} has not shown whether it responds with a new resource");
-            leftovers.add(reason, self.client.redact(&doubt.address.path()));
+            leftovers.add(reason, self.client.redact(&one.address.path()));
         }
-        let strays =
-            evidence.strays.iter().filter(|stray| !stray.parent.as_ref().is_some_and(is_gone));
-        for stray in strays {
-            let parent = stray.parent.as_ref().map(|parent| format!(" below {}", parent.path()));
-            let mark = stray.mark.as_ref().map(|mark| format!(" in which {mark}"));
+
+        let pathless = creations
+            .pathless
+            .iter()
+            .filter(|resource| !resource.parent.as_ref().is_some_and(is_gone));
+        for resource in pathless {
+            let parent = resource.parent.as_ref().map(|parent| format!(" below {}", parent.path()));
+            let mark = resource.mark.as_ref().map(|mark| format!(" in which {mark}"));
             let resource =
                 format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default());
             leftovers.add(

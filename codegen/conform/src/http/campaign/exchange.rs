@@ -4,13 +4,15 @@ use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use serde_json::Value;
 
 use super::Campaign;
+use super::findings::{Cause, Heading};
+use super::guard::Risk;
 use crate::http::client::{Request, Response, SendError};
 use crate::http::draft::Draft;
 use crate::http::overlay::Observation;
 use crate::http::paths::is_reading;
 use crate::http::report::Outcome;
 use crate::http::resources::Address;
-use crate::http::response::{Comparison, compare};
+use crate::http::response::{Comparison, KindedMismatch, compare};
 use crate::http::success::Success;
 use crate::http::wire;
 
@@ -20,8 +22,6 @@ const MAX_UNANSWERED: usize = 3;
 
 /// From this size on, a server or a proxy may refuse a request as too large without declaring it.
 const LARGE: usize = 1_000;
-
-pub(super) const SERVER_ERRORS: &str = "requests cause a server error:";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
@@ -122,7 +122,7 @@ pub(super) struct Exchange {
     /// The resource with which a `POST` has responded, whether it is new or not.
     pub(super) addressed: Option<Address>,
     pub(super) created: Option<Address>,
-    /// The values that were sent, if some of the probe had to be made unique.
+    /// The values that were sent, if names or references of the probe had to be replaced.
     pub(super) rewritten: Option<Vec<Option<Value>>>,
 }
 
@@ -137,39 +137,47 @@ impl<'c> Campaign<'c> {
         self.is_unreachable || self.is_out_of_time()
     }
 
-    /// Returns true if an operation may get a request that finds or removes test data.
-    pub(super) fn can_clean_up(&self, at: usize) -> bool {
+    /// Returns true if an operation may get a request that does not count towards its limit: one
+    /// that finds or removes test data, or reads existing data again.
+    pub(super) fn may_send_uncounted(&self, at: usize) -> bool {
         let has_time = self.started.elapsed() <= self.plan.options.time;
-        has_time && !self.is_unreachable && self.subjects[at].unanswered < MAX_UNANSWERED
+        has_time && !self.is_unreachable && self.progress[at].unanswered < MAX_UNANSWERED
     }
 
     /// The number of requests that an operation may still get.
-    pub(super) fn room(&self, at: usize) -> usize {
-        self.plan.options.requests.saturating_sub(self.subjects[at].sent)
+    pub(super) fn requests_left(&self, at: usize) -> usize {
+        self.plan.options.requests.saturating_sub(self.progress[at].sent)
     }
 
-    /// Returns `None` if the request is not sent, or gets no response.
+    /// Sends a request if the limits and the guard allow it. Returns `None` if it is not sent, or
+    /// gets no response.
     pub(super) fn send_unchanged(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let is_over_limit = match probe.purpose {
-            Purpose::CleanUp => !self.can_clean_up(at),
-            _ => self.has_ended() || self.room(at) == 0,
+            Purpose::CleanUp => !self.may_send_uncounted(at),
+            _ => self.has_ended() || self.requests_left(at) == 0,
         };
-        if is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
+        if is_over_limit || self.progress[at].unanswered >= MAX_UNANSWERED {
             return None;
         }
-        let mut sent = Sent::new(self.written(at, &probe.draft)?);
+
+        let mut sent = Sent::new(self.known.write_request(at, &probe.draft)?);
         if self.reaches_unselected(at, &sent.request) {
             return None;
         }
-        if !self.is_harmless(at, probe) {
-            self.subjects[at].is_withheld = true;
+        if let Some(risk) = self.risk(at, probe) {
+            // A fault in a reference that is not sent does not explain why an operation fails.
+            let explains_failure = risk != Risk::Reference || probe.purpose == Purpose::Valid;
+            self.progress[at].is_withheld |= explains_failure;
             return None;
         }
+
         self.query_keys(at).iter().chain(&probe.edits).for_each(|edit| sent.apply(edit));
-        self.subjects[at].sent += 1;
+        self.progress[at].sent += 1;
         if !is_reading(probe.draft.layout.operation) {
-            probe.draft.present().for_each(|(_, value)| self.provenance.note_written(value));
+            self.existing.has_written = true;
+            probe.draft.present().for_each(|(_, value)| self.known.provenance.note_written(value));
         }
+
         match self.client.send_without(&sent.request, &sent.without) {
             Ok(response) => {
                 let exchange = self.receive(at, probe, sent, response);
@@ -178,13 +186,14 @@ impl<'c> Campaign<'c> {
             }
             Err(error) => {
                 self.is_unreachable = matches!(error, SendError::Unreachable(_));
-                self.subjects[at].unanswered += 1;
-                self.report(at, "no response", (Outcome::Fail, &error.to_string()), &sent);
+                self.progress[at].unanswered += 1;
+                self.report(at, Cause::NoResponse, (Outcome::Fail, &error.to_string()), &sent);
                 None
             }
         }
     }
 
+    /// Compares a response with the document, and learns from it if it is a success.
     fn receive(
         &mut self,
         at: usize,
@@ -192,7 +201,7 @@ impl<'c> Campaign<'c> {
         mut sent: Sent,
         response: Response,
     ) -> Exchange {
-        let operation = self.subjects[at].operation;
+        let operation = self.operation(at);
         let status = response.status;
         let comparison = compare(self.contract, &self.responses, operation, &response);
         let is_success = (200..300).contains(&status)
@@ -200,12 +209,15 @@ impl<'c> Campaign<'c> {
         let is_rule =
             comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
         let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
-        let last_posted = &mut self.subjects[at].last_posted;
+
+        // The command line for a failure of a duplicate has to send the request twice.
+        let last_posted = &mut self.progress[at].last_posted;
         if is_success && operation.method == Method::Post {
             *last_posted = Some(sent.request.clone());
         } else if probe.purpose == Purpose::Valid {
             sent.is_duplicate = last_posted.as_ref() == Some(&sent.request);
         }
+
         let mut exchange = Exchange {
             sent,
             response,
@@ -215,37 +227,49 @@ impl<'c> Campaign<'c> {
             created: None,
             rewritten: None,
         };
-        let subject = &mut self.subjects[at];
-        subject.reach.record(
+        let progress = &mut self.progress[at];
+        progress.reach.record(
             status,
             comparison.status,
             comparison.problem.map(|problem| problem.code.as_str()),
         );
-        subject.reach.has_succeeded |=
+        progress.reach.has_succeeded |=
             is_success && matches!(probe.purpose, Purpose::Valid | Purpose::CleanUp);
-        subject.knows_absence |= exchange.is_absent() && probe.purpose == Purpose::Valid;
+        progress.has_reported_absence |= exchange.is_absent() && probe.purpose == Purpose::Valid;
         self.report_mismatches(at, probe, &exchange, comparison);
+
         if is_success {
-            let links = self.plan.hints.links.iter().filter(|link| link.source == at);
-            let links: Vec<_> = links
-                .filter_map(|link| Some((link, self.contract.operations.get(link.target)?)))
-                .collect();
-            let body = exchange.response.json().unwrap_or_default();
-            let may_have_replaced = self.may_have_replaced(at, probe);
-            let success = Success {
-                draft: &probe.draft,
-                response: &exchange.response,
-                body,
-                may_have_replaced,
-            };
-            let written = self.learn_written(at, &success, &links);
-            self.locate_listed(at, &success);
-            self.resources.learn(&success, &links);
-            self.provenance.note_response(&success.body);
-            (exchange.addressed, exchange.created) = (written.addressed, written.created);
-            self.subjects[at].baseline.iter_mut().for_each(|baseline| baseline.is_spent = true);
+            self.learn_from_success(at, probe, &mut exchange);
         }
         exchange
+    }
+
+    fn learn_from_success(&mut self, at: usize, probe: &Probe<'c>, exchange: &mut Exchange) {
+        let links = self.plan.hints.links.iter().filter(|link| link.source == at);
+        let links: Vec<_> = links
+            .filter_map(|link| Some((link, self.contract.operations.get(link.target)?)))
+            .collect();
+        let success = Success {
+            draft: &probe.draft,
+            response: &exchange.response,
+            body: exchange.response.json().unwrap_or_default(),
+            may_have_replaced: self.known.may_have_replaced(at, probe),
+        };
+
+        // A new resource is claimed first, since the rest of the response counts as existing data.
+        let written = self.learn_written(at, &success, &links);
+        self.locate_listed(at, &success);
+        self.known.resources.learn(&success, &links);
+        self.known.provenance.note_response(&success.body);
+        if probe.purpose == Purpose::Valid && probe.edits.is_empty() {
+            self.note_existing(at, &exchange.sent.request, &success);
+        }
+
+        exchange.addressed = written.addressed;
+        exchange.created = written.created;
+        if let Some(baseline) = &mut self.progress[at].baseline {
+            baseline.was_used = true;
+        }
     }
 
     fn report_mismatches(
@@ -261,21 +285,23 @@ impl<'c> Campaign<'c> {
         // off.
         let is_expected = status != 500
             && comparison.status == Some(Status::Exact(status))
-            && (probe.purpose == Purpose::Valid || !self.subjects[at].is_established());
+            && (probe.purpose == Purpose::Valid || !self.progress[at].is_established());
         if status >= 500 && !is_expected {
             return self.report_case(
                 at,
-                (Outcome::Fail, SERVER_ERRORS),
+                (Outcome::Fail, Heading::ServerError),
                 &format!("{} (status {status})", probe.description),
                 sent,
             );
         }
+
         let needs_no_declaration = match probe.purpose {
             _ if matches!(status, 413 | 414 | 431) && sent.is_large() => true,
             Purpose::Malformed => (400..500).contains(&status),
             Purpose::Unauthenticated => matches!(status, 300..=399 | 401 | 403),
             _ => false,
         };
+
         // The response to an accepted fault may repeat it.
         let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
         if let Some(overlay) = self.plan.overlay.as_ref().filter(|_| !is_echo) {
@@ -284,24 +310,28 @@ impl<'c> Campaign<'c> {
             overlay.observe(&Observation {
                 contract: self.contract,
                 validator: &self.responses,
-                operation: self.subjects[at].operation,
+                operation: self.operation(at),
                 response: &exchange.response,
                 comparison: &comparison,
                 needs_declaration: !needs_no_declaration,
                 is_private: &|text: &str| self.client.redact(text) != text || is_sent(text),
-                was_written: &|text: &str| self.provenance.was_written(text),
+                was_written: &|text: &str| self.known.provenance.was_written(text),
             });
         }
+
         if is_echo || (needs_no_declaration && comparison.status.is_none()) {
             return;
         }
-        for mismatch in comparison.mismatches {
+
+        for KindedMismatch { kind, mismatch } in comparison.mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
-            self.report(at, &mismatch.cause, (outcome, &mismatch.message), sent);
+            let cause = Cause::Response(kind, mismatch.cause);
+            self.report(at, cause, (outcome, &mismatch.message), sent);
         }
     }
 
-    /// Whether the contract has another code than this one for requests that break their schema.
+    /// Whether an error code is for a rule beyond the schema, such as `out-of-stock`. That is known
+    /// if the contract has other codes for requests that break their schema.
     fn is_business_rule(&self, operation: &Operation, problem: &Problem) -> bool {
         let faults = operation.faults.iter().filter(|answer| {
             matches!(
@@ -313,6 +343,7 @@ impl<'c> Campaign<'c> {
                     | Fault::MediaType
             )
         });
+
         let answers =
             faults.filter_map(|answer| self.contract.answers.get(answer.answer.0 as usize));
         let codes: Vec<&String> = answers.filter_map(|answer| answer.code.as_ref()).collect();

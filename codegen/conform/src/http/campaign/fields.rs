@@ -10,15 +10,14 @@ use std::sync::LazyLock;
 use counterpart_model::{Method, Operation, Shape, Type};
 use serde_json::Value;
 
-use super::Campaign;
-use super::exchange::{Exchange, Probe};
+use super::knowledge::Knowledge;
 use super::unique::free_part;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
 use crate::http::identity::key_names;
 use crate::http::names::{is_id, is_name, stem};
 use crate::http::paths::{ItemPath, item_paths, template};
 use crate::http::provenance::{default_text, is_varied};
-use crate::http::resources::{Address, Resources, State};
+use crate::http::resources::{Address, Resources};
 use crate::http::wire::scalar;
 
 /// The stems of the objects that hold the properties of the resource itself, rather than those of a
@@ -26,9 +25,6 @@ use crate::http::wire::scalar;
 pub(super) static WRAPPERS: LazyLock<[String; 7]> = LazyLock::new(|| {
     ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem)
 });
-
-/// Maximum number of fields whose role is tested, with one request each.
-const MAX_TESTED: usize = 12;
 
 /// A value without structure outside the path.
 #[derive(Debug, Clone)]
@@ -60,7 +56,7 @@ pub(super) enum Role {
     /// A request with the same value goes to the same resource.
     Selects,
     /// A request with the same value is refused, or adds another resource.
-    Inert,
+    DoesNotSelect,
 }
 
 /// The kind of resource that an operation writes, according to its path.
@@ -90,12 +86,13 @@ impl Field {
     }
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Knowledge<'c> {
     /// The strings, ids and names of a request. It need not be valid.
     pub(super) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
         let types: HashMap<Spot, &Type> =
             self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
         let mut fields = Vec::new();
+
         for (index, input) in draft.layout.inputs.iter().enumerate() {
             let is_wanted =
                 !draft.layout.path.contains(&index) && input.encoding() != Encoding::Bytes;
@@ -108,10 +105,12 @@ impl<'c> Campaign<'c> {
                 );
             }
         }
+
         fields.iter_mut().for_each(|field| field.ty = types.get(&field.spot).copied().cloned());
         let present = fields.len();
         fields.extend(self.defaults(draft));
         let mut kinds = HashMap::new();
+
         for (index, field) in fields.iter_mut().enumerate() {
             let guess =
                 *kinds.entry(field.place.clone()).or_insert_with(|| self.guess_kind(at, field));
@@ -126,6 +125,7 @@ impl<'c> Campaign<'c> {
                 Kind::Other => Kind::Other,
             };
         }
+
         let is_value = |field: &Field| {
             field.value.is_string() || (field.value.is_number() && is_id(&field.name))
         };
@@ -138,16 +138,18 @@ impl<'c> Campaign<'c> {
 
     /// The kind of a field by its name and its place.
     fn guess_kind(&self, at: usize, field: &Field) -> Kind {
-        let target = &self.subjects[at].target;
+        let target = &self.operations[at].target;
         let name = stem(&field.name);
         // True for `name`, `metadata/name` and `job/name`, but not for `owner/name`.
         let mut parents = field.place.rsplit('/').skip(1).map(stem);
         if !parents.all(|parent| target.nouns.contains(&parent) || WRAPPERS.contains(&parent)) {
             return Kind::Other;
         }
+
         if target.keys.contains(&name) {
             return Kind::Id;
         }
+
         // A resource that gets the `newName` of another one may take its place.
         let name = name.strip_prefix("new").unwrap_or(&name);
         let mut unqualified =
@@ -168,6 +170,7 @@ impl<'c> Campaign<'c> {
         let mut declared = Vec::new();
         for (index, input) in draft.layout.inputs.iter().enumerate() {
             let spot = |pointer| Spot { input: index, pointer };
+
             match (input.carrier, self.contract.types.behind(&input.ty)) {
                 (Carrier::Parameter(parameter), ty) => {
                     declared.push((spot(String::new()), input.name, ty, &parameter.presence));
@@ -185,6 +188,7 @@ impl<'c> Campaign<'c> {
                 _ => {}
             }
         }
+
         // `PATCH` leaves a missing property as it is.
         let applies = draft.layout.operation.method != Method::Patch;
         declared
@@ -223,7 +227,7 @@ impl<'c> Campaign<'c> {
     pub(super) fn is_risky_name(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
         field.kind == Kind::Name
             && !self.is_intended(draft, field)
-            && self.role(at, field) != Some(Role::Inert)
+            && self.role(at, field) != Some(Role::DoesNotSelect)
             && !self.is_unique(draft, field)
     }
 
@@ -231,7 +235,7 @@ impl<'c> Campaign<'c> {
     /// refuse a duplicate.
     pub(super) fn is_risky_id(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
         field.kind == Kind::Id
-            && self.role(at, field) != Some(Role::Inert)
+            && self.role(at, field) != Some(Role::DoesNotSelect)
             && !self.is_unique(draft, field)
     }
 
@@ -240,12 +244,11 @@ impl<'c> Campaign<'c> {
         let is_valid = || {
             let input =
                 draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
-            input.is_some_and(|(input, value)| {
-                self.sampler.validator().check(&input.ty, value).is_ok()
-            })
+            input.is_some_and(|(input, value)| self.validator.check(&input.ty, value).is_ok())
         };
+
         match &field.ty {
-            _ if self.provenance.is_minted(&text) => true,
+            _ if self.provenance.is_replacement(&text) => true,
             Some(ty @ Type::Text(_)) => {
                 is_varied(&free_part(ty, &text)) && self.provenance.is_unique_name(&text)
             }
@@ -257,85 +260,20 @@ impl<'c> Campaign<'c> {
 
     /// An update is taken to treat a field like the operation that creates its resource.
     fn role(&self, at: usize, field: &Field) -> Option<Role> {
-        let operation = self.subjects[at].operation;
+        let operation = self.operations[at].operation;
         let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
         let creator = path.and_then(|path| self.creators.get(&path.template).copied());
-        let role = self.subjects[creator.unwrap_or(at)].roles.get(&field.place).copied();
-        role.filter(|role| *role == Role::Selects || !self.subjects[at].evidence.needs_unique_names)
+        let role = self.operations[creator.unwrap_or(at)].roles.get(&field.place).copied();
+        role.filter(|role| *role == Role::Selects || !self.operations[at].needs_unique_names)
     }
 
     /// Whether the request lacks a field that selects the resource, so that the server may choose
     /// one by itself.
     pub(super) fn lacks_selector(&self, at: usize, fields: &[Field]) -> bool {
         let mut selectors =
-            self.subjects[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
+            self.operations[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
         selectors.any(|(place, _)| fields.iter().all(|field| field.place != *place))
     }
-
-    /// Learns the roles of the fields of a successful `POST` from the response to the same request,
-    /// sent `again`.
-    pub(super) fn learn_roles(
-        &mut self,
-        at: usize,
-        draft: &Draft<'c>,
-        first: Option<&Address>,
-        again: &Exchange,
-    ) {
-        let mut fields = self.fields(at, draft);
-        let is_refused = matches!(again.response.status, 400 | 409 | 412 | 422);
-        let addresses = first.zip(again.addressed.as_ref());
-        if is_refused || addresses.is_some_and(|(first, second)| first != second) {
-            return self.subjects[at]
-                .roles
-                .extend(fields.into_iter().map(|field| (field.place, Role::Inert)));
-        }
-        let Some((first, _)) = addresses else { return };
-        fields.retain(|field| !self.is_intended(draft, field));
-        fields.sort_by_key(|field| field.kind == Kind::Other);
-        for field in fields.into_iter().take(MAX_TESTED) {
-            let mut other = draft.clone();
-            if !self.replace(&mut other, &field) {
-                continue;
-            }
-            let exchange = self.send(at, &Probe::valid(other, super::baseline::USUAL));
-            if let Some(address) = exchange.and_then(|exchange| exchange.addressed) {
-                let role = if address == *first { Role::Inert } else { Role::Selects };
-                self.subjects[at].roles.insert(field.place, role);
-            }
-        }
-    }
-
-    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run
-    /// encloses it.
-    pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
-        let operation = draft.layout.operation;
-        let ids = draft.ids();
-        let paths = item_paths(operation);
-        let (Some(path), Some(id), Some(input)) =
-            (paths.last(), ids.last(), draft.layout.path.last())
-        else {
-            return;
-        };
-        let is_own = |path| self.resources.state(&Address::new(path, &ids)) == Some(State::Own);
-        let is_named = self.plan.value(&path.parameter) == Some(id);
-        if !creates_at_path(operation)
-            || is_named
-            || !self.provenance.is_supplied(id)
-            || paths.iter().any(is_own)
-        {
-            return;
-        }
-        let spot = Spot { input: *input, pointer: String::new() };
-        let Some(value) = draft.at(&spot).cloned() else { return };
-        let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
-        let place = path.parameter.clone();
-        let name = path.parameter.clone();
-        self.replace(draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
-    }
-}
-
-fn creates_at_path(operation: &Operation) -> bool {
-    operation.method == Method::Put && template(operation).ends_with("{}")
 }
 
 fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 
-use super::exchange::{SERVER_ERRORS, Sent};
-use super::{Calls, Campaign, Subject, outside, security, verdict};
+use super::exchange::Sent;
+use super::{Calls, Campaign, Progress};
 use crate::http::paths::title;
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::results::Results;
@@ -17,7 +17,7 @@ use crate::http::symptom::{Kind, Symptom, gist};
 pub(super) struct Findings(Vec<Finding>);
 
 struct Finding {
-    cause: String,
+    cause: Cause,
     outcome: Outcome,
     message: String,
     /// The description of the request, if the message introduces a list.
@@ -25,9 +25,73 @@ struct Finding {
     sent: Sent,
 }
 
+/// The rule that the server has broken.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// The report lists the requests that break it.
+    List(Heading),
+    NoResponse,
+    /// With the [`cause`](crate::http::Mismatch::cause) of the mismatch.
+    Response(Kind, String),
+    NeedsCredentials,
+    NewIsUnreadable,
+    LocationIsUnreadable,
+    NewIsNotFound,
+    /// With the operation that finds the deleted resource.
+    DeletedIsFound(usize),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Heading {
+    ServerError,
+    InvalidAccepted,
+    InvalidConverted,
+    ValidRefused,
+    RefusedByHiddenRule,
+    AcceptedWithoutCredentials,
+    CredentialsRefused,
+}
+
+impl Cause {
+    fn kind(&self) -> Kind {
+        match self {
+            Self::List(Heading::ServerError) => Kind::ServerError,
+            Self::List(Heading::InvalidAccepted | Heading::InvalidConverted) => {
+                Kind::InvalidAccepted
+            }
+            Self::List(Heading::ValidRefused | Heading::RefusedByHiddenRule) => Kind::ValidRefused,
+            Self::List(Heading::AcceptedWithoutCredentials | Heading::CredentialsRefused)
+            | Self::NeedsCredentials => Kind::Credentials,
+            Self::NoResponse => Kind::NoResponse,
+            Self::Response(kind, _) => *kind,
+            Self::NewIsUnreadable
+            | Self::LocationIsUnreadable
+            | Self::NewIsNotFound
+            | Self::DeletedIsFound(_) => Kind::LifeCycle,
+        }
+    }
+}
+
+impl Heading {
+    /// The ids that users store depend on these texts.
+    fn text(self) -> &'static str {
+        match self {
+            Self::ServerError => "requests cause a server error:",
+            Self::InvalidAccepted => "invalid requests are accepted:",
+            Self::InvalidConverted => "invalid values are converted instead of refused:",
+            Self::ValidRefused => "valid requests are refused:",
+            Self::RefusedByHiddenRule => "requests are refused by a rule that the document lacks:",
+            Self::AcceptedWithoutCredentials => {
+                "requests without the declared credentials are accepted:"
+            }
+            Self::CredentialsRefused => "requests with declared credentials get status 401:",
+        }
+    }
+}
+
 impl Findings {
-    pub(super) fn has(&self, cause: &str) -> bool {
-        self.0.iter().any(|finding| finding.cause == cause)
+    pub(super) fn has(&self, cause: &Cause) -> bool {
+        self.0.iter().any(|finding| finding.cause == *cause)
     }
 
     /// The position of the next finding.
@@ -38,11 +102,12 @@ impl Findings {
     /// Removes the server errors at these positions, because another request explains them with
     /// fewer values.
     pub(super) fn retract_server_errors(&mut self, positions: Range<usize>) {
-        self.0.extract_if(positions, |finding| finding.cause == SERVER_ERRORS).for_each(drop);
+        let is_server_error = |one: &mut Finding| one.cause == Cause::List(Heading::ServerError);
+        self.0.extract_if(positions, is_server_error).for_each(drop);
     }
 
     fn add(&mut self, finding: Finding) {
-        let kind = kind(&finding.cause);
+        let kind = finding.cause.kind();
         let is_same = |other: &Finding| {
             other.cause == finding.cause
                 && other.case == finding.case
@@ -51,23 +116,6 @@ impl Findings {
         if !self.0.iter().any(is_same) {
             self.0.push(finding);
         }
-    }
-}
-
-/// The cause is a heading, or that of a [`Mismatch`](crate::http::Mismatch), or one of the life
-/// cycle.
-fn kind(cause: &str) -> Kind {
-    match cause {
-        SERVER_ERRORS => Kind::ServerError,
-        "no response" => Kind::NoResponse,
-        security::UNAUTHENTICATED | security::AUTHENTICATED | "anonymous" => Kind::Credentials,
-        verdict::ACCEPTED | verdict::CONVERTED => Kind::InvalidAccepted,
-        verdict::REFUSED | verdict::REFUSED_BY_RULE => Kind::ValidRefused,
-        _ if cause.starts_with("body ") || cause.starts_with("no body ") => Kind::Body,
-        _ if cause.starts_with("media type ") => Kind::MediaType,
-        _ if cause.starts_with("header ") => Kind::Header,
-        _ if cause.starts_with("status ") => Kind::Status,
-        _ => Kind::LifeCycle,
     }
 }
 
@@ -81,37 +129,31 @@ impl Campaign<'_> {
     pub(super) fn report(
         &mut self,
         at: usize,
-        cause: &str,
+        cause: Cause,
         (outcome, message): (Outcome, &str),
         sent: &Sent,
     ) {
         let finding = self.finding(cause, (outcome, message), sent);
-        self.subjects[at].findings.add(finding);
+        self.progress[at].findings.add(finding);
     }
 
     /// Adds a case to the list below a heading.
     pub(super) fn report_case(
         &mut self,
         at: usize,
-        (outcome, heading): (Outcome, &str),
+        (outcome, heading): (Outcome, Heading),
         case: &str,
         sent: &Sent,
     ) {
         let finding = Finding {
             case: Some(self.one_line(case)),
-            ..self.finding(heading, (outcome, heading), sent)
+            ..self.finding(Cause::List(heading), (outcome, heading.text()), sent)
         };
-        self.subjects[at].findings.add(finding);
+        self.progress[at].findings.add(finding);
     }
 
-    fn finding(&self, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
-        Finding {
-            cause: cause.to_owned(),
-            outcome,
-            message: self.one_line(message),
-            case: None,
-            sent: sent.clone(),
-        }
+    fn finding(&self, cause: Cause, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
+        Finding { cause, outcome, message: self.one_line(message), case: None, sent: sent.clone() }
     }
 
     /// A line break in a name from the document or the server must not begin a line of the report.
@@ -120,53 +162,49 @@ impl Campaign<'_> {
     }
 
     /// The results for these operations, and those for the whole run.
-    pub(super) fn results(&self, subjects: &[&Subject<'_>]) -> Results {
-        let uncalled = self
-            .subjects
-            .iter()
-            .filter(|subject| subject.sent == 0)
-            .map(|subject| title(subject.operation));
-        let mut results = Results { uncalled: uncalled.collect(), ..Results::default() };
-        for subject in subjects {
-            self.add_results(subject, &mut results);
+    pub(super) fn results(&mut self, selected: &[usize]) -> Results {
+        let uncalled = selected.iter().filter(|at| self.progress[**at].sent == 0);
+        let uncalled = uncalled.map(|at| title(self.operation(*at))).collect();
+        let mut results = Results { uncalled, ..Results::default() };
+
+        for at in selected {
+            self.add_results(*at, &mut results);
         }
-        for check in self.outside.iter().cloned() {
-            let kind = if check.message == outside::SERVER_ERROR {
-                Kind::ServerError
+        for symptom in std::mem::take(&mut self.outside) {
+            if self.is_accepted(&symptom) {
+                results.accepted.push(symptom);
             } else {
-                Kind::Outside
-            };
-            let symptom = match check.outcome {
-                Outcome::Pass => Symptom::note(check, "an undeclared request is refused"),
-                _ => Symptom::difference(kind, check, None, true),
-            };
-            let list =
-                if self.is_accepted(&symptom) { &mut results.accepted } else { &mut results.open };
-            list.push(symptom);
+                results.open.push(symptom);
+            }
         }
+
         let failure = self.without_success().or_else(|| self.refused_credentials());
         results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
         results
     }
 
-    fn add_results(&self, subject: &Subject<'_>, results: &mut Results) {
+    fn add_results(&self, at: usize, results: &mut Results) {
+        let progress = &self.progress[at];
+        let has_succeeded = progress.reach.has_succeeded;
+
         // A command line may write a file, so there is only one for each cause.
         let mut lines: HashMap<String, String> = HashMap::new();
-        for Finding { cause, outcome, message, case, sent } in &subject.findings.0 {
-            let check = check(&title(subject.operation), *outcome, message.clone());
-            let mut symptom =
-                Symptom::difference(kind(cause), check, case.clone(), subject.reach.has_succeeded);
+        for Finding { cause, outcome, message, case, sent } in &progress.findings.0 {
+            let check = check(&title(progress.operation), *outcome, message.clone());
+            let mut symptom = Symptom::difference(cause.kind(), check, case.clone(), has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;
             }
+
             let key = if case.is_some() { symptom.cause.clone() } else { message.clone() };
             let line = lines.entry(key).or_insert_with(|| self.command_line(sent));
             symptom.check.curl = Some(line.clone());
             results.open.push(symptom);
         }
-        if lines.is_empty() || !subject.reach.has_succeeded {
-            results.open.push(subject.summary());
+
+        if lines.is_empty() || !has_succeeded {
+            results.open.push(progress.summary(self.known.operations[at].skip.as_deref()));
         }
     }
 
@@ -182,13 +220,15 @@ impl Campaign<'_> {
 
     /// The failure of a run in which no request has succeeded, with its likely cause.
     fn without_success(&self) -> Option<Check> {
-        if self.subjects.iter().any(|subject| subject.reach.has_succeeded) {
+        if self.progress.iter().any(|progress| progress.reach.has_succeeded) {
             return None;
         }
+
         let mut responses = BTreeMap::new();
-        for (status, count) in self.subjects.iter().flat_map(|subject| &subject.reach.responses) {
+        for (status, count) in self.progress.iter().flat_map(|progress| &progress.reach.responses) {
             *responses.entry(*status).or_default() += count;
         }
+
         let hint =
             match responses.iter().max_by_key(|(_, count)| **count).map(|(status, _)| *status) {
                 Some(401 | 403) => {
@@ -210,7 +250,7 @@ impl Campaign<'_> {
                     "the server refuses the generated values, so pass better ones with `--value`"
                         .to_owned()
                 }
-                None if self.subjects.iter().any(|subject| subject.sent > 0) => {
+                None if self.progress.iter().any(|progress| progress.sent > 0) => {
                     "the server did not respond".to_owned()
                 }
                 None if self.plan.options.calls == Calls::Reading => {
@@ -228,8 +268,9 @@ impl Campaign<'_> {
     }
 }
 
-impl Subject<'_> {
-    fn summary(&self) -> Symptom {
+impl Progress<'_> {
+    /// The note for an operation without findings, or without a success.
+    fn summary(&self, reason_to_skip: Option<&str>) -> Symptom {
         let responses = counted(&self.reach.responses);
         let id = title(self.operation);
         let note = |outcome, message: String, cause: &str| {
@@ -243,7 +284,8 @@ impl Subject<'_> {
                 &format!("{fact}; {advice}"),
             )
         };
-        if let Some(reason) = &self.skip {
+
+        if let Some(reason) = reason_to_skip {
             skip(reason)
         } else if self.reach.has_succeeded && self.left_out > 0 {
             let message = format!(
@@ -265,7 +307,7 @@ impl Subject<'_> {
         } else if self.reach.responses.is_empty() {
             let message = "no request succeeded, because none got a response";
             note(Outcome::Warn, message.to_owned(), message)
-        } else if self.reach.responses.keys().all(|status| matches!(status, 401 | 403)) {
+        } else if self.refuses_caller() {
             let advice = "pass credentials with `--header`, or with `--value` if they are in the \
                           query or the body";
             warning("every request was refused", advice)

@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use counterpart_model::Method;
 
+use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe, Purpose};
+use super::findings::Cause;
 use super::{Campaign, Topic};
 use crate::http::draft::Draft;
 use crate::http::names::is_id;
@@ -21,7 +23,7 @@ pub(super) const READ_BY_ID: &str = "a resource is read by its id";
 impl<'c> Campaign<'c> {
     /// Reads a resource, if the document has an operation for that.
     pub(super) fn read(&mut self, address: &Address) -> Option<Exchange> {
-        self.call(self.find(Method::Get, &address.template)?, address, READ_BY_ID)
+        self.call(self.known.find(Method::Get, &address.template)?, address, READ_BY_ID)
     }
 
     fn call(&mut self, at: usize, address: &Address, description: &str) -> Option<Exchange> {
@@ -29,83 +31,80 @@ impl<'c> Campaign<'c> {
         self.send(at, &Probe::valid(draft, description))
     }
 
-    /// Reads a resource that a request has written. If the request was invalid, the resource would
-    /// spoil other responses.
+    /// Reads a resource that a request has written. If the request was invalid, the resource is
+    /// deleted instead, since it would spoil other responses.
     pub(super) fn follow_up(&mut self, at: usize, probe: &Probe<'c>, exchange: &Exchange) {
         let operation = probe.draft.layout.operation;
         if !exchange.is_success || is_reading(operation) || operation.method == Method::Delete {
             return;
         }
+
         let target =
             item_paths(operation).pop().map(|path| Address::new(&path, &probe.draft.ids()));
-        let target = target.filter(|target| {
-            !self.resources.is_creator(operation)
-                && self.resources.state(target) == Some(State::Own)
+        let updated = target.filter(|target| {
+            !self.known.resources.is_creator(operation)
+                && self.known.resources.state(target) == Some(State::Own)
         });
-        let Some(address) = exchange.created.clone().or(target) else { return };
+        let Some(address) = exchange.created.clone().or(updated) else { return };
         if probe.purpose == Purpose::Invalid {
             self.discard(&address);
             return;
         }
-        let Some(reader) = self.find(Method::Get, &address.template) else { return };
+
         // The reader needs the other half of its requests for itself.
-        if self.room(reader) * 2 < self.plan.options.requests {
+        let Some(reader) = self.known.find(Method::Get, &address.template) else { return };
+        if self.requests_left(reader) * 2 < self.plan.options.requests {
             return;
         }
-        let description =
-            format!("a resource is read after {} in which {}", title(operation), probe.description);
-        let description = if probe.description == super::baseline::USUAL {
-            "a new resource is read"
+        let description = if probe.description == USUAL {
+            "a new resource is read".to_owned()
         } else {
-            &description
+            format!("a resource is read after {} in which {}", title(operation), probe.description)
         };
-        let read = self.call(reader, &address, description);
-        if exchange.created.is_some() && exchange.response.status != 202 {
-            // `PUT /following/ann` stores no representation, and only with 201 does it claim to
-            // have added anything.
-            let is_switch = operation.method == Method::Put
-                && operation.body.is_none()
-                && exchange.response.status != 201;
-            let outcome = if is_switch { Outcome::Warn } else { Outcome::Fail };
-            self.check_is_readable(
-                at,
-                &address,
-                read,
-                (outcome, "a resource that was just created cannot be read"),
-            );
-            if let Some(located) =
-                self.resources.located(&exchange.response).filter(|located| *located != address)
-            {
-                let read = self.read(&located);
-                self.check_is_readable(
-                    at,
-                    &located,
-                    read,
-                    (outcome, "the resource in `Location` cannot be read"),
-                );
-            }
+        let read = self.call(reader, &address, &description);
+
+        // With status 202, the resource may appear at any later time.
+        if exchange.created.is_none() || exchange.response.status == 202 {
+            return;
+        }
+
+        // `PUT /following/ann` stores no representation, and only with 201 does it claim to have
+        // added anything.
+        let is_switch = operation.method == Method::Put
+            && operation.body.is_none()
+            && exchange.response.status != 201;
+        let outcome = if is_switch { Outcome::Warn } else { Outcome::Fail };
+
+        let fault = "a resource that was just created cannot be read";
+        if read.is_some_and(|read| read.is_absent()) {
+            self.confirm_absence(at, &address, Cause::NewIsUnreadable, (outcome, fault));
+        }
+
+        let fault = "the resource in `Location` cannot be read";
+        if let Some(located) = self.known.resources.located(&exchange.response)
+            && located != address
+            && self.read(&located).is_some_and(|read| read.is_absent())
+        {
+            self.confirm_absence(at, &located, Cause::LocationIsUnreadable, (outcome, fault));
         }
     }
 
-    fn check_is_readable(
+    /// Reports a new resource that still cannot be read after a pause.
+    fn confirm_absence(
         &mut self,
         at: usize,
         address: &Address,
-        read: Option<Exchange>,
+        cause: Cause,
         (outcome, fault): (Outcome, &str),
     ) {
-        let is_new = self.plan.checks(Topic::LifeCycle) && !self.subjects[at].findings.has(fault);
-        if !is_new || !read.is_some_and(|read| read.is_absent()) {
+        if !self.plan.checks(Topic::LifeCycle) || self.progress[at].findings.has(&cause) {
             return;
         }
+
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
-            self.report(
-                at,
-                fault,
-                (outcome, &format!("{fault}: the status is {}", read.response.status)),
-                &read.sent,
-            );
+            let message = format!("{fault}: the status is {}", read.response.status);
+            self.report(at, cause, (outcome, &message), &read.sent);
         }
     }
 
@@ -120,12 +119,13 @@ impl<'c> Campaign<'c> {
         };
         let address = Address::new(&path, &draft.ids());
         let has_other_ids = self
+            .known
             .leaves(draft)
             .iter()
             .any(|(spot, leaf)| is_id(leaf.name) && !draft.layout.path.contains(&spot.input));
         let is_suspect = exchange.is_absent()
             && !has_other_ids
-            && self.resources.state(&address) == Some(State::Own);
+            && self.known.resources.state(&address) == Some(State::Own);
         if is_suspect
             && self.plan.checks(Topic::LifeCycle)
             && self.read(&address).is_some_and(|read| read.is_success)
@@ -134,26 +134,28 @@ impl<'c> Campaign<'c> {
                 "a resource that was just created is not found: the status is {}",
                 exchange.response.status
             );
-            self.report(at, "own not found", (Outcome::Fail, &message), &exchange.sent);
+            self.report(at, Cause::NewIsNotFound, (Outcome::Fail, &message), &exchange.sent);
         }
     }
 
     /// Takes new resources through their operations in several orders, deletes them, and calls the
     /// operations again.
     pub(super) fn check_life_cycles(&mut self) {
-        for path in self.resources.paths.clone() {
-            if self.has_ended() || !self.creators.contains_key(&path.template) {
+        for path in self.known.resources.paths.clone() {
+            if self.has_ended() || !self.known.creators.contains_key(&path.template) {
                 continue;
             }
-            let remover = self.find(Method::Delete, &path.template);
+
+            let remover = self.known.find(Method::Delete, &path.template);
             let is_on_path = |at: &usize| {
-                let subject = &self.subjects[*at];
-                let last = item_paths(subject.operation).pop();
+                let progress = &self.progress[*at];
+                let last = item_paths(progress.operation).pop();
                 Some(*at) != remover
-                    && subject.baseline.is_some()
+                    && progress.baseline.is_some()
                     && last.is_some_and(|last| last.template == path.template)
             };
-            let forward: Vec<usize> = (0..self.subjects.len()).filter(is_on_path).collect();
+
+            let forward: Vec<usize> = (0..self.progress.len()).filter(is_on_path).collect();
             let backward: Vec<usize> = forward.iter().rev().copied().collect();
             for steps in [&[], forward.as_slice(), &backward] {
                 let Some(address) = self.create(&path) else { break };
@@ -164,7 +166,7 @@ impl<'c> Campaign<'c> {
                     self.call(*at, &address, "the resource was used by other operations before");
                 }
                 if let Some(remover) =
-                    remover.filter(|_| self.resources.state(&address) == Some(State::Own))
+                    remover.filter(|_| self.known.resources.state(&address) == Some(State::Own))
                 {
                     self.check_removal(remover, &path, &address, &forward);
                     self.refer_to(&path, &address);
@@ -177,29 +179,35 @@ impl<'c> Campaign<'c> {
     /// come first.
     fn refer_to(&mut self, path: &ItemPath, address: &Address) {
         let mut order: Vec<usize> =
-            (0..self.subjects.len()).filter(|at| self.subjects[*at].is_established()).collect();
-        order.retain(|at| self.subjects[*at].operation.method != Method::Delete);
-        order.sort_by_key(|at| is_reading(self.subjects[*at].operation));
+            (0..self.progress.len()).filter(|at| self.progress[*at].is_established()).collect();
+        order.retain(|at| self.operation(*at).method != Method::Delete);
+        order.sort_by_key(|at| is_reading(self.operation(*at)));
+
         for at in order {
             let Some(base) =
-                self.subjects[at].baseline.as_ref().map(|baseline| baseline.draft.clone())
+                self.progress[at].baseline.as_ref().map(|baseline| baseline.draft.clone())
             else {
                 continue;
             };
-            let reference = self.leaves(&base).into_iter().find_map(|(spot, leaf)| {
-                let refers = self.resources.referred_by(leaf.name).any(|other| other == path);
+            let reference = self.known.leaves(&base).into_iter().find_map(|(spot, leaf)| {
+                let refers = self.known.resources.referred_by(leaf.name).any(|other| other == path);
                 let id = typed(
-                    self.sampler.validator(),
+                    &self.known.validator,
                     leaf.ty,
-                    self.resources.id_for(leaf.name, address)?,
+                    self.known.resources.id_for(leaf.name, address)?,
                 )?;
                 (refers && !base.layout.path.contains(&spot.input)).then_some((spot, id))
             });
+
             let Some((spot, id)) = reference else { continue };
             let mut draft = base.clone();
-            draft.at_mut(&spot).into_iter().for_each(|old| old.clone_from(&id));
-            let state =
-                if self.resources.state(address) == Some(State::Gone) { "deleted" } else { "new" };
+            draft.insert(&spot, id);
+            let state = if self.known.resources.state(address) == Some(State::Gone) {
+                "deleted"
+            } else {
+                "new"
+            };
+
             self.send_renewed(
                 at,
                 Probe::valid(draft, &format!("the request refers to a {state} resource")),
@@ -208,6 +216,7 @@ impl<'c> Campaign<'c> {
         }
     }
 
+    /// Deletes a resource, and checks that the operations in `users` no longer find it.
     fn check_removal(
         &mut self,
         remover: usize,
@@ -221,49 +230,55 @@ impl<'c> Campaign<'c> {
         if !removal.is_some_and(|removal| matches!(removal.response.status, 200 | 204)) {
             return;
         }
-        let reader = self.find(Method::Get, &path.template);
+
+        let reader = self.known.find(Method::Get, &path.template);
         // `PUT` and `POST` may create the resource again, so they come last, and their success is
         // no fault.
-        let (mut ordered, creating): (Vec<usize>, Vec<usize>) = users.iter().partition(|at| {
-            matches!(self.subjects[**at].operation.method, Method::Get | Method::Patch)
-        });
+        let (mut ordered, creating): (Vec<usize>, Vec<usize>) = users
+            .iter()
+            .partition(|at| matches!(self.operation(**at).method, Method::Get | Method::Patch));
         ordered.sort_by_key(|at| Some(*at) != reader);
+
         for at in ordered {
-            let cause = format!("deleted {at}");
-            let knows_absence = self.subjects[at].knows_absence;
+            let cause = Cause::DeletedIsFound(at);
+            let has_reported_absence = self.progress[at].has_reported_absence;
             let is_found = |exchange: &Exchange| exchange.response.status < 300;
             let is_suspect = self
                 .call(at, address, "the resource was deleted")
                 .is_some_and(|exchange| is_found(&exchange));
             if !is_suspect
                 || !self.plan.checks(Topic::LifeCycle)
-                || (Some(at) != reader && !knows_absence)
+                || (Some(at) != reader && !has_reported_absence)
             {
                 continue;
             }
-            if !self.subjects[remover].findings.has(&cause) {
+
+            if !self.progress[remover].findings.has(&cause) {
                 std::thread::sleep(SETTLING);
             }
+
             let Some(exchange) =
                 self.call(at, address, "the resource was deleted").filter(is_found)
             else {
                 continue;
             };
             let (outcome, remark) = match &before {
-                _ if !knows_absence => (Outcome::Warn, ", as it does for any id"),
+                _ if !has_reported_absence => (Outcome::Warn, ", as it does for any id"),
                 Some(before) if Some(at) == reader && *before != exchange.response.body => {
                     (Outcome::Warn, ", with another body")
                 }
                 _ => (Outcome::Fail, ""),
             };
+
             let message = format!(
                 "{} still succeeds for a deleted resource{remark}",
-                title(self.subjects[at].operation)
+                title(self.operation(at))
             );
-            self.report(remover, &cause, (outcome, &message), &exchange.sent);
+            self.report(remover, cause, (outcome, &message), &exchange.sent);
             // The other operations would only repeat this finding.
             break;
         }
+
         for at in creating {
             self.call(at, address, "the resource was deleted");
         }

@@ -1,29 +1,84 @@
 //! Calls the operations of a contract, and reports where the server differs from it.
 //!
-//! A run first searches for one request that succeeds for each operation, its baseline. All other
-//! requests differ from the baseline in one respect, so that a different response has only one
-//! explanation.
+//! A run first searches for one request that succeeds for each operation, its *baseline*. Every
+//! other request, a *trial*, differs from the baseline in one respect, so that a different response
+//! has only one explanation.
+//!
+//! # An example
+//!
+//! A server has the notes 1 to 3, and `POST /folders` takes `{"name": …, "notes": […]}`.
+//!
+//! | request | reason | file |
+//! |---|---|---|
+//! | `GET /notes` | Lists come first. The notes 1 to 3 must not change. | `baseline` |
+//! | `POST /notes` | Status 201 shows that note 4 belongs to the run. | `ownership` |
+//! | `GET /notes/4` | The path takes the id, and the new note can be read. | `addressing` |
+//! | `POST /folders {"name": "text04711815", "notes": [4]}` | The baseline. | `baseline` |
+//! | `POST /folders {"name": 7, "notes": [4]}` | A trial, which must be refused. | `verdict` |
+//! | `POST /folders {"name": "text04711815", "notes": [1]}` | Not sent. | `guard` |
+//! | `DELETE /folders/9`, `DELETE /notes/4` | The test data is removed. | `clean_up` |
+//! | `GET /notes` | The notes 1 to 3 are as they were. | `existing_data` |
+//!
+//! # The files
+//!
+//! [`Campaign`] has the client and the results. It is the only type that sends requests, and its
+//! files choose them, in this order:
+//!
+//! - `outside` finds the base path, and tries undeclared paths and methods.
+//! - `baseline` searches for the first success, and creates the resources that it needs.
+//!   `renewal` gives it new names or resources if it cannot succeed twice.
+//! - `security` repeats the baseline with missing and wrong credentials.
+//! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
+//!   `combination` combines those that were accepted.
+//! - `life_cycle` takes new resources through their operations up to their removal.
+//! - `clean_up` removes the rest, and `existing_data` looks for damage.
+//! - `findings` turns the differences into the report.
+//!
+//! Each request to an operation, a [`Probe`](exchange::Probe), then takes the same way:
+//!
+//! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names.
+//! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
+//! 3. `exchange` sends the request, and compares the response with the document.
+//! 4. `ownership`, `addressing`, `renaming` and `roles` learn from a success: whether it has
+//!    created a resource, at which path that is, and by which fields the server selects one.
+//!
+//! What they learn is in [`Knowledge`], which has no client. Its files only answer questions:
+//!
+//! - `guard` decides whether a request may be sent. Step 1 only helps a request to pass.
+//! - `fields` finds the values that name the resource which a request writes.
+//! - `references` finds those that refer to other resources, and `referents` says whose these are.
+//! - `path_keys` knows whether an operation takes the id or the name in its path.
+//!
+//! A parameter named `at` is the index of an operation in the contract.
 
 mod addressing;
 mod baseline;
 mod clean_up;
 mod combination;
 mod exchange;
+mod existing_data;
 mod fields;
 mod findings;
 mod guard;
+mod knowledge;
 mod life_cycle;
+mod lookup;
 mod options;
 mod outside;
+mod own_references;
 mod ownership;
+mod path_keys;
+mod references;
+mod referents;
 mod renaming;
+mod renewal;
+mod roles;
 mod security;
 mod trials;
 mod unique;
-mod vacancy;
 mod verdict;
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::rc::Rc;
 use std::time::Instant;
 
@@ -34,22 +89,22 @@ use super::coverage::{Coverage, Reach};
 use super::document::Document;
 use super::draft::Layout;
 use super::names::is_id;
-use super::paths::{is_reading, item_paths, template, title};
-use super::provenance::Provenance;
-use super::report::{Check, Outcome, Report};
-use super::resources::{Address, Resources};
+use super::paths::{is_reading, item_paths, title};
+use super::report::{Outcome, Report};
+use super::resources::Address;
+use super::symptom::Symptom;
 use super::values::{Builder, Recipe};
 use crate::{Sampler, Side, Validator};
-use addressing::Spelling;
 use baseline::Baseline;
-use fields::{Role, Target};
+use existing_data::ExistingData;
 use findings::{Findings, check};
+use knowledge::Knowledge;
 pub use options::{Calls, Options, Plan, Topic};
-use ownership::Evidence;
+use ownership::Creations;
 
 /// Maximum number of times that operations without a baseline are tried again with newly learned
 /// ids.
-const ROUNDS: usize = 4;
+const ROUNDS: usize = 8;
 
 /// Calls the operations of a document with valid and invalid requests, and adds a check for each
 /// difference between the server and the document. A run in which no request succeeds has a failed
@@ -76,25 +131,36 @@ impl Plan {
         let mut campaign = Campaign::new(self, client, &document.contract);
         campaign.find_base_path()?;
         campaign.undeclared_path()?;
+
+        // Each operation gets its first success before the time runs out in the details of others.
         let (removals, others): (Vec<usize>, Vec<usize>) = campaign
             .schedule()
             .into_iter()
-            .partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
-        // Each operation gets its first success before the time runs out in the details of others.
+            .partition(|at| campaign.operation(*at).method == Method::Delete);
         let early = removals.iter().filter(|at| campaign.only_removes_own(**at));
         let first: Vec<usize> = others.iter().chain(early).copied().collect();
         campaign.establish_all(&first, report);
         campaign.check_operations(&others, report);
         campaign.undeclared_methods();
+
         // Resources that the user has named are needed until here.
         campaign.establish_all(&removals, report);
         campaign.check_operations(&removals, report);
         report.progress("checking the life cycle of resources …");
         campaign.check_life_cycles();
+
         let has_finished = !campaign.is_out_of_time();
         report.set_leftovers(campaign.clean_up());
         let is_late = !has_finished || campaign.started.elapsed() > self.options.time;
+        report.progress("reading the existing data again …");
+        let changes = campaign.find_changes();
+
         campaign.conclude(report);
+        // Other people may use the server too, so a change is no failure.
+        for message in changes.warnings() {
+            report.add(check("run", Outcome::Warn, message));
+        }
+        report.set_changes(changes);
         if is_late {
             let message = "the time limit was reached, so some requests were not sent, and test \
                            data may be left";
@@ -104,11 +170,8 @@ impl Plan {
             report.add(check("document", Outcome::Warn, warning.trim_end().to_owned()));
         }
         for reason in &document.skipped {
-            report.add(check(
-                "document",
-                Outcome::Skip,
-                format!("an operation is not checked: {reason}"),
-            ));
+            let message = format!("an operation is not checked: {reason}");
+            report.add(check("document", Outcome::Skip, message));
         }
         Ok(())
     }
@@ -120,34 +183,27 @@ struct Campaign<'c> {
     /// With the base path, and with all secrets.
     client: Client,
     contract: &'c Contract,
+    known: Knowledge<'c>,
+    existing: ExistingData,
     sampler: Sampler<'c>,
     /// Makes values unique. It has its own random numbers, so that the server's data does not
     /// affect the other values.
-    mint: Sampler<'c>,
+    unique_sampler: Sampler<'c>,
     responses: Validator<'c>,
-    resources: Resources,
-    provenance: Provenance,
-    /// The addresses of made-up names at which no resource was found.
-    vacant: HashSet<Address>,
-    /// One for each operation of the contract. Methods take an index into both, named `at`.
-    subjects: Vec<Subject<'c>>,
-    /// The operation that has created resources, by the template of their path.
-    creators: HashMap<String, usize>,
+    /// One for each operation of the contract.
+    progress: Vec<Progress<'c>>,
     /// The number of creations in progress. Resources may refer to each other in a cycle.
     nesting: usize,
     /// Findings for undeclared paths and methods.
-    outside: Vec<Check>,
+    outside: Vec<Symptom>,
     is_unreachable: bool,
     started: Instant,
 }
 
-/// An operation, and the results for it.
-struct Subject<'c> {
+/// The requests that an operation has got so far, and their results.
+struct Progress<'c> {
     operation: &'c Operation,
-    template: String,
     layouts: Vec<Rc<Layout<'c>>>,
-    /// The reason for which the operation is not called.
-    skip: Option<String>,
     baseline: Option<Baseline<'c>>,
     /// The number of attempts to build a baseline.
     attempts: usize,
@@ -155,79 +211,43 @@ struct Subject<'c> {
     unanswered: usize,
     /// Whether a request was not sent, because it could have changed the data of others.
     is_withheld: bool,
+    /// Whether the last search for a baseline needed a resource that the run has yet to create.
+    lacks_own_reference: bool,
     /// The number of requests that exceeded the limit.
     left_out: usize,
     /// Whether a valid request got the status 404 or 410.
-    knows_absence: bool,
+    has_reported_absence: bool,
     /// The number of resources in its responses that were searched in vain.
     misses: usize,
-    spelling: Option<Spelling>,
-    /// True if the operation has not found a resource by its name, or the `GET` finds it by its
-    /// name and by its id.
-    takes_ids: bool,
     /// The last `POST` that has succeeded.
     last_posted: Option<Request>,
     /// The resource that was created for this operation to change.
     reserved: Option<Address>,
-    target: Target,
-    /// By the place of a field.
-    roles: HashMap<String, Role>,
     /// The places of the fields in which the server has refused unique values.
     verbatim: HashSet<String>,
-    evidence: Evidence,
+    creations: Creations,
     findings: Findings,
     reach: Reach,
 }
 
-impl<'c> Subject<'c> {
-    fn new(
-        plan: &Plan,
-        contract: &Contract,
-        resources: &Resources,
-        operation: &'c Operation,
-    ) -> Self {
-        let layouts = Layout::all(operation);
-        let unwritable = operation
-            .body
-            .as_ref()
-            .and_then(|body| body.media.first())
-            .filter(|_| layouts.is_empty());
-        let skip = if !plan.selection.contains(operation) {
-            Some("not selected".to_owned())
-        } else if !operation.is_served() {
-            Some(
-                "not called, because no request distinguishes it from another operation".to_owned(),
-            )
-        } else if operation.policy.pass_through.is_some() {
-            Some("not called, because a pass-through operation may return any response".to_owned())
-        } else if plan.options.calls == Calls::Reading && !is_reading(operation) {
-            Some("not called, because it may change data".to_owned())
-        } else {
-            unwritable.map(|media| {
-                format!("requests with a body of `{}` cannot be generated", media.media_type)
-            })
-        };
+impl<'c> Progress<'c> {
+    fn new(contract: &Contract, operation: &'c Operation) -> Self {
         Self {
             operation,
-            template: template(operation),
-            layouts,
-            skip,
+            layouts: Layout::all(operation),
             baseline: None,
             attempts: 0,
             sent: 0,
             unanswered: 0,
             is_withheld: false,
+            lacks_own_reference: false,
             left_out: 0,
-            knows_absence: false,
+            has_reported_absence: false,
             misses: 0,
-            spelling: None,
-            takes_ids: false,
             last_posted: None,
             reserved: None,
-            target: Target::new(resources, operation),
-            roles: HashMap::new(),
             verbatim: HashSet::new(),
-            evidence: Evidence::default(),
+            creations: Creations::default(),
             findings: Findings::default(),
             reach: Reach::new(contract, operation),
         }
@@ -237,28 +257,27 @@ impl<'c> Subject<'c> {
     fn is_established(&self) -> bool {
         self.baseline.as_ref().is_some_and(|baseline| baseline.has_succeeded)
     }
+
+    /// Whether there are responses, and all of them refuse the credentials.
+    fn refuses_caller(&self) -> bool {
+        let statuses = &self.reach.responses;
+        !statuses.is_empty() && statuses.keys().all(|status| matches!(status, 401 | 403))
+    }
 }
 
 impl<'c> Campaign<'c> {
     fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
-        let resources = Resources::new(contract);
-        let subjects = contract
-            .operations
-            .iter()
-            .map(|operation| Subject::new(plan, contract, &resources, operation))
-            .collect();
+        let progress = contract.operations.iter().map(|one| Progress::new(contract, one)).collect();
         Self {
             plan,
             client: security::hiding_keys(client, contract, &plan.options.values),
             contract,
+            known: Knowledge::new(plan, contract),
+            existing: ExistingData::default(),
             sampler: Sampler::new(&contract.types, plan.options.seed),
-            mint: Sampler::new(&contract.types, !plan.options.seed),
+            unique_sampler: Sampler::new(&contract.types, !plan.options.seed),
             responses: Validator::new(&contract.types, Side::Response),
-            resources,
-            provenance: Provenance::new(contract, &plan.hints),
-            vacant: HashSet::new(),
-            subjects,
-            creators: HashMap::new(),
+            progress,
             nesting: 0,
             outside: Vec::new(),
             is_unreachable: false,
@@ -266,16 +285,21 @@ impl<'c> Campaign<'c> {
         }
     }
 
+    fn operation(&self, at: usize) -> &'c Operation {
+        self.progress[at].operation
+    }
+
     /// The operations to call. Lists come first, since they show the existing resources; parents
     /// precede children.
     fn schedule(&self) -> Vec<usize> {
-        let mut order: Vec<usize> =
-            (0..self.subjects.len()).filter(|at| self.subjects[*at].skip.is_none()).collect();
+        let mut order: Vec<usize> = (0..self.progress.len())
+            .filter(|at| self.known.operations[*at].skip.is_none())
+            .collect();
         order.sort_by_cached_key(|at| {
-            let operation = self.subjects[*at].operation;
+            let operation = self.operation(*at);
             let stage = match operation.method {
-                Method::Get if self.resources.collected_by(operation).is_some() => 0,
-                _ if self.resources.is_creator(operation) => 1,
+                Method::Get if self.known.resources.collected_by(operation).is_some() => 0,
+                _ if self.known.resources.is_creator(operation) => 1,
                 Method::Put => 2,
                 _ => 3,
             };
@@ -287,7 +311,7 @@ impl<'c> Campaign<'c> {
 
     /// Returns false if the user has named something that a `DELETE` may remove.
     fn only_removes_own(&self, at: usize) -> bool {
-        let operation = self.subjects[at].operation;
+        let operation = self.operation(at);
         let takes_named =
             operation.parameters.iter().any(|one| self.plan.value(&one.name.wire).is_some());
         let may_have_named_ids = operation.body.is_some()
@@ -295,25 +319,62 @@ impl<'c> Campaign<'c> {
         !takes_named && !may_have_named_ids && !self.plan.may_overwrite(operation)
     }
 
+    /// Searches for the baselines of some operations.
     fn establish_all(&mut self, operations: &[usize], report: &mut Report) {
-        // An operation that needs the id from a later one succeeds in the next round.
+        self.establish_in_rounds(operations, report);
+        while self.give_up_failed_creators() {
+            self.establish_in_rounds(operations, report);
+        }
+    }
+
+    /// An operation that needs the id from a later one succeeds in the next round.
+    fn establish_in_rounds(&mut self, operations: &[usize], report: &mut Report) {
         let established =
-            |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
+            |campaign: &Self| campaign.progress.iter().filter(|one| one.is_established()).count();
         for _ in 0..ROUNDS {
-            let known = self.resources.knowledge();
+            let known = self.known.resources.knowledge();
             let succeeded = established(self);
+
             for at in operations {
-                if !self.subjects[*at].is_established() && !self.has_ended() {
-                    report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));
+                if !self.progress[*at].is_established() && !self.has_ended() {
+                    report.progress(&format!("calling {} …", title(self.operation(*at))));
                     self.establish(*at);
                 }
             }
+
             // Resources that are created for failing operations add knowledge too, and help no
             // other.
-            if self.resources.knowledge() == known || established(self) == succeeded {
+            if self.known.resources.knowledge() == known || established(self) == succeeded {
                 break;
             }
         }
+    }
+
+    /// Stops waiting for resources that will not come, such as products for a caller who may only
+    /// order them. Returns true if that may help an operation, which can then use existing ones.
+    fn give_up_failed_creators(&mut self) -> bool {
+        // A reference does not help an operation that the caller may not use.
+        let is_waiting = |one: &Progress<'_>| {
+            one.lacks_own_reference && !one.is_established() && !one.refuses_caller()
+        };
+        if !self.progress.iter().any(is_waiting) {
+            return false;
+        }
+
+        let mut has_given_up = false;
+        for (facts, progress) in self.known.operations.iter_mut().zip(&self.progress) {
+            // A `PUT` that has succeeded without creating anything only updates.
+            let has_failed = match facts.operation.method {
+                Method::Post => !progress.is_established(),
+                Method::Put => true,
+                _ => false,
+            };
+            if has_failed && !is_waiting(progress) && !facts.has_failed_to_create {
+                facts.has_failed_to_create = true;
+                has_given_up = true;
+            }
+        }
+        has_given_up
     }
 
     fn check_operations(&mut self, operations: &[usize], report: &mut Report) {
@@ -322,46 +383,43 @@ impl<'c> Campaign<'c> {
                 self.check_security(*at);
             }
         }
+
         // Reading comes last, so that lists contain the resources with unusual values.
         let (reading, writing): (Vec<usize>, Vec<usize>) =
-            operations.iter().partition(|at| is_reading(self.subjects[**at].operation));
+            operations.iter().partition(|at| is_reading(self.operation(**at)));
         for at in writing.into_iter().chain(reading) {
-            report.progress(&format!("checking {} …", title(self.subjects[at].operation)));
+            report.progress(&format!("checking {} …", title(self.operation(at))));
             self.vary(at);
         }
     }
 
-    fn conclude(&self, report: &mut Report) {
-        let mut subjects: Vec<&Subject<'c>> = self.subjects.iter().collect();
-        subjects
-            .retain(|one| one.operation.is_served() && self.plan.selection.contains(one.operation));
-        subjects.sort_by_key(|subject| report_order(subject.operation));
-        report.set_coverage(Coverage {
-            operations: subjects.iter().map(|subject| subject.reach.clone()).collect(),
+    fn conclude(&mut self, report: &mut Report) {
+        let mut selected: Vec<usize> = (0..self.progress.len()).collect();
+        selected.retain(|at| {
+            let operation = self.operation(*at);
+            operation.is_served() && self.plan.selection.contains(operation)
         });
-        report.add_results(self.results(&subjects));
+        selected.sort_by_key(|at| report_order(self.operation(*at)));
+
+        let operations = selected.iter().map(|at| self.progress[*at].reach.clone()).collect();
+        report.set_coverage(Coverage { operations });
+        report.add_results(self.results(&selected));
     }
 
-    /// The last fifth of the time is reserved for removing the test data.
+    /// The last fifth of the time is reserved for removing the test data, and for reading the
+    /// existing data again.
     fn is_out_of_time(&self) -> bool {
         let Options { calls, time, .. } = self.plan.options;
         self.started.elapsed() > if calls == Calls::All { time / 5 * 4 } else { time }
     }
 
-    /// The operation that is called with this method and path template.
-    fn find(&self, method: Method, wanted: &str) -> Option<usize> {
-        self.subjects.iter().position(|Subject { operation, template, skip, .. }| {
-            skip.is_none() && operation.method == method && template == wanted
-        })
-    }
-
     fn builder(&mut self, at: usize, recipe: Recipe) -> Builder<'_, 'c> {
         Builder {
             sampler: &mut self.sampler,
-            resources: &self.resources,
+            resources: &self.known.resources,
             hints: &self.plan.hints,
             named: &self.plan.options.values,
-            operation: self.subjects[at].operation,
+            operation: self.progress[at].operation,
             recipe,
             opaque: 0,
             steps: 0,

@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use counterpart_model::Operation;
 
+use crate::http::draft::Layout;
 use crate::http::hints::Hints;
 use crate::http::overlay::Overlay;
-use crate::http::paths::title;
+use crate::http::paths::{is_reading, title};
 use crate::http::selection::Selection;
 
 /// The operations that are called.
@@ -146,6 +147,25 @@ impl Plan {
     pub fn skip(mut self, topic: Topic) -> Self {
         self.skipped.push(topic);
         self
+    }
+
+    /// The reason for which an operation is not called, if there is one.
+    pub(super) fn reason_to_skip(&self, operation: &Operation) -> Option<String> {
+        let reason = if !self.selection.contains(operation) {
+            "not selected"
+        } else if !operation.is_served() {
+            "not called, because no request distinguishes it from another operation"
+        } else if operation.policy.pass_through.is_some() {
+            "not called, because a pass-through operation may return any response"
+        } else if self.options.calls == Calls::Reading && !is_reading(operation) {
+            "not called, because it may change data"
+        } else if Layout::all(operation).is_empty() {
+            let media_type = &operation.body.as_ref()?.media.first()?.media_type;
+            return Some(format!("requests with a body of `{media_type}` cannot be generated"));
+        } else {
+            return None;
+        };
+        Some(reason.to_owned())
     }
 
     pub(super) fn may_overwrite(&self, operation: &Operation) -> bool {

@@ -14,13 +14,19 @@ use crate::http::paths::{item_paths, last_segment, match_path, template};
 use crate::http::report::{Check, Outcome};
 use crate::http::resources::{Address, State};
 use crate::http::response::compare;
+use crate::http::symptom::{Kind, Symptom};
 use crate::http::values::Recipe;
 use crate::http::wire;
 
 /// The number of paths that are requested below each possible base path.
 const SAMPLES: usize = 4;
 
-pub(super) const SERVER_ERROR: &str = "the request causes a server error (status 500)";
+/// The result of a request that belongs to no operation.
+struct Judgement {
+    outcome: Outcome,
+    kind: Kind,
+    message: String,
+}
 
 impl Campaign<'_> {
     /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
@@ -32,32 +38,34 @@ impl Campaign<'_> {
         if prefixes.is_empty() || self.client.base().matches('/').count() > 2 {
             return Ok(());
         }
-        let mut order: Vec<usize> = (0..self.subjects.len()).collect();
+
+        let mut order: Vec<usize> = (0..self.progress.len()).collect();
         order.sort_by_key(|at| {
-            (
-                self.subjects[*at].operation.method != Method::Get,
-                item_paths(self.subjects[*at].operation).len(),
-            )
+            (self.operation(*at).method != Method::Get, item_paths(self.operation(*at)).len())
         });
         let mut samples = Vec::new();
         order.retain(|at| {
-            let operation = self.subjects[*at].operation;
+            let operation = self.operation(*at);
             self.plan.selection.contains(operation) && !is_removal(last_segment(operation))
         });
+
         for at in order.into_iter().take(SAMPLES) {
-            let layout = self.subjects[at].layouts.first().map(Rc::clone);
+            let layout = self.progress[at].layouts.first().map(Rc::clone);
             let path = layout
                 .and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
             samples.extend(path.map(|path| (at, Request::new("GET", path))));
         }
+
         samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
         let given = self.client.clone();
         let mut best = self.count_found(&given, &samples)?;
+
         for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
             let count = self.count_found(&client, &samples)?;
             // If no path is found anywhere, the first entry of `servers` is used.
             if count > best || (count == 0 && best == 0 && self.client.base() == given.base()) {
-                (best, self.client) = (count, client);
+                best = count;
+                self.client = client;
             }
         }
         Ok(())
@@ -78,7 +86,7 @@ impl Campaign<'_> {
                 Err(error) => return Err(error),
             };
             let is_declared =
-                compare(self.contract, &self.responses, self.subjects[*at].operation, &response)
+                compare(self.contract, &self.responses, self.operation(*at), &response)
                     .mismatches
                     .is_empty();
             count += match response.status {
@@ -99,17 +107,15 @@ impl Campaign<'_> {
         if self.unselected(&request).next().is_some() {
             return Ok(());
         }
+
         let response = match self.client.send(&request) {
             Err(error @ SendError::Unreachable(_)) => return Err(error),
             response => response,
         };
         if !self.is_passed_through(&request) && !self.is_declared(&request) {
-            let (outcome, message) = self.judge_outside(Outside::NoPath, &response);
-            let check = self.outside_check("undeclared path", (outcome, message), &request);
-            self.outside.push(Check {
-                rule: "A path that the document does not declare is not found.".to_owned(),
-                ..check
-            });
+            let judgement = self.judge_outside(Outside::NoPath, &response);
+            let rule = "A path that the document does not declare is not found.";
+            self.report_outside(("undeclared path", rule), judgement, &request);
         }
         Ok(())
     }
@@ -118,22 +124,22 @@ impl Campaign<'_> {
     /// properly.
     pub(super) fn undeclared_methods(&mut self) {
         let mut seen = HashSet::new();
-        for at in 0..self.subjects.len() {
-            let subject = &self.subjects[at];
+        for at in 0..self.progress.len() {
+            let progress = &self.progress[at];
             let text = &self.contract.operations[at].path.text;
             let Some(baseline) =
-                subject.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
+                progress.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
             else {
                 continue;
             };
             let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else {
                 continue;
             };
-            let address = item_paths(subject.operation)
+            let address = item_paths(progress.operation)
                 .pop()
                 .map(|path| Address::new(&path, &baseline.draft.ids()));
-            let is_own =
-                address.is_some_and(|address| self.resources.state(&address) == Some(State::Own));
+            let is_own = address
+                .is_some_and(|address| self.known.resources.state(&address) == Some(State::Own));
             let changing: &[&str] = if is_own && self.plan.options.calls == Calls::All {
                 &["POST", "PUT", "PATCH", "DELETE"]
             } else {
@@ -147,16 +153,11 @@ impl Campaign<'_> {
                 {
                     continue;
                 }
-                let (outcome, message) =
-                    self.judge_outside(Outside::NoMethod, &self.client.send(&request));
-                if outcome != Outcome::Pass {
-                    let check = self.outside_check(
-                        &format!("{method} {text}"),
-                        (outcome, message),
-                        &request,
-                    );
-                    let rule = "A method that the document does not declare is refused.".to_owned();
-                    self.outside.push(Check { rule, ..check });
+
+                let judgement = self.judge_outside(Outside::NoMethod, &self.client.send(&request));
+                if judgement.outcome != Outcome::Pass {
+                    let rule = "A method that the document does not declare is refused.";
+                    self.report_outside((&format!("{method} {text}"), rule), judgement, &request);
                     break;
                 }
             }
@@ -167,7 +168,7 @@ impl Campaign<'_> {
     /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
     /// case, the path without the parameter has priority.
     pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
-        let intended = self.subjects[at].operation;
+        let intended = self.operation(at);
         self.unselected(request).any(|other| {
             other.method != intended.method
                 || match_path(&template(other), &template(intended)).is_none()
@@ -211,48 +212,56 @@ impl Campaign<'_> {
         })
     }
 
-    fn judge_outside(
-        &self,
-        kind: Outside,
-        response: &Result<Response, SendError>,
-    ) -> (Outcome, String) {
+    fn judge_outside(&self, kind: Outside, response: &Result<Response, SendError>) -> Judgement {
+        let judgement = |outcome, message| Judgement { outcome, kind: Kind::Outside, message };
         let response = match response {
             Ok(response) => response,
-            Err(error) => return (Outcome::Fail, error.to_string()),
+            Err(error) => return judgement(Outcome::Fail, error.to_string()),
         };
-        let answer = self.contract.outside.iter().find(|answer| answer.outside == kind);
-        let answer = answer.and_then(|answer| self.contract.answers.get(answer.answer.0 as usize));
-        match (response.status, answer) {
-            (status, Some(answer)) if status != answer.status => (
+
+        let declared = self.contract.outside.iter().find(|answer| answer.outside == kind);
+        let declared = declared.and_then(|one| self.contract.answers.get(one.answer.0 as usize));
+        match (response.status, declared) {
+            (status, Some(declared)) if status != declared.status => judgement(
                 Outcome::Fail,
-                format!("the status is {status}; the document declares {}", answer.status),
+                format!("the status is {status}; the document declares {}", declared.status),
             ),
-            (500, None) => (Outcome::Fail, SERVER_ERROR.to_owned()),
-            (status @ (0..=399 | 502..), None) => (
+            (500, None) => Judgement {
+                outcome: Outcome::Fail,
+                kind: Kind::ServerError,
+                message: "the request causes a server error (status 500)".to_owned(),
+            },
+            (status @ (0..=399 | 502..), None) => judgement(
                 Outcome::Warn,
                 format!(
                     "the status is {status}, although the document does not declare this request"
                 ),
             ),
-            (405, _) if response.header("allow").is_none() => (
+            (405, _) if response.header("allow").is_none() => judgement(
                 Outcome::Warn,
                 "the response with status 405 lacks the header field `Allow`, which HTTP requires"
                     .to_owned(),
             ),
-            _ => (Outcome::Pass, String::new()),
+            _ => judgement(Outcome::Pass, String::new()),
         }
     }
 
-    fn outside_check(
-        &self,
-        id: &str,
-        (outcome, message): (Outcome, String),
+    fn report_outside(
+        &mut self,
+        (id, rule): (&str, &str),
+        judgement: Judgement,
         request: &Request,
-    ) -> Check {
-        Check {
-            curl: (outcome != Outcome::Pass).then(|| self.client.curl(request)),
-            ..check(id, outcome, message)
-        }
+    ) {
+        let Judgement { outcome, kind, message } = judgement;
+        let check = Check { rule: rule.to_owned(), ..check(id, outcome, message) };
+
+        let symptom = if outcome == Outcome::Pass {
+            Symptom::note(check, "an undeclared request is refused")
+        } else {
+            let check = Check { curl: Some(self.client.curl(request)), ..check };
+            Symptom::difference(kind, check, None, true)
+        };
+        self.outside.push(symptom);
     }
 }
 

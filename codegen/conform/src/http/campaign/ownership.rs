@@ -8,7 +8,7 @@ use counterpart_model::{Method, Operation};
 use serde_json::Value;
 
 use super::Campaign;
-use super::addressing::Sought;
+use super::addressing::Unlocated;
 use super::fields::{Kind, Role};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
@@ -20,31 +20,31 @@ use crate::http::wire::scalar;
 
 /// What is known about the resources in the responses of a `POST`.
 #[derive(Debug, Default)]
-pub(super) struct Evidence {
+pub(super) struct Creations {
     /// Whether the operation has shown that it adds resources.
     is_proven: bool,
-    /// True if only a unique name shows that a resource is the one which the operation has written.
-    pub(super) needs_unique_names: bool,
-    /// True if a value in a response has led to another resource.
-    pub(super) has_misled: bool,
+    /// True if the id in a response has led to another resource, so that no id is trusted unread.
+    pub(super) has_led_to_another: bool,
     /// Resources that may be new, and are not touched.
-    pub(super) doubts: Vec<Doubt>,
+    pub(super) unconfirmed: Vec<Unconfirmed>,
     /// The requests that have created resources below those of the run, in the form of
-    /// [`Doubt::request`].
+    /// [`Unconfirmed::request`].
     below_own: Vec<Vec<Option<Value>>>,
     /// Creations whose responses lead to no path.
-    pub(super) strays: Vec<Stray>,
+    pub(super) pathless: Vec<Pathless>,
 }
 
+/// A resource in a response that may be new, or may have existed before.
 #[derive(Debug)]
-pub(super) struct Doubt {
+pub(super) struct Unconfirmed {
     pub(super) address: Address,
     /// The values of the request, without those that cannot select an existing resource.
     request: Vec<Option<Value>>,
 }
 
+/// A new resource whose path is not known, so that it cannot be deleted.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Stray {
+pub(super) struct Pathless {
     pub(super) parent: Option<Address>,
     /// A field by which the user can find the resource: `` `name` is "text123" ``.
     pub(super) mark: Option<String>,
@@ -72,6 +72,7 @@ impl<'c> Campaign<'c> {
         if !matches!(operation.method, Method::Post | Method::Put | Method::Patch) {
             return Written::default();
         }
+
         self.learn_renamed(at, success);
         match (operation.method, target.and_then(|path| self.learn_created_at(success, &path))) {
             (Method::Post, None) => self.learn_posted(at, success, links),
@@ -79,6 +80,7 @@ impl<'c> Campaign<'c> {
         }
     }
 
+    /// Finds the resource with which a `POST` responds, and decides whether it is new.
     fn learn_posted(
         &mut self,
         at: usize,
@@ -87,19 +89,19 @@ impl<'c> Campaign<'c> {
     ) -> Written {
         let operation = success.draft.layout.operation;
         let is_created = success.response.status == 201;
-        let is_creator = is_created || self.resources.is_creator(operation);
-        let linked = self.resources.linked_by(success, links);
+        let is_creator = is_created || self.known.resources.is_creator(operation);
+        let linked = self.known.resources.linked_by(success, links);
         let addressed =
             if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
-        let is_listed = || self.find(Method::Get, &template(operation)).is_some();
+        let is_listed = || self.known.find(Method::Get, &template(operation)).is_some();
         if addressed.is_none()
             && (is_created || (!declares_created(operation) && (is_creator || is_listed())))
         {
-            let Some(address) = self.copy_in(at, success) else {
-                self.note_stray(at, success);
+            let Some(address) = self.related_in(at, success) else {
+                self.note_pathless(at, success);
                 return Written::default();
             };
-            self.claim_copy(at, success, &address);
+            self.claim_related(at, success, &address);
         }
         let created = addressed.clone().filter(|address| self.claim(at, success, address));
         Written { addressed, created }
@@ -107,61 +109,71 @@ impl<'c> Campaign<'c> {
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
     fn addressed(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
-        let located = self.resources.located(success.response);
-        let Some(path) = self.resources.added_by(success.draft.layout.operation).cloned() else {
+        let located = self.known.resources.located(success.response);
+        let Some(path) = self.known.resources.added_by(success.draft.layout.operation).cloned()
+        else {
             return located;
         };
         let object = resource_in(&success.body, &path);
         let sent = success.sent();
         let parents = success.draft.ids();
-        let in_body = self.resources.guessed(&path, object, &parents);
+        let in_body = self.known.resources.guessed(&path, object, &parents);
         if in_body.is_none() && located.is_some() {
             return located;
         }
-        let guess = in_body.or_else(|| self.resources.guessed(&path, &sent, &parents));
-        let identity = self.resources.identity(&path, object, &sent);
+
+        let guess = in_body.or_else(|| self.known.resources.guessed(&path, &sent, &parents));
+        let identity = self.known.resources.identity(&path, object, &sent);
         let address = self.locate(
             at,
-            &Sought { path: &path, identity: &identity, parents: &parents },
+            &Unlocated { path: &path, identity: &identity, parents: &parents },
             guess,
         )?;
-        self.resources.set_aliases(&address, &identity);
+        self.known.resources.set_aliases(&address, &identity);
         Some(address)
     }
 
     /// The resource with which a `POST` such as `/repos/{owner}/{repo}/forks` responds, according
     /// to its schema.
-    fn copy_in(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
-        let path =
-            self.resources.returned_by(self.contract, success.draft.layout.operation)?.clone();
+    fn related_in(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+        let path = self
+            .known
+            .resources
+            .returned_by(self.contract, success.draft.layout.operation)?
+            .clone();
         let object = resource_in(&success.body, &path);
-        let identity = self.resources.identity(&path, object, &Value::Null);
-        let guess = self.resources.guessed(&path, object, &[]);
+        let identity = self.known.resources.identity(&path, object, &Value::Null);
+        let guess = self.known.resources.guessed(&path, object, &[]);
         let address =
-            self.locate(at, &Sought { path: &path, identity: &identity, parents: &[] }, guess)?;
-        self.resources.state(&address).is_none_or(|state| state == State::Gone).then_some(address)
+            self.locate(at, &Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
+        self.known
+            .resources
+            .state(&address)
+            .is_none_or(|state| state == State::Gone)
+            .then_some(address)
     }
 
-    /// Such an operation may also respond with a related resource, so only a name from this request
-    /// proves a new one.
-    fn claim_copy(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) {
-        self.subjects[at].evidence.needs_unique_names = true;
-        let is_chosen =
-            |id: &String| self.fields(at, success.draft).iter().any(|field| field.text() == *id);
-        if address.ids.last().is_some_and(|id| is_chosen(id) && self.is_made_up(id))
+    /// Takes the resource from [`related_in`](Self::related_in) for the run's own if its path has a
+    /// name that this request has made up. Otherwise it may be the original, and not a new fork.
+    fn claim_related(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) {
+        self.known.operations[at].needs_unique_names = true;
+        let is_chosen = |id: &String| {
+            self.known.fields(at, success.draft).iter().any(|field| field.text() == *id)
+        };
+        if address.ids.last().is_some_and(|id| is_chosen(id) && self.known.is_made_up(id))
             && !success.may_have_replaced
         {
             self.adopt(address);
         } else {
-            self.resources.add_found(address.clone());
-            self.subjects[at]
-                .evidence
-                .doubts
-                .push(Doubt { address: address.clone(), request: Vec::new() });
+            self.known.resources.add_found(address.clone());
+            self.progress[at]
+                .creations
+                .unconfirmed
+                .push(Unconfirmed { address: address.clone(), request: Vec::new() });
         }
     }
 
-    /// A request may create a resource at its own path, which the guard has found vacant.
+    /// The resource that a request has created at its own path, where the guard had found nothing.
     fn learn_created_at(&mut self, success: &Success<'_, 'c>, path: &ItemPath) -> Option<Address> {
         let operation = success.draft.layout.operation;
         let is_created = success.response.status == 201;
@@ -172,9 +184,9 @@ impl<'c> Campaign<'c> {
             Method::Post => {
                 let is_named = self.plan.value(&path.parameter).is_some()
                     || self.plan.may_overwrite(operation);
-                let located = self.resources.located(success.response);
+                let located = self.known.resources.located(success.response);
                 let is_made_up =
-                    address.ids.last().is_some_and(|id| self.provenance.is_unique_name(id));
+                    address.ids.last().is_some_and(|id| self.known.provenance.is_unique_name(id));
                 is_created
                     && is_made_up
                     && !is_named
@@ -182,7 +194,7 @@ impl<'c> Campaign<'c> {
             }
             _ => false,
         };
-        let is_unknown = matches!(self.resources.state(&address), Some(State::Gone) | None);
+        let is_unknown = matches!(self.known.resources.state(&address), Some(State::Gone) | None);
         (is_new && is_unknown).then_some(address).inspect(|address| self.adopt(address))
     }
 
@@ -193,125 +205,136 @@ impl<'c> Campaign<'c> {
         // If an operation has 201 for a new resource, another status means an existing one.
         let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
         let is_known =
-            self.resources.state(address).is_none() && self.was_known(at, success, address);
-        // Another resource may have shown the name that this request has, so this one may be new
-        // all the same.
+            self.known.resources.state(address).is_none() && self.was_known(at, success, address);
+        // A known name may be that of a resource below another parent. If the request has chosen
+        // it, this resource may be new, and is listed as unconfirmed.
         let is_chosen_name = || {
             let is_name = |(name, value): &(&str, &Value)| {
                 !is_id(name) && scalar(value).as_ref() == address.ids.last()
             };
             draft.fields().iter().any(is_name)
         };
-        let is_own = match self.resources.state(address) {
+
+        let is_own = match self.known.resources.state(address) {
             Some(State::Found) => false,
             Some(State::Own | State::Gone) => status == 201 || may_be_new,
             None if is_known && !is_chosen_name() => false,
             None if !is_known && status == 201 && !success.may_have_replaced => true,
             None if !is_known && may_be_new => self.is_new_despite_status(at, draft, address),
             None => {
-                self.subjects[at]
-                    .evidence
-                    .doubts
-                    .push(Doubt { address: address.clone(), request: Vec::new() });
+                self.progress[at]
+                    .creations
+                    .unconfirmed
+                    .push(Unconfirmed { address: address.clone(), request: Vec::new() });
                 false
             }
         };
+
         if is_own {
             self.adopt(address);
         } else {
-            self.resources.add_found(address.clone());
+            self.known.resources.add_found(address.clone());
         }
         is_own
     }
 
+    /// Takes a resource for one of the run, which may change and delete it.
     pub(super) fn adopt(&mut self, address: &Address) {
-        self.resources.set(address.clone(), State::Own);
+        self.known.resources.set(address.clone(), State::Own);
         let ids = address
             .ids
             .last()
             .map(String::as_str)
             .into_iter()
-            .chain(self.resources.id_for("id", address));
-        ids.for_each(|id| self.provenance.note_own_id(id));
+            .chain(self.known.resources.id_for("id", address));
+        ids.for_each(|id| self.known.provenance.note_own_id(id));
     }
 
     /// Whether an earlier response has shown the resource, or the request refers to it.
     fn was_known(&self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
         let draft = success.draft;
-        let roles = &self.subjects[at].roles;
+        let roles = &self.known.operations[at].roles;
         let refuses_duplicates =
-            !roles.is_empty() && roles.values().all(|role| *role == Role::Inert);
-        let (operation, Some(id)) = (draft.layout.operation, address.ids.last()) else {
-            return true;
-        };
+            !roles.is_empty() && roles.values().all(|role| *role == Role::DoesNotSelect);
+        let operation = draft.layout.operation;
+        let Some(id) = address.ids.last() else { return true };
         let is_in_path =
             item_paths(operation).iter().any(|path| Address::new(path, &draft.ids()) == *address);
         // `POST /teams/{}/users {"userId": 1}` responds with that user.
         let is_collection = address.template.strip_suffix("/{}") == Some(&template(operation));
         let is_referred = || {
-            let mut ids = self.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
+            let mut ids =
+                self.known.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
             !is_collection
-                && !self.provenance.is_unique_id(id)
+                && !self.known.provenance.is_unique_id(id)
                 && ids.any(|field| field.text() == *id)
         };
+
         // Resources of different kinds may have the same small number, and those of different
         // parents the same name.
         let has_local_name = is_collection
             && (self.has_own_parent(draft)
                 || (refuses_duplicates && success.response.status == 201))
             && self
+                .known
                 .resources
                 .added_by(operation)
-                .is_some_and(|path| self.resources.is_addressed_by_name(path));
+                .is_some_and(|path| self.known.resources.is_addressed_by_name(path));
         is_in_path
-            || (serial_number(id).is_none() && !has_local_name && self.provenance.was_shown(id))
+            || (serial_number(id).is_none()
+                && !has_local_name
+                && self.known.provenance.was_shown(id))
             || is_referred()
     }
 
     fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
-        parent(draft).is_some_and(|parent| self.resources.state(&parent) == Some(State::Own))
+        parent(draft).is_some_and(|parent| self.known.resources.state(&parent) == Some(State::Own))
     }
 
+    /// Returns true if the resource in a response without status 201 is new. The first one stays
+    /// unconfirmed until a request that differs only in unique values gets another one.
     fn is_new_despite_status(&mut self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
         let has_own_parent = self.has_own_parent(draft);
         // The guard has checked that nothing had this id.
-        let has_chosen_id = self.fields(at, draft).iter().any(|field| {
+        let has_chosen_id = self.known.fields(at, draft).iter().any(|field| {
             field.kind == Kind::Id
                 && address.ids.last() == Some(&field.text())
-                && !self.is_intended(draft, field)
+                && !self.known.is_intended(draft, field)
         });
         if has_chosen_id {
             return true;
         }
-        if !self.subjects[at].evidence.is_proven {
+
+        if !self.progress[at].creations.is_proven {
             let request = self.selective_values(at, draft);
-            let evidence = &mut self.subjects[at].evidence;
+            let creations = &mut self.progress[at].creations;
             if has_own_parent {
-                evidence.is_proven = evidence.below_own.contains(&request);
-                evidence.below_own.push(request);
+                creations.is_proven = creations.below_own.contains(&request);
+                creations.below_own.push(request);
             } else if let Some(same) =
-                evidence.doubts.iter().position(|doubt| doubt.request == request)
+                creations.unconfirmed.iter().position(|one| one.request == request)
             {
-                evidence.is_proven = true;
-                let first = evidence.doubts.remove(same).address;
+                creations.is_proven = true;
+                let first = creations.unconfirmed.remove(same).address;
                 self.adopt(&first);
             } else {
-                evidence.doubts.push(Doubt { address: address.clone(), request });
+                creations.unconfirmed.push(Unconfirmed { address: address.clone(), request });
                 return false;
             }
         }
-        !self.resources.precedes_run(address)
+        !self.known.resources.precedes_run(address)
     }
 
+    /// The values of a request, with `null` for those that cannot select an existing resource.
     fn selective_values(&self, at: usize, draft: &Draft<'c>) -> Vec<Option<Value>> {
         let mut rest = draft.clone();
-        for field in self.fields(at, draft) {
+        for field in self.known.fields(at, draft) {
             let text = field.text();
-            let is_made_up =
-                field.ty.is_some() && (text.is_empty() || self.provenance.is_unique_name(&text));
-            let is_unique = is_made_up || self.provenance.is_minted(&text);
+            let is_made_up = field.ty.is_some()
+                && (text.is_empty() || self.known.provenance.is_unique_name(&text));
+            let is_unique = is_made_up || self.known.provenance.is_replacement(&text);
             if self.plan.value(&field.name) != Some(&text)
-                && (is_unique || self.provenance.is_own_id(&text))
+                && (is_unique || self.known.provenance.is_own_id(&text))
             {
                 rest.insert(&field.spot, Value::Null);
             }
@@ -320,21 +343,22 @@ impl<'c> Campaign<'c> {
     }
 
     /// Takes note of a successful `POST` that has probably created something, at an unknown path.
-    fn note_stray(&mut self, at: usize, success: &Success<'_, 'c>) {
-        let mut fields = self.fields(at, success.draft);
+    fn note_pathless(&mut self, at: usize, success: &Success<'_, 'c>) {
+        let mut fields = self.known.fields(at, success.draft);
         fields.retain(|field| {
-            field.kind != Kind::Other || self.provenance.is_unique_name(&field.text())
+            field.kind != Kind::Other || self.known.provenance.is_unique_name(&field.text())
         });
         let field = fields.iter().min_by_key(|field| field.kind == Kind::Other);
         let id = success.id().map(|(name, id)| format!("`{name}` is {id}"));
+
         // Without an id, each status 201 counts, since several resources may have the same text.
         let may_repeat = id.is_some() || (field.is_some() && success.response.status != 201);
         let mark =
             id.or_else(|| field.map(|field| format!("`{}` is {}", field.place, field.value)));
-        let stray = Stray { parent: parent(success.draft), mark };
-        let strays = &mut self.subjects[at].evidence.strays;
-        if !may_repeat || !strays.contains(&stray) {
-            strays.push(stray);
+        let resource = Pathless { parent: parent(success.draft), mark };
+        let pathless = &mut self.progress[at].creations.pathless;
+        if !may_repeat || !pathless.contains(&resource) {
+            pathless.push(resource);
         }
     }
 }

@@ -4,15 +4,13 @@
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 
 use super::exchange::{Edit, Exchange, Probe, Purpose};
-use super::findings::check;
-use super::{Campaign, Subject, Topic};
+use super::findings::{Cause, Heading, check};
+use super::{Campaign, Progress, Topic};
 use crate::http::client::Client;
 use crate::http::names::is_secret;
 use crate::http::report::{Check, Outcome};
 use crate::http::wire::percent_encoded;
 
-pub(super) const UNAUTHENTICATED: &str = "requests without the declared credentials are accepted:";
-pub(super) const AUTHENTICATED: &str = "requests with declared credentials get status 401:";
 const ANONYMOUS: &str = "there are no credentials";
 
 const WRONG: &str = "wrong-credentials";
@@ -32,6 +30,7 @@ pub(super) fn hiding_keys(
             .any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
     };
     let mut client = client.clone();
+
     for (_, value) in values.iter().filter(|(name, _)| is_key(name) || is_secret(name)) {
         client.hide(&percent_encoded(value));
         client.hide(value);
@@ -42,7 +41,7 @@ pub(super) fn hiding_keys(
 impl<'c> Campaign<'c> {
     /// Adds the user's API keys for the query.
     pub(super) fn query_keys(&self, at: usize) -> Vec<Edit> {
-        let alternatives = &self.subjects[at].operation.security.alternatives;
+        let alternatives = &self.operation(at).security.alternatives;
         let key = |scheme: &Scheme| {
             let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
             Some([
@@ -50,6 +49,7 @@ impl<'c> Campaign<'c> {
                 Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned()),
             ])
         };
+
         alternatives
             .iter()
             .flat_map(|alternative| self.schemes(alternative))
@@ -67,7 +67,7 @@ impl<'c> Campaign<'c> {
     }
 
     pub(super) fn check_security(&mut self, at: usize) {
-        let alternatives = &self.subjects[at].operation.security.alternatives;
+        let alternatives = &self.operation(at).security.alternatives;
         let alternatives: Vec<Vec<&Scheme>> =
             alternatives.iter().map(|alternative| self.schemes(alternative)).collect();
         // A proxy in front of the server may present the certificate.
@@ -76,17 +76,19 @@ impl<'c> Campaign<'c> {
         if !self.plan.checks(Topic::Security) || !is_testable || self.contract.schemes.is_empty() {
             return;
         }
+
         if alternatives.is_empty() || alternatives.iter().any(Vec::is_empty) {
             return self.check_anonymous_access(at);
         }
+
         self.check_each_alternative(at, &alternatives);
-        let mut attempts = vec![(ANONYMOUS.to_owned(), self.only(&[]))];
+        let mut attempts = vec![(ANONYMOUS.to_owned(), self.keeping_only(&[]))];
         for schemes in &alternatives {
             for scheme in schemes {
                 let others: Vec<&Scheme> =
                     schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
                 let name = &scheme.name.wire;
-                let without = self.only(&others);
+                let without = self.keeping_only(&others);
                 // The other schemes may suffice by themselves.
                 if alternatives
                     .iter()
@@ -105,6 +107,7 @@ impl<'c> Campaign<'c> {
                 }
             }
         }
+
         for (description, edits) in attempts {
             if let Some(exchange) = self
                 .send_with(at, &description, edits)
@@ -112,7 +115,7 @@ impl<'c> Campaign<'c> {
             {
                 self.report_case(
                     at,
-                    (Outcome::Fail, UNAUTHENTICATED),
+                    (Outcome::Fail, Heading::AcceptedWithoutCredentials),
                     &description,
                     &exchange.sent,
                 );
@@ -126,31 +129,38 @@ impl<'c> Campaign<'c> {
 
     /// Each alternative for which the user has given credentials must be enough.
     fn check_each_alternative(&mut self, at: usize, alternatives: &[Vec<&Scheme>]) {
-        if alternatives.len() < 2 || !self.subjects[at].is_established() {
+        if alternatives.len() < 2 || !self.progress[at].is_established() {
             return;
         }
+
         for schemes in alternatives {
-            if !schemes.iter().all(|scheme| self.is_proven(scheme)) {
+            if !schemes.iter().all(|scheme| self.has_valid_credentials(scheme)) {
                 continue;
             }
+
             let names: Vec<String> =
                 schemes.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
             let description = format!("there is only {}", names.join(" with "));
-            let exchange = self.send_with(at, &description, self.only(schemes));
+            let exchange = self.send_with(at, &description, self.keeping_only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
-                self.report_case(at, (Outcome::Fail, AUTHENTICATED), &description, &exchange.sent);
+                self.report_case(
+                    at,
+                    (Outcome::Fail, Heading::CredentialsRefused),
+                    &description,
+                    &exchange.sent,
+                );
             }
         }
     }
 
     /// Whether the user's credentials for a scheme are valid: an operation that always needs them
     /// has succeeded.
-    fn is_proven(&self, scheme: &Scheme) -> bool {
+    fn has_valid_credentials(&self, scheme: &Scheme) -> bool {
         let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
-        let mut established = self.subjects.iter().filter(|subject| subject.is_established());
+        let mut established = self.progress.iter().filter(|progress| progress.is_established());
         self.is_given(scheme)
-            && established.any(|subject| {
-                let alternatives = &subject.operation.security.alternatives;
+            && established.any(|progress| {
+                let alternatives = &progress.operation.security.alternatives;
                 !alternatives.is_empty() && alternatives.iter().all(needs_it)
             })
     }
@@ -166,18 +176,18 @@ impl<'c> Campaign<'c> {
     /// The failure of a run whose credentials are never accepted. The public operations would let
     /// it pass.
     pub(super) fn refused_credentials(&self) -> Option<Check> {
-        let needs_them = |subject: &&Subject<'_>| {
-            let alternatives = &subject.operation.security.alternatives;
+        let needs_them = |progress: &&Progress<'_>| {
+            let alternatives = &progress.operation.security.alternatives;
             alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
                 && alternatives
                     .iter()
                     .any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
         };
         let statuses: Vec<&u16> = self
-            .subjects
+            .progress
             .iter()
             .filter(needs_them)
-            .flat_map(|subject| subject.reach.responses.keys())
+            .flat_map(|progress| progress.reach.responses.keys())
             .collect();
         // Some frameworks respond with 403 to the requests without credentials.
         let is_refused =
@@ -189,19 +199,20 @@ impl<'c> Campaign<'c> {
     }
 
     fn check_anonymous_access(&mut self, at: usize) {
-        if !self.subjects[at].is_established() {
+        if !self.progress[at].is_established() {
             return;
         }
-        let security = &self.subjects[at].operation.security;
+
+        let security = &self.operation(at).security;
         // Without `security`, the document may just have forgotten it.
         let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
-        let exchange = self.send_with(at, ANONYMOUS, self.only(&[]));
+        let exchange = self.send_with(at, ANONYMOUS, self.keeping_only(&[]));
         if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
             let message = "a request without credentials gets status 401, although the document \
                            requires none";
             self.report(
                 at,
-                "anonymous",
+                Cause::NeedsCredentials,
                 (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
                 &exchange.sent,
             );
@@ -216,8 +227,8 @@ impl<'c> Campaign<'c> {
         )
     }
 
-    /// Removes all credentials but those for some schemes.
-    fn only(&self, kept: &[&Scheme]) -> Vec<Edit> {
+    /// The edits that remove all credentials but those for some schemes.
+    fn keeping_only(&self, kept: &[&Scheme]) -> Vec<Edit> {
         let kept: Vec<Edit> = kept.iter().map(|scheme| removal(scheme)).collect();
         let usual = ["authorization", "cookie"].map(|name| Edit::RemoveHeader(name.to_owned()));
         self.contract
@@ -239,6 +250,7 @@ impl<'c> Campaign<'c> {
                 ("malformed", authorization(format!("{word} %"))),
             ]
         };
+
         match &scheme.kind {
             SchemeKind::Bearer => both("Bearer", WRONG),
             SchemeKind::Basic => both("Basic", WRONG_BASIC),

@@ -60,8 +60,8 @@ impl<'c> Trial<'c> {
 }
 
 impl<'c> Campaign<'c> {
-    /// The variants of a request in one media type. Parameters are only varied from the input
-    /// `first` on.
+    /// The variants of a request in one media type. The inputs before `first` are not varied, so
+    /// that the parameters are only tested with one media type.
     pub(super) fn trials(&mut self, at: usize, base: &Draft<'c>, first: usize) -> Vec<Trial<'c>> {
         let mut trials = Vec::new();
         for (index, input) in base.layout.inputs.iter().enumerate().skip(first) {
@@ -73,6 +73,7 @@ impl<'c> Campaign<'c> {
                 trials.push(Trial::edited(base, Purpose::Invalid, &description, vec![edit]));
             }
         }
+
         trials.extend(malformed_bodies(base));
         let mut seen = HashSet::new();
         trials.retain(|Trial { probe, spot, .. }| {
@@ -90,13 +91,14 @@ impl<'c> Campaign<'c> {
         input: &Input<'c>,
     ) -> Vec<Trial<'c>> {
         let recipe =
-            self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+            self.progress[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
         let examples =
             input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
         let mut builder = self.builder(at, Recipe { fill: Fill::Least, ..recipe });
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
             return Vec::new();
         };
+
         let addition = Change {
             is_opaque: builder.opaque > 0,
             ..Change::new(Intent::Structure, value.clone())
@@ -136,9 +138,10 @@ impl<'c> Campaign<'c> {
         change: Change,
     ) -> Option<Trial<'c>> {
         let Change { value, pointer, intent, is_opaque } = change;
-        let validator = self.sampler.validator();
+        let validator = &self.known.validator;
         let part = value.pointer(&pointer);
         let is_text = input.encoding() == Encoding::Text;
+
         // Many frameworks treat an empty text like a missing one, and an unknown property is just
         // another parameter.
         let is_ambiguous = is_text
@@ -171,6 +174,7 @@ impl<'c> Campaign<'c> {
             (Ok(()), Intent::Implied) => Expectation::Accepted(Outcome::Warn),
             (Ok(()), _) => Expectation::Declared,
         };
+
         let purpose = if matches!(expectation, Expectation::Refused(_)) {
             Purpose::Invalid
         } else {
@@ -199,10 +203,11 @@ impl<'c> Campaign<'c> {
                 ..Probe::valid(draft, &format!("`Accept` is `{}`", media.media_type))
             });
         }
+
         if let Some(path) = item_paths(operation).pop().filter(|_| is_reading(operation)) {
             let known = [State::Found, State::Own]
                 .into_iter()
-                .flat_map(|state| self.resources.at(&path, state).take(RESOURCES));
+                .flat_map(|state| self.known.resources.at(&path, state).take(RESOURCES));
             for address in known.cloned().collect::<Vec<Address>>() {
                 probes.extend(
                     self.valid_draft_for(at, &address)
@@ -256,6 +261,7 @@ fn omission<'c>(base: &Draft<'c>, index: usize, input: &Input<'c>) -> Option<Tri
             Expectation::Accepted(if is_body { Outcome::Warn } else { Outcome::Fail }),
         ),
     };
+
     let probe =
         Probe { purpose, ..Probe::valid(draft, &format!("{} is missing", input.subject(""))) };
     Some(Trial {
@@ -266,9 +272,8 @@ fn omission<'c>(base: &Draft<'c>, index: usize, input: &Input<'c>) -> Option<Tri
 
 /// Bodies that cannot be parsed, or that have another media type.
 fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
-    let (operation, Some(media)) = (base.layout.operation, base.layout.media) else {
-        return Vec::new();
-    };
+    let operation = base.layout.operation;
+    let Some(media) = base.layout.media else { return Vec::new() };
     let Some((_, body)) = base.present().find(|(input, _)| !input.is_parameter()) else {
         return Vec::new();
     };
@@ -278,6 +283,7 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
             Edit::AddHeader("Content-Type".to_owned(), media_type.to_owned()),
         ]
     };
+
     let malformed =
         |description: &str, edits| Trial::edited(base, Purpose::Malformed, description, edits);
     let mut undeclared = malformed(
@@ -292,6 +298,7 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
     if !takes_any && operation.errors.iter().any(|error| error.status == Status::Exact(415)) {
         undeclared.expectation = Expectation::Refused(Outcome::Fail);
     }
+
     let mut trials = vec![
         undeclared,
         malformed(

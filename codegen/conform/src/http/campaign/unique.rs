@@ -14,8 +14,11 @@ use serde_json::Value;
 use super::Campaign;
 use super::exchange::{Exchange, Probe, Purpose};
 use super::fields::{Field, Kind};
-use crate::http::draft::Draft;
+use super::guard::stores_values;
+use crate::http::draft::{Draft, Spot};
+use crate::http::paths::{item_paths, template};
 use crate::http::provenance::{is_unguessable, is_varied};
+use crate::http::resources::{Address, State};
 use crate::http::wire::scalar;
 
 /// Maximum number of requests that keep one or two borrowed values, before a request keeps all of
@@ -39,30 +42,41 @@ struct Rewritten<'c> {
 impl<'c> Campaign<'c> {
     /// Sends a request, with unique values if it writes. Returns `None` if it is not sent, or gets
     /// no response.
-    pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+    pub(super) fn send_with_unique_values(
+        &mut self,
+        at: usize,
+        probe: &Probe<'c>,
+    ) -> Option<Exchange> {
         let operation = probe.draft.layout.operation;
-        let writes = matches!(operation.method, Method::Post | Method::Put | Method::Patch);
-        // A creation is tried with unique values first, since only then can the run delete its
-        // resource.
+        let writes = stores_values(operation);
+        // Even a creation that may overwrite is tried with unique values first, since only then can
+        // the run delete its resource.
         let may_overwrite = self.plan.may_overwrite(operation);
-        if !writes || (may_overwrite && !self.resources.is_creator(operation)) || self.has_ended() {
+        if !writes
+            || (may_overwrite && !self.known.resources.is_creator(operation))
+            || self.has_ended()
+        {
             return self.send_unchanged(at, probe);
         }
-        let Rewritten { draft, places } = self.with_vacant_names(at, &probe.draft, &[])?;
+
+        let Rewritten { draft, places } = self.with_free_names(at, &probe.draft, &[])?;
         let mut last = self.send_instead(at, probe, draft)?;
-        for kept in choices(&places, MAX_ATTEMPTS.min(self.room(at) / 4)) {
+        // The server may insist on some of the original values.
+        for kept in choices(&places, MAX_ATTEMPTS.min(self.requests_left(at) / 4)) {
             let may_miss_value =
                 !last.is_success && !matches!(last.response.status, 401 | 405 | 429);
             if probe.purpose != Purpose::Valid || !may_miss_value {
                 break;
             }
-            let draft = self.with_vacant_names(at, &probe.draft, &kept)?.draft;
+
+            let draft = self.with_free_names(at, &probe.draft, &kept)?.draft;
             let Some(exchange) = self.send_instead(at, probe, draft) else { continue };
             if exchange.is_success {
-                self.subjects[at].verbatim.extend(kept);
+                self.progress[at].verbatim.extend(kept);
             }
             last = exchange;
         }
+
         if may_overwrite
             && probe.purpose == Purpose::Valid
             && !last.is_success
@@ -73,6 +87,7 @@ impl<'c> Campaign<'c> {
         Some(last)
     }
 
+    /// Sends a probe with other values.
     fn send_instead(&mut self, at: usize, probe: &Probe<'c>, draft: Draft<'c>) -> Option<Exchange> {
         if draft.values == probe.draft.values {
             return self.send_unchanged(at, probe);
@@ -83,7 +98,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// Returns `None` if each name that the run tries is taken.
-    fn with_vacant_names(
+    fn with_free_names(
         &mut self,
         at: usize,
         original: &Draft<'c>,
@@ -91,39 +106,44 @@ impl<'c> Campaign<'c> {
     ) -> Option<Rewritten<'c>> {
         for _ in 0..MAX_TAKEN {
             let rewritten = self.rewritten(at, original, kept);
-            if !self.finds_taken_name(at, &rewritten.draft) {
+            if !self.has_taken_name(at, &rewritten.draft) {
                 return Some(rewritten);
             }
         }
-        self.subjects[at].is_withheld = true;
+        self.progress[at].is_withheld = true;
         None
     }
 
+    /// Replaces the values that may select an existing resource, except at the places in `kept`.
     fn rewritten(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Rewritten<'c> {
         let mut draft = original.clone();
         let mut places = Vec::new();
-        let fields = self.fields(at, original);
+        let fields = self.known.fields(at, original);
         let mut done = HashSet::new();
+
         for field in &fields {
             let text = field.text();
-            let is_borrowed =
-                self.provenance.is_borrowed(&text) && !self.is_intended(original, field);
+            let is_borrowed = self.known.provenance.is_borrowed(&text)
+                && !self.known.is_intended(original, field);
             let is_wanted = match field.kind {
                 // The guard does not look up the ids of an operation that may overwrite.
                 Kind::Id if self.plan.may_overwrite(original.layout.operation) => {
-                    self.is_risky_id(at, original, field) && !self.is_intended(original, field)
+                    self.known.is_risky_id(at, original, field)
+                        && !self.known.is_intended(original, field)
                 }
                 Kind::Id => is_borrowed,
-                Kind::Name => is_borrowed || self.is_risky_name(at, original, field),
+                Kind::Name => is_borrowed || self.known.is_risky_name(at, original, field),
                 Kind::Other => {
                     is_borrowed
                         && !kept.contains(&field.place)
-                        && !self.subjects[at].verbatim.contains(&field.place)
+                        && !self.progress[at].verbatim.contains(&field.place)
                 }
             };
+
             if !is_wanted || !done.insert((&field.place, text)) {
                 continue;
             }
+
             // Items of an array may be equal on purpose.
             let equal: Vec<&Field> = fields
                 .iter()
@@ -139,6 +159,39 @@ impl<'c> Campaign<'c> {
         Rewritten { draft, places }
     }
 
+    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run
+    /// encloses it.
+    pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
+        let operation = draft.layout.operation;
+        let ids = draft.ids();
+        let paths = item_paths(operation);
+        let (Some(path), Some(id), Some(input)) =
+            (paths.last(), ids.last(), draft.layout.path.last())
+        else {
+            return;
+        };
+
+        let creates_at_path =
+            operation.method == Method::Put && template(operation).ends_with("{}");
+        let is_own =
+            |path| self.known.resources.state(&Address::new(path, &ids)) == Some(State::Own);
+        let is_named = self.plan.value(&path.parameter) == Some(id);
+        if !creates_at_path
+            || is_named
+            || !self.known.provenance.is_supplied(id)
+            || paths.iter().any(is_own)
+        {
+            return;
+        }
+
+        let spot = Spot { input: *input, pointer: String::new() };
+        let Some(value) = draft.at(&spot).cloned() else { return };
+        let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
+        let place = path.parameter.clone();
+        let name = path.parameter.clone();
+        self.replace(draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
+    }
+
     /// Gives a field a new value. Returns false if its schema allows none.
     pub(super) fn replace(&mut self, draft: &mut Draft<'c>, field: &Field) -> bool {
         self.replace_all(draft, &[field])
@@ -149,7 +202,7 @@ impl<'c> Campaign<'c> {
         let Some(field) = equal.first() else { return false };
         let layout = std::rc::Rc::clone(&draft.layout);
         let Some(input) = layout.inputs.get(field.spot.input) else { return false };
-        let validator = self.sampler.validator();
+        let validator = &self.known.validator;
         let is_valid = |draft: &Draft<'c>| {
             draft.value(field.spot.input).is_none_or(|all| validator.check(&input.ty, all).is_ok())
         };
@@ -157,23 +210,26 @@ impl<'c> Campaign<'c> {
         let fits = |value: &Value| {
             field.ty.as_ref().map_or(was_valid, |ty| validator.check(ty, value).is_ok())
         };
+
         if !fits(&field.value) {
             return false;
         }
-        let mut candidates = similar_values(&field.value, self.mint.random());
+
+        let mut candidates = similar_values(&field.value, self.unique_sampler.random());
         candidates.retain(fits);
         // A value that is not unique is still better than one that existing data is known to have.
         let mut is_unique = true;
         if let Some(ty) = field.ty.as_ref().filter(|_| candidates.is_empty()) {
-            candidates = (0..SAMPLES).filter_map(|_| self.mint.value(ty)).collect();
+            candidates = (0..SAMPLES).filter_map(|_| self.unique_sampler.value(ty)).collect();
             candidates.sort_by_key(|value| !is_random(ty, value));
             is_unique = candidates.first().is_some_and(|value| is_random(ty, value));
             candidates.retain(|value| {
                 is_random(ty, value) == is_unique && (is_unique || field.kind != Kind::Name)
             });
         }
+
         for value in candidates {
-            let Some(text) = scalar(&value).filter(|text| !self.provenance.is_borrowed(text))
+            let Some(text) = scalar(&value).filter(|text| !self.known.provenance.is_borrowed(text))
             else {
                 continue;
             };
@@ -182,7 +238,7 @@ impl<'c> Campaign<'c> {
                 && is_valid(&changed) == was_valid
             {
                 if is_unique {
-                    self.provenance.note_minted(&text);
+                    self.known.provenance.note_replacement(&text);
                 }
                 *draft = changed;
                 return true;
@@ -217,6 +273,7 @@ fn similar_values(value: &Value, random: &mut crate::Random) -> Vec<Value> {
         }
         _ => b"abcdefghijklmnopqrstuvwxyz",
     };
+
     let suffix: String =
         (0..SUFFIX).filter_map(|_| random.pick(alphabet).copied().map(char::from)).collect();
     // The server may contact an address, so it stays within its domain.

@@ -6,18 +6,14 @@ use std::rc::Rc;
 use counterpart_model::Type;
 use serde_json::Value;
 
-use super::exchange::{Exchange, Probe, Purpose, SERVER_ERRORS};
+use super::exchange::{Exchange, Probe, Purpose};
+use super::findings::{Cause, Heading};
 use super::trials::{Expectation, Trial};
 use super::{Campaign, Topic};
 use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::names::is_id;
 use crate::http::report::Outcome;
 use crate::http::values::{Fill, Recipe};
-
-pub(super) const ACCEPTED: &str = "invalid requests are accepted:";
-pub(super) const CONVERTED: &str = "invalid values are converted instead of refused:";
-pub(super) const REFUSED: &str = "valid requests are refused:";
-pub(super) const REFUSED_BY_RULE: &str = "requests are refused by a rule that the document lacks:";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Reply {
@@ -37,24 +33,33 @@ struct Control<'d, 'c> {
 }
 
 impl<'c> Campaign<'c> {
+    /// Sends the trials of an operation, in each media type.
     pub(super) fn vary(&mut self, at: usize) {
-        let subject = &self.subjects[at];
-        let is_shut_out = subject.reach.responses.keys().all(|status| matches!(status, 401 | 403));
-        let Some(baseline) = subject.baseline.clone().filter(|_| !is_shut_out && !self.has_ended())
+        let progress = &self.progress[at];
+        let is_always_refused =
+            progress.reach.responses.keys().all(|status| matches!(status, 401 | 403));
+        let Some(baseline) =
+            progress.baseline.clone().filter(|_| !is_always_refused && !self.has_ended())
         else {
             return;
         };
-        let mut others = subject.layouts.clone();
+
+        let mut others = progress.layouts.clone();
         others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
-        let failure =
-            if subject.findings.has(SERVER_ERRORS) { Reply::ServerError } else { Reply::Other };
+        let failure = if progress.findings.has(&Cause::List(Heading::ServerError)) {
+            Reply::ServerError
+        } else {
+            Reply::Other
+        };
         let reply = if baseline.has_succeeded { Reply::Success } else { failure };
         let control = Control { draft: &baseline.draft, spot: None, reply };
         let trials = self.trials(at, &baseline.draft, 0);
         self.run_trials(at, control, trials, others.len() + 1);
+
         for (done, layout) in others.iter().enumerate() {
             self.vary_media_type(at, control, layout, others.len() - done);
         }
+
         for probe in self.further_reads(at, &baseline.draft) {
             self.send(at, &probe);
         }
@@ -69,12 +74,13 @@ impl<'c> Campaign<'c> {
     ) {
         let baseline = control.draft;
         let recipe =
-            self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+            self.progress[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
         let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else {
             return;
         };
         let parameters = layout.operation.parameters.len();
         (0..parameters).for_each(|input| base.set(input, baseline.value(input).cloned()));
+
         // The content of a file may be the reason for a refusal.
         let is_same_type = layout.inputs.last().map(|input| &input.ty)
             == baseline.layout.inputs.last().map(|input| &input.ty);
@@ -91,7 +97,8 @@ impl<'c> Campaign<'c> {
         self.run_trials(at, Control { draft: &base, spot: None, reply }, trials, shares);
     }
 
-    /// Uses one of `shares` equal parts of the requests that are left.
+    /// Sends and judges trials. The requests that the operation has left are divided among `shares`
+    /// media types, of which this is one.
     fn run_trials(
         &mut self,
         at: usize,
@@ -99,20 +106,21 @@ impl<'c> Campaign<'c> {
         mut trials: Vec<Trial<'c>>,
         shares: usize,
     ) {
-        // The rest is for confirming refusals, and for creating and reading the resources of other
-        // operations.
-        self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
+        // A third is kept for confirming refusals, and for creating and reading the resources of
+        // other operations.
+        self.select(at, &mut trials, self.requests_left(at) * 2 / 3 / shares);
         let full = self.full(at, base.draft);
         let mut controls = vec![base];
         let mut refused: Vec<Spot> = Vec::new();
         let mut accepted: Vec<&Trial<'c>> = Vec::new();
+
         for trial in &trials {
-            let is_moot = trial
+            let is_in_refused_part = trial
                 .spot
                 .as_ref()
                 .is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
             let reply = match trial.expectation {
-                Expectation::Accepted(_) if is_moot => self.run_trial(
+                Expectation::Accepted(_) if is_in_refused_part => self.run_trial(
                     at,
                     &Trial { expectation: Expectation::Declared, ..trial.clone() },
                     None,
@@ -120,6 +128,7 @@ impl<'c> Campaign<'c> {
                 ),
                 _ => self.run_trial(at, trial, full.as_ref(), &controls),
             };
+
             if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
                 controls.push(Control {
                     draft: &trial.probe.draft,
@@ -127,6 +136,7 @@ impl<'c> Campaign<'c> {
                     reply,
                 });
             }
+
             let is_success = reply == Reply::Success;
             if is_success && matches!(trial.expectation, Expectation::Accepted(_)) {
                 accepted.push(trial);
@@ -134,6 +144,7 @@ impl<'c> Campaign<'c> {
                 refused.extend(trial.spot.clone());
             }
         }
+
         if let Some(full) = full.filter(|_| !accepted.is_empty()) {
             self.combine(at, &full, &accepted);
         }
@@ -153,7 +164,7 @@ impl<'c> Campaign<'c> {
         let mut sorted = ranks.clone();
         sorted.sort_unstable();
         if let Some(limit) = sorted.get(most) {
-            self.subjects[at].left_out += trials.len() - most;
+            self.progress[at].left_out += trials.len() - most;
             let mut ranks = ranks.iter();
             trials.retain(|_| ranks.next().is_some_and(|rank| rank < limit));
         }
@@ -161,12 +172,13 @@ impl<'c> Campaign<'c> {
 
     /// The request with all optional parts.
     fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
-        let recipe = self.subjects[at].baseline.as_ref()?.recipe;
+        let recipe = self.progress[at].baseline.as_ref()?.recipe;
         let mut full = self.draft(at, &base.layout, Recipe { fill: Fill::Most, ..recipe })?;
-        full.aim(self.sampler.validator(), &base.ids());
+        full.aim(&self.known.validator, &base.ids());
         Some(full)
     }
 
+    /// Sends a trial, and reports it if the server's response is not the expected one.
     fn run_trial(
         &mut self,
         at: usize,
@@ -174,22 +186,33 @@ impl<'c> Campaign<'c> {
         full: Option<&Draft<'c>>,
         controls: &[Control<'_, 'c>],
     ) -> Reply {
-        let start = self.subjects[at].findings.end();
+        // With another id in its place, the request would not be the one that the trial describes.
+        let changed = trial.spot.as_ref().filter(|_| !trial.is_addition);
+        if changed.is_some_and(|spot| self.is_forbidden_at(at, &trial.probe.draft, spot)) {
+            return Reply::Other;
+        }
+
+        let start = self.progress[at].findings.end();
         let Some(exchange) = self.send_renewed(at, trial.probe.clone(), trial.spot.as_ref()) else {
             return Reply::Other;
         };
-        // A declared 503 is no finding, and so it explains no other server error.
-        let end = self.subjects[at].findings.end();
+        // A server error is not blamed on the trial if the request fails without its change too. A
+        // declared 503 adds no finding, and does not count.
+        let end = self.progress[at].findings.end();
         if exchange.response.status >= 500 && end > start {
             if reply_without_change(trial, controls) == Reply::ServerError {
-                self.subjects[at].findings.retract_server_errors(start..end);
+                self.progress[at].findings.retract_server_errors(start..end);
             }
             return Reply::ServerError;
         }
         let description = &trial.probe.description;
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
-                let heading = if outcome == Outcome::Fail { ACCEPTED } else { CONVERTED };
+                let heading = if outcome == Outcome::Fail {
+                    Heading::InvalidAccepted
+                } else {
+                    Heading::InvalidConverted
+                };
                 self.report_case(at, (outcome, heading), description, &exchange.sent);
             }
             // The reason may be a value that was made unique.
@@ -197,11 +220,13 @@ impl<'c> Campaign<'c> {
             Expectation::Accepted(outcome)
                 if exchange.is_refused
                     && reply_without_change(trial, controls) == Reply::Success
-                    && self.is_refused_for_itself(at, trial, full) =>
+                    && self.is_refused_for_its_change(at, trial, full) =>
             {
                 let (outcome, heading) = match outcome {
-                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => (outcome, REFUSED),
-                    _ => (Outcome::Warn, REFUSED_BY_RULE),
+                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => {
+                        (outcome, Heading::ValidRefused)
+                    }
+                    _ => (Outcome::Warn, Heading::RefusedByHiddenRule),
                 };
                 let case = format!("{description} (status {})", exchange.response.status);
                 self.report_case(at, (outcome, heading), &case, &exchange.sent);
@@ -223,23 +248,25 @@ impl<'c> Campaign<'c> {
 
     /// Rules out other reasons for a refusal: the value needs another one next to it, or the
     /// server's state has changed.
-    fn is_refused_for_itself(
+    fn is_refused_for_its_change(
         &mut self,
         at: usize,
         trial: &Trial<'c>,
         full: Option<&Draft<'c>>,
     ) -> bool {
-        if !self.plan.checks(Topic::Acceptance) || !self.subjects[at].is_established() {
+        if !self.plan.checks(Topic::Acceptance) || !self.progress[at].is_established() {
             return false;
         }
+
         let draft = &trial.probe.draft;
         let spot = trial.spot.as_ref();
-        let with_all = spot.zip(full).and_then(|(spot, full)| self.transplanted(draft, spot, full));
-        let levelled =
-            spot.and_then(|spot| self.levelled(with_all.as_ref().unwrap_or(draft), spot));
+        let with_all =
+            spot.zip(full).and_then(|(spot, full)| self.with_value_from(draft, spot, full));
+        let equalised =
+            spot.and_then(|spot| self.with_equal_numbers(with_all.as_ref().unwrap_or(draft), spot));
         for draft in with_all
             .into_iter()
-            .chain(levelled)
+            .chain(equalised)
             .filter(|other| other.values != draft.values)
             .collect::<Vec<_>>()
         {
@@ -256,7 +283,7 @@ impl<'c> Campaign<'c> {
     /// Whether the trial has invented text where the server may expect a currency, a time zone or
     /// the like.
     fn may_break_hidden_rule(&self, at: usize, trial: &Trial<'c>) -> bool {
-        let needs_examples = self.subjects[at]
+        let needs_examples = self.progress[at]
             .baseline
             .as_ref()
             .is_some_and(|baseline| baseline.recipe.uses_examples);
@@ -264,14 +291,15 @@ impl<'c> Campaign<'c> {
         let is_container = trial.probe.draft.at(changed).is_some_and(|value| {
             value.is_object() || value.as_array().is_some_and(|items| items.len() == 1)
         });
+
         let is_free = |ty: &Type| matches!(ty, Type::Text(text) if text.format.is_none() && text.patterns.is_empty());
-        let mut leaves = self.leaves(&trial.probe.draft).into_iter();
+        let mut leaves = self.known.leaves(&trial.probe.draft).into_iter();
         (trial.is_addition || is_container || needs_examples)
             && leaves.any(|(spot, leaf)| changed.contains(&spot) && is_free(leaf.ty))
     }
 
     /// A request with the value that another one has at a spot, if that is valid.
-    pub(super) fn transplanted(
+    pub(super) fn with_value_from(
         &self,
         from: &Draft<'c>,
         spot: &Spot,
@@ -280,20 +308,20 @@ impl<'c> Campaign<'c> {
         let mut draft = into.clone();
         draft.at_mut(spot)?.clone_from(from.at(spot)?);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
-        self.sampler.validator().check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
+        self.known.validator.check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
     }
 
     /// A request in which all numbers are equal to one of them where they can, so that no minimum
     /// exceeds a maximum.
-    fn levelled(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
+    fn with_equal_numbers(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
         let number = draft.at(changed).filter(|value| value.is_number())?;
-        let mut levelled = draft.clone();
-        for (spot, leaf) in self.leaves(draft) {
-            if !is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
-                levelled.at_mut(&spot)?.clone_from(number);
+        let mut equalised = draft.clone();
+        for (spot, leaf) in self.known.leaves(draft) {
+            if !is_id(leaf.name) && self.known.validator.check(leaf.ty, number).is_ok() {
+                equalised.at_mut(&spot)?.clone_from(number);
             }
         }
-        Some(levelled)
+        Some(equalised)
     }
 }
 
@@ -313,6 +341,8 @@ fn reply_without_change(trial: &Trial<'_>, controls: &[Control<'_, '_>]) -> Repl
 fn values_around(draft: &Draft<'_>, spot: &Spot) -> Vec<Option<Value>> {
     let mut rest = draft.without(spot).unwrap_or_else(|| draft.clone());
     // An item of an array keeps its place.
-    rest.at_mut(spot).into_iter().for_each(|item| *item = Value::Null);
+    if let Some(item) = rest.at_mut(spot) {
+        *item = Value::Null;
+    }
     rest.values
 }

@@ -1,0 +1,157 @@
+//! What a run knows about the server and its data.
+//!
+//! Nothing here has a client, so every function of [`Knowledge`] can be tested without a server.
+
+use std::collections::{HashMap, HashSet};
+
+use counterpart_model::{Contract, Method, Operation};
+
+use super::Plan;
+use super::fields::{Role, Target};
+use super::path_keys::PathKey;
+use crate::http::draft::{Draft, Input, Spot};
+use crate::http::paths::{ItemPath, is_reading, template};
+use crate::http::provenance::Provenance;
+use crate::http::resources::{Address, Resources, State};
+use crate::http::values::{Leaf, collect_leaves};
+use crate::{Side, Validator};
+
+pub(super) struct Knowledge<'c> {
+    pub(super) plan: &'c Plan,
+    pub(super) contract: &'c Contract,
+    /// For the values of requests.
+    pub(super) validator: Validator<'c>,
+    pub(super) resources: Resources,
+    pub(super) provenance: Provenance,
+    /// One for each operation of the contract.
+    pub(super) operations: Vec<Facts<'c>>,
+    /// The operation that has created resources, by the template of their path.
+    pub(super) creators: HashMap<String, usize>,
+    /// The results of the lookups that the guard has asked for.
+    pub(super) lookups: HashMap<Lookup, Existence>,
+}
+
+/// What is known about one operation.
+pub(super) struct Facts<'c> {
+    pub(super) operation: &'c Operation,
+    pub(super) template: String,
+    /// The reason for which the operation is not called.
+    pub(super) skip: Option<String>,
+    pub(super) target: Target,
+    /// By the place of a field.
+    pub(super) roles: HashMap<String, Role>,
+    /// True if only a unique name shows that a resource is the one which the operation has written.
+    pub(super) needs_unique_names: bool,
+    /// Set if the operation takes another value in its path than the `GET` of the resource does.
+    pub(super) path_key: Option<PathKey>,
+    /// True if the operation has not found a resource by its name, or the `GET` finds it by its
+    /// name and by its id.
+    pub(super) takes_ids: bool,
+    /// True if the run no longer expects the operation to create a resource.
+    pub(super) has_failed_to_create: bool,
+    /// The names and values of the references to existing resources without which the server has
+    /// refused the operation.
+    pub(super) needed_references: HashSet<(String, String)>,
+}
+
+/// An address that has to be read before a request may be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(super) enum Lookup {
+    /// The request writes there. The result only holds for that request.
+    Target(Address),
+    /// The request has a made-up name, which an earlier run with the same seed may have left there.
+    Name(Address),
+    /// A value in the request may refer to it.
+    Reference(Address),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Existence {
+    Absent,
+    /// The server has a resource there, or has not denied it.
+    Possible,
+}
+
+impl<'c> Knowledge<'c> {
+    pub(super) fn new(plan: &'c Plan, contract: &'c Contract) -> Self {
+        let resources = Resources::new(contract);
+        let facts = |operation: &'c Operation| Facts {
+            operation,
+            template: template(operation),
+            skip: plan.reason_to_skip(operation),
+            target: Target::new(&resources, operation),
+            roles: HashMap::new(),
+            needs_unique_names: false,
+            path_key: None,
+            takes_ids: false,
+            has_failed_to_create: false,
+            needed_references: HashSet::new(),
+        };
+        let operations = contract.operations.iter().map(facts).collect();
+
+        Self {
+            plan,
+            contract,
+            validator: Validator::new(&contract.types, Side::Request),
+            resources,
+            provenance: Provenance::new(contract, &plan.hints),
+            operations,
+            creators: HashMap::new(),
+            lookups: HashMap::new(),
+        }
+    }
+
+    /// The operation that is called with this method and path template.
+    pub(super) fn find(&self, method: Method, wanted: &str) -> Option<usize> {
+        self.operations.iter().position(|Facts { operation, template, skip, .. }| {
+            skip.is_none() && operation.method == method && template == wanted
+        })
+    }
+
+    /// Returns true if the run has created such a resource, or still expects to.
+    pub(super) fn can_create(&self, kind: &ItemPath) -> bool {
+        let may_create = |facts: &Facts<'_>| match facts.operation.method {
+            _ if facts.skip.is_some() || facts.has_failed_to_create => false,
+            Method::Post => self.resources.added_by(facts.operation) == Some(kind),
+            Method::Put => facts.template == kind.template,
+            _ => false,
+        };
+        self.creators.contains_key(&kind.template) || self.operations.iter().any(may_create)
+    }
+
+    /// Returns true if a resource is below one that the run has created, and so belongs to it.
+    pub(super) fn has_own_ancestor(&self, address: &Address) -> bool {
+        self.resources.paths.iter().any(|outer| {
+            outer.depth < address.ids.len()
+                && address.template.starts_with(&outer.template)
+                && self.resources.state(&Address::new(outer, &address.ids)) == Some(State::Own)
+        })
+    }
+
+    /// Returns true if the user has allowed an operation everything, or it changes nothing.
+    pub(super) fn is_unrestricted(&self, operation: &Operation) -> bool {
+        is_reading(operation) || self.plan.may_overwrite(operation)
+    }
+
+    /// Returns true for a name that the run has written, and that is too random to be that of
+    /// another resource.
+    pub(super) fn is_made_up(&self, name: &str) -> bool {
+        self.provenance.was_written(name) && self.provenance.is_unique_name(name)
+    }
+
+    /// The strings and numbers of a request.
+    pub(super) fn leaves<'d>(&self, draft: &'d Draft<'c>) -> Vec<(Spot, Leaf<'d>)> {
+        let mut all = Vec::new();
+        for (input, Input { name, ty, .. }) in draft.layout.inputs.iter().enumerate() {
+            let Some(value) = draft.value(input) else { continue };
+
+            let mut leaves = Vec::new();
+            let root = Leaf { pointer: String::new(), name, ty };
+            collect_leaves(&self.validator, root, value, &mut leaves);
+            for leaf in leaves {
+                all.push((Spot { input, pointer: leaf.pointer.clone() }, leaf));
+            }
+        }
+        all
+    }
+}

@@ -163,8 +163,8 @@ impl Campaign<'_> {
 
     /// The results for these operations, and those for the whole run.
     pub(super) fn results(&mut self, selected: &[usize]) -> Results {
-        let uncalled = selected.iter().filter(|at| self.progress[**at].sent == 0);
-        let uncalled = uncalled.map(|at| title(self.operation(*at))).collect();
+        let uncalled = self.progress.iter().filter(|progress| progress.sent == 0);
+        let uncalled = uncalled.map(|progress| title(progress.operation)).collect();
         let mut results = Results { uncalled, ..Results::default() };
 
         for at in selected {

@@ -8,7 +8,8 @@ use std::time::Duration;
 use clap::{Args, ValueEnum};
 use counterpart_build::{Build, Language};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
+    self, Calls, Client, Document, DocumentInput, Hints, Options, Outcome, Overlay, Plan, Report,
+    Selection, Topic,
 };
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
@@ -182,7 +183,7 @@ fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, 
             "`conform` needs an OpenAPI document or protos, and does not support {language}"
         ));
     }
-    Document::read_with_includes(document, includes, overlays)
+    Document::open(DocumentInput::new(document).includes(includes).overlays(overlays))
         .map_err(|errors| format!("the document is invalid\n{errors}"))
 }
 

@@ -7,12 +7,13 @@
 //! ```no_run
 //! use std::time::Duration;
 //!
-//! use counterpart_conform::http::{Client, Document, Format, Options, Report, check_server};
+//! use counterpart_conform::http::{Client, Document, Format, Options, Plan, Report};
 //!
-//! let document = Document::read("openapi.yaml".as_ref())?;
+//! let (document, hints) = Document::open("openapi.yaml")?;
 //! let client = Client::new("http://localhost:8080", Vec::new(), Duration::from_secs(10))?;
 //! let mut report = Report::new(Format::Text);
-//! check_server(&client, &document, &Options::default(), &mut report).map_err(|error| error.to_string())?;
+//! let plan = Plan::new(Options::default()).hints(hints);
+//! plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
 //! std::process::exit(report.finish("pets").into());
 //! # #[allow(unreachable_code)]
 //! # Ok::<(), String>(())

@@ -1,10 +1,10 @@
 //! Reads OpenAPI documents.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use counterpart_build::LoadedDocument;
+use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::{Severity, codes, render};
-use counterpart_document::load::{Disk, Files};
+use counterpart_document::load::Disk;
 use counterpart_model::Contract;
 
 use super::hints::Hints;
@@ -19,65 +19,28 @@ pub struct Document {
 }
 
 impl Document {
-    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is
-    /// wrong with them.
-    pub fn read(path: &Path) -> Result<Self, String> {
-        Self::load(path, &Disk, |_| ()).map(|(document, ())| document)
+    /// Reads a document with the files that it refers to, or protos, whose REST interface is read.
+    /// The error explains what is wrong with them.
+    ///
+    /// It also returns the examples and links for [`Plan::hints`](super::Plan::hints).
+    pub fn open(input: impl Into<DocumentInput>) -> Result<(Self, Hints), String> {
+        LoadedDocument::open(input, &Disk).map(Self::from_loaded)
     }
 
-    /// Like [`read`](Self::read), and also returns the examples and links for
-    /// [`Plan::hints`](super::Plan::hints).
-    pub fn read_with_hints(path: &Path) -> Result<(Self, Hints), String> {
-        Self::read_with_overlays(path, &[])
-    }
-
-    /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI
-    /// Overlay, in their order.
-    pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<(Self, Hints), String> {
-        Self::read_with_includes(path, &[], overlays)
-    }
-
-    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos,
-    /// whose REST interface is read.
-    pub fn read_with_includes(
-        path: &Path,
-        includes: &[PathBuf],
-        overlays: &[PathBuf],
-    ) -> Result<(Self, Hints), String> {
-        Ok(Self::new(LoadedDocument::read_with_includes(path, includes, overlays, &Disk)?, hints))
+    /// Like [`open`](Self::open), for the text of a document that refers to no other file.
+    pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
+        let files = |_: &Path| Ok(text.as_bytes().to_vec());
+        LoadedDocument::open("openapi.yaml", &files).map(Self::from_loaded)
     }
 
     /// Takes a document that the caller has read, for example from a server.
     pub fn from_loaded(loaded: LoadedDocument) -> (Self, Hints) {
-        Self::new(loaded, hints)
-    }
-
-    /// Parses the text of a document that refers to no other file.
-    pub fn parse(text: &str) -> Result<Self, String> {
-        let files = |_: &Path| Ok(text.as_bytes().to_vec());
-        Self::load("openapi.yaml".as_ref(), &files, |_| ()).map(|(document, ())| document)
-    }
-
-    /// Like [`parse`](Self::parse), and also returns the examples and links for
-    /// [`Plan::hints`](super::Plan::hints).
-    pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
-        Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()), hints)
-    }
-
-    fn load<T>(path: &Path, files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
-        Ok(Self::new(LoadedDocument::read(path, &[], files)?, extract))
-    }
-
-    fn new<T>(loaded: LoadedDocument, extract: Extract<T>) -> (Self, T) {
-        let extracted = extract(&loaded);
+        let hints = hints(&loaded);
         let skipped = loaded.diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
         let skipped = skipped.map(|found| render::escape(&found.message).into_owned()).collect();
-        (Self { contract: loaded.contract, skipped }, extracted)
+        (Self { contract: loaded.contract, skipped }, hints)
     }
 }
-
-/// Reads parts of the document that are not in the model.
-type Extract<T> = fn(&LoadedDocument) -> T;
 
 fn hints(loaded: &LoadedDocument) -> Hints {
     let mut hints = Hints::collect(&loaded.resolver(), &loaded.contract);

@@ -10,7 +10,7 @@ use counterpart_values::json::constant;
 use serde_json::Value;
 
 /// The examples, links and `readOnly` properties of a document, from
-/// [`Document::read_with_hints`](super::Document::read_with_hints).
+/// [`Document::open`](super::Document::open).
 #[derive(Debug, Clone, Default)]
 pub struct Hints {
     /// By the position of a parameter, a request body or a property.

@@ -9,6 +9,7 @@ mod draft;
 mod hints;
 mod identity;
 mod leftovers;
+mod legacy;
 mod names;
 mod overlay;
 mod paths;
@@ -25,8 +26,9 @@ mod values;
 mod variation;
 mod wire;
 
-pub use campaign::{Calls, Options, Plan, Topic, check_server};
+pub use campaign::{Calls, Options, Plan, Topic};
 pub use client::{Client, Request, Response, SendError};
+pub use counterpart_build::DocumentInput;
 pub use document::Document;
 pub use hints::Hints;
 pub use overlay::{Overlay, WrittenOverlay};
@@ -34,3 +36,6 @@ pub use report::{Check, Format, Level, Outcome, Report};
 pub use response::{Mismatch, check_response};
 pub use results::Difference;
 pub use selection::Selection;
+
+#[doc(hidden)]
+pub use legacy::check_server;

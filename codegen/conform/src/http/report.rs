@@ -88,13 +88,14 @@ pub struct Check {
 /// The form of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Format {
-    /// A few lines for each check, as soon as it ends. [`check_server`](super::check_server) prints
-    /// them for each cause instead, the worst first.
+    /// A few lines for each check, as soon as it ends.
+    /// [`Plan::check_server`](super::Plan::check_server) prints them for each cause instead, the
+    /// worst first.
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
-    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage`,
-    /// `leftovers` and `changes`.
+    /// [`Plan::check_server`](super::Plan::check_server) adds the properties `causes`, `accepted`,
+    /// `coverage`, `leftovers` and `changes`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -166,8 +167,8 @@ impl Report {
         self.checks.push(check);
     }
 
-    /// The differences that [`check_server`](super::check_server) has found, except the accepted
-    /// ones.
+    /// The differences that [`Plan::check_server`](super::Plan::check_server) has found, except the
+    /// accepted ones.
     pub fn differences(&self) -> Vec<Difference> {
         self.results.as_ref().map(Results::differences).unwrap_or_default()
     }
@@ -209,8 +210,9 @@ impl Report {
         self.changes = Some(changes);
     }
 
-    /// Returns true if no request of [`check_server`](super::check_server) has succeeded, and some
-    /// got the status 404. The base path is wrong then, or the run lacks an existing id.
+    /// Returns true if no request of [`Plan::check_server`](super::Plan::check_server) has
+    /// succeeded, and some got the status 404. The base path is wrong then, or the run lacks an
+    /// existing id.
     pub fn has_found_nothing(&self) -> bool {
         let operations = || self.coverage.iter().flat_map(|coverage| &coverage.operations);
         operations().all(|reach| !reach.has_succeeded)

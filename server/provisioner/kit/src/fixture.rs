@@ -73,7 +73,7 @@ impl TryFrom<Value> for Outputs {
             "info": { "title": "Outputs", "version": "1.0.0" },
             "paths": { "/outputs": { "get": { "operationId": "outputs", "responses": responses } } },
         });
-        let outputs = Self { document: Document::parse(&document.to_string())? };
+        let outputs = Self { document: Document::parse_with_hints(&document.to_string())?.0 };
         if outputs.ty().is_some() {
             Ok(outputs)
         } else {

@@ -93,7 +93,7 @@ pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     {
         return Err(reason);
     }
-    let document = Document::parse(CONTRACT)?;
+    let (document, _) = Document::parse_with_hints(CONTRACT)?;
     let mut report = Report::new(run.format);
     // Each run needs other names.
     let seed = RandomState::new().hash_one(());

@@ -3,6 +3,7 @@
 
 mod command_lines;
 mod contracts;
+mod hidden;
 mod interfaces;
 mod opentofu;
 mod paths;

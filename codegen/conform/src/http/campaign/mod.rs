@@ -106,22 +106,12 @@ use ownership::Creations;
 /// ids.
 const ROUNDS: usize = 8;
 
-/// Calls the operations of a document with valid and invalid requests, and adds a check for each
-/// difference between the server and the document. A run in which no request succeeds has a failed
-/// check, too.
-///
-/// Returns an error if the server accepts no connection. [`Plan`] has further settings.
-pub fn check_server(
-    client: &Client,
-    document: &Document,
-    options: &Options,
-    report: &mut Report,
-) -> Result<(), SendError> {
-    Plan::new(options.clone()).check_server(client, document, report)
-}
-
 impl Plan {
-    /// Like [`check_server`], with the settings of this plan.
+    /// Calls the operations of a document with valid and invalid requests, and adds a check for each
+    /// difference between the server and the document. A run in which no request succeeds has a failed
+    /// check, too.
+    ///
+    /// Returns an error if the server accepts no connection.
     pub fn check_server(
         &self,
         client: &Client,

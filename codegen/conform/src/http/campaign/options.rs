@@ -23,7 +23,7 @@ pub enum Calls {
     All,
 }
 
-/// Limits and inputs of [`check_server`](super::check_server).
+/// Limits and inputs of [`Plan::check_server`](super::Plan::check_server).
 #[derive(Debug, Clone)]
 pub struct Options {
     /// The operations that are called.
@@ -77,7 +77,7 @@ impl FromStr for Topic {
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Plan, Report, Topic};
 /// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
-/// let (document, hints) = Document::read_with_hints("openapi.yaml".as_ref())?;
+/// let (document, hints) = Document::open("openapi.yaml")?;
 /// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security);
 /// let mut report = Report::new(Format::Text);
 /// plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;

@@ -285,7 +285,11 @@ impl Decode for JsonObject {
         }
         // the discriminator of a union is not a property of the variant
         if value.tag_set_aside().is_some() {
-            value.map().map(Self::from_members)
+            let spent = value.spent_memory();
+            let object = value.map().map(Self::from_members);
+            // Only the text of the map remains.
+            value.reset_memory(spent);
+            object
         } else {
             Json::decode(value).map(Self)
         }

@@ -3,6 +3,7 @@
 use super::Parameter;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
+use crate::json::decoding::meter::AnyMeter;
 use crate::json::decoding::tolerance::Excuse;
 use crate::json::{DecodeError, Invalid, Mode, Tape, Value, ViolationKind, error_text};
 use crate::message::body::{Body, PassedResponse};
@@ -300,21 +301,36 @@ impl Message {
 
     /// Like [`visit`](Self::visit), in a given mode.
     pub(crate) fn visit_in(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
+        self.visit_metered(mode, None, visit)
+    }
+
+    /// Like [`visit_in`](Self::visit_in), and counts the memory of the decoded values.
+    pub(crate) fn visit_metered(
+        &self,
+        mode: Mode,
+        meter: AnyMeter<'_>,
+        visit: &mut dyn FnMut(&mut Reader<'_>),
+    ) -> Faults {
         if mode.is_tolerant() {
-            self.visit_tolerantly(mode, visit)
+            self.visit_tolerantly(mode, meter, visit)
         } else {
-            self.visit_json(self.received.json(), mode, visit)
+            self.visit_json(self.received.json(), mode, meter, visit)
         }
     }
 
     /// Runs the function a second time if the content has to be repaired.
     #[inline(never)]
-    fn visit_tolerantly(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
-        let faults = self.visit_json(self.received.json(), mode, visit);
+    fn visit_tolerantly(
+        &self,
+        mode: Mode,
+        meter: AnyMeter<'_>,
+        visit: &mut dyn FnMut(&mut Reader<'_>),
+    ) -> Faults {
+        let faults = self.visit_json(self.received.json(), mode, meter, visit);
         if let (Some(_), Received::Json(json)) = (&faults.content, &self.received)
             && let Some(repaired) = mode.repaired(json)
         {
-            return self.visit_json(Some(&repaired), mode, visit);
+            return self.visit_json(Some(&repaired), mode, meter, visit);
         }
         faults
     }
@@ -323,15 +339,16 @@ impl Message {
         &self,
         json: Option<&[u8]>,
         mode: Mode,
+        meter: AnyMeter<'_>,
         visit: &mut dyn FnMut(&mut Reader<'_>),
     ) -> Faults {
         let unreadable =
             |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
         let content_tape = match json.map(|json| mode.scan(json)).transpose() {
-            Ok(scanned) => scanned.map(|scanned| scanned.into_tape(mode)),
+            Ok(scanned) => scanned.map(|scanned| scanned.into_tape(mode, meter)),
             Err(error) => return unreadable(error),
         };
-        let tape = self.fields.scan().map(|scanned| scanned.into_tape(mode));
+        let tape = self.fields.scan().map(|scanned| scanned.into_tape(mode, meter));
         let mut reader = Reader {
             message: self,
             fields: FieldReader::new(&self.fields, tape.as_ref()),

@@ -5,6 +5,8 @@ use super::kind::push_quoted;
 use super::pairs::{Pair, of_query};
 use super::read_style::{push_exploded_object, push_pairs};
 use super::{Format, Kind, Media, Parameter, Style, charset, controls, parts};
+use crate::json::decoding::meter::AnyMeter;
+use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
 use crate::json::violation::step;
 use crate::json::{DecodeError, Invalid, Violation, ViolationKind};
@@ -79,6 +81,16 @@ impl Received {
     /// Reads complete content according to its media type. The error explains why that is
     /// impossible.
     pub(crate) fn whole(bytes: Bytes, media: &Media, media_type: &str) -> Result<Self, String> {
+        Self::whole_metered(bytes, media, media_type, None)
+    }
+
+    /// Like [`whole`](Self::whole), and counts the memory that a conversion to JSON needs.
+    pub(crate) fn whole_metered(
+        bytes: Bytes,
+        media: &Media,
+        media_type: &str,
+        meter: AnyMeter<'_>,
+    ) -> Result<Self, String> {
         if bytes.is_empty() && !media.format.has_empty_value() {
             return Ok(Self::Absent);
         }
@@ -86,11 +98,15 @@ impl Received {
             Format::Json => Ok(Self::Json(json(bytes, media_type))),
             Format::Text(kind) => Ok(Self::Text(text(&charset::decode(&bytes, media_type)?, kind))),
             Format::Form(fields) => {
+                if meter.is_some_and(|meter| !meter.add(Form::memory_to_read(&bytes, fields))) {
+                    return Err(error_text::TOO_COMPLEX.to_owned());
+                }
                 Form::read(&charset::decode_form(&bytes, media_type)?, fields).map(Self::Form)
             }
             #[cfg(feature = "xml")]
             Format::Xml(document) => {
-                super::xml::read(&super::xml::decode(&bytes, media_type)?, document).map(Self::Text)
+                super::xml::read(&super::xml::decode(&bytes, media_type)?, document, meter)
+                    .map(Self::Text)
             }
             Format::Multipart(rules) => parts::read(&bytes, media_type, rules).map(Self::Parts),
             Format::Empty => Ok(Self::Text("null".to_owned())),
@@ -119,6 +135,28 @@ fn text(text: &str, kind: Kind) -> String {
 }
 
 impl Form {
+    /// An upper estimate of the lists and tables in which [`read`](Self::read) sorts the pairs.
+    fn memory_to_read(bytes: &[u8], fields: &[Parameter]) -> usize {
+        /// A form of this size is not counted, so that a busy server still reads it.
+        const SMALL: usize = 32 << 10;
+        const PAIR: usize = 256;
+        const LIST_ITEM: usize = 64;
+        const BRACKET: usize = 1024;
+
+        if bytes.len() <= SMALL {
+            return 0;
+        }
+        let has_lists = fields.iter().any(|field| !field.explode && !field.kind.is_scalar());
+        let has_brackets = fields.iter().any(|field| field.style == Style::Deep);
+        let memory_at = |window: &[u8]| match window {
+            [b'&', ..] => PAIR,
+            [b'[', ..] | [b'%', b'5', b'B' | b'b'] if has_brackets => BRACKET,
+            [b',' | b'|' | b'+' | b' ', ..] | [b'%', b'2' | b'7', _] if has_lists => LIST_ITEM,
+            _ => 0,
+        };
+        bytes.windows(3).map(memory_at).fold(0, usize::saturating_add)
+    }
+
     /// Converts form pairs into an object. Pairs without a field description become strings.
     fn read(text: &str, fields: &[Parameter]) -> Result<Self, String> {
         let mut pairs = of_query(text);

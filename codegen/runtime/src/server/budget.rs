@@ -1,21 +1,25 @@
 //! The memory that all requests and responses of a server may occupy together.
 //!
 //! Each message that is held in memory has a [`Share`] of the [`Budget`], through the [`Account`]
-//! of its connection. Three rules keep the server useful while the budget is short:
+//! of its connection. The share of a request covers its text, and the values that are decoded from
+//! it. Three rules keep the server useful while the budget is short:
 //!
 //! - A connection may always hold its [`ALLOWANCE`], so callers that stall do not starve small
 //!   requests.
 //! - A message has room if the others leave any, so one that is larger than the whole budget still
-//!   passes.
+//!   passes. The message that has grown last can always grow further, so of several large ones, at
+//!   least one passes.
 //! - A response that reports a change cannot be refused. It becomes an overdraft, for which a
 //!   reserve is kept. When that is spent too, the server refuses further changes before they begin.
 
+use crate::json::decoding::meter::Room;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
 pub(super) const ALLOWANCE: usize = 64 << 10;
 
+#[derive(Debug)]
 pub(super) struct Budget {
     /// The limit without the reserve.
     regular: usize,
@@ -41,6 +45,7 @@ impl Budget {
     }
 }
 
+#[derive(Debug)]
 pub(super) struct Account {
     budget: Arc<Budget>,
     held: AtomicUsize,
@@ -52,13 +57,11 @@ impl Account {
     }
 
     pub(super) fn has_room(&self, bytes: usize) -> bool {
-        self.may_grow(0, bytes)
+        self.is_within_allowance(bytes) || self.budget.used.load(Relaxed) < self.budget.regular
     }
 
-    fn may_grow(&self, from: usize, to: usize) -> bool {
-        let others = |total: &AtomicUsize| total.load(Relaxed).saturating_sub(from);
-        others(&self.held).saturating_add(to) <= ALLOWANCE
-            || others(&self.budget.used) < self.budget.regular
+    fn is_within_allowance(&self, more: usize) -> bool {
+        self.held.load(Relaxed).saturating_add(more) <= ALLOWANCE
     }
 
     fn add(&self, bytes: usize) {
@@ -72,8 +75,26 @@ impl Account {
     }
 }
 
+/// The other end of a connection. Unless a request skips axum's router, it has the account among
+/// its extensions.
+#[cfg(feature = "serve")]
+#[derive(Clone)]
+pub(super) struct Peer {
+    pub(super) address: std::net::SocketAddr,
+    pub(super) account: Arc<Account>,
+}
+
+#[cfg(feature = "serve")]
+impl Peer {
+    pub(super) fn add_to(self, extensions: &mut http::Extensions) {
+        extensions.insert(axum::extract::ConnectInfo(self.address));
+        extensions.insert(self.account);
+    }
+}
+
 /// The bytes of one message, until this is dropped. A request whose body has to be counted has an
 /// `Arc<Share>` among its extensions.
+#[derive(Debug)]
 pub(super) struct Share {
     account: Arc<Account>,
     bytes: AtomicUsize,
@@ -96,12 +117,28 @@ impl Share {
     /// Returns false, and keeps the present size, if there is no room.
     pub(super) fn resize(&self, bytes: usize) -> bool {
         let present = self.bytes.load(Relaxed);
-        let has_room = bytes <= present || self.account.may_grow(present, bytes);
-        if has_room && bytes != present {
-            self.account.add(bytes);
-            self.account.remove(self.bytes.swap(bytes, Relaxed));
+        if bytes > present {
+            return self.grow(bytes - present, self.account.budget.regular);
         }
-        has_room
+        self.give_back(present - bytes);
+        true
+    }
+
+    /// Adds bytes if they are within the allowance, or if other messages hold less than `limit`.
+    fn grow(&self, more: usize, limit: usize) -> bool {
+        let account = &self.account;
+        let own = self.bytes.load(Relaxed);
+        let is_small = account.is_within_allowance(more);
+        // Checking and adding are one step. Otherwise two threads could both take the last room,
+        // and then refuse each other.
+        let grown = account.budget.used.fetch_update(Relaxed, Relaxed, |used| {
+            used.checked_add(more).filter(|_| is_small || used.saturating_sub(own) < limit)
+        });
+        if grown.is_ok() {
+            account.held.fetch_add(more, Relaxed);
+            self.bytes.fetch_add(more, Relaxed);
+        }
+        grown.is_ok()
     }
 
     pub(super) fn is_overdraft(&self) -> bool {
@@ -109,9 +146,51 @@ impl Share {
     }
 }
 
+impl Room for Share {
+    fn grant(&self, bytes: usize) -> bool {
+        // Even with a budget of zero, a request that is alone is decoded. With HTTP/2, its header
+        // section has a share of its own.
+        self.grow(bytes, self.account.budget.regular.max(ALLOWANCE))
+    }
+
+    fn give_back(&self, bytes: usize) {
+        self.bytes.fetch_sub(bytes, Relaxed);
+        self.account.remove(bytes);
+    }
+}
+
 impl Drop for Share {
     fn drop(&mut self) {
         self.account.remove(*self.bytes.get_mut());
         self.account.budget.overdraft.fetch_sub(self.overdraft, Relaxed);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_large_messages_that_grow_in_any_order_one_reaches_its_size() {
+        const LIMIT: usize = 1 << 20;
+        const SIZE: usize = 2 * LIMIT;
+        for seed in 0..200 {
+            let mut random = fastrand::Rng::with_seed(seed);
+            let budget = Arc::new(Budget::new(LIMIT));
+            let share = |_| Share::empty(Arc::new(Account::new(budget.clone())));
+            let mut growing: Vec<_> = (0..5).map(share).collect();
+            // A refused request may keep its memory for a while.
+            let mut refused = Vec::new();
+            while growing.iter().all(|share| share.bytes.load(Relaxed) < SIZE) {
+                assert!(!growing.is_empty(), "all messages are refused with the seed {seed}");
+                let index = random.usize(..growing.len());
+                if !growing[index].grant(random.usize(ALLOWANCE + 1..LIMIT / 2)) {
+                    refused.push(growing.swap_remove(index));
+                }
+            }
+
+            drop((growing, refused));
+            assert_eq!(budget.used.load(Relaxed), 0);
+        }
     }
 }

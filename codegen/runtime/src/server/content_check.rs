@@ -2,8 +2,10 @@
 
 use super::context::Context;
 use super::phase_groups::Phase;
+use super::receive::overloaded;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::{Fault, Operation, Reject};
+use crate::json::decoding::meter::Meter;
 use crate::json::{DecodeError, Kind, Tape, Value, ViolationKind, error_text};
 use crate::message::Reader;
 use crate::message::reader::Faults;
@@ -14,6 +16,7 @@ pub(super) fn check_content(
     context: &Context,
     message: &Message,
     phases: &[Phase],
+    meter: &Meter<&Context>,
     read: &mut dyn FnMut(&mut Reader<'_>),
 ) -> Option<Rejection> {
     let operation = context.operation();
@@ -23,7 +26,10 @@ pub(super) fn check_content(
     if is_missing && phases.contains(&Phase::Unreadable) {
         return Some(Rejection::unreadable(error_text::REQUIRED));
     }
-    let faults = message.visit_in(context.mode, read);
+    let faults = message.visit_metered(context.mode, Some(meter), read);
+    if meter.is_refused() {
+        return Some(overloaded());
+    }
     if faults.is_empty() && operation.reject.is_empty() {
         return None;
     }

@@ -1,11 +1,13 @@
 //! The parts of a request that are known before its body arrives.
 
+use super::budget::{Account, Share};
 use super::captures::Captures;
 use super::phase_groups::Plan;
 use super::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::router::SkippedRouter;
 use super::surface::Operation;
+use crate::json::decoding::meter::Room;
 use crate::json::{Mode, Tape, Value};
 use crate::message::Place;
 use crate::message::body::watch::Watch;
@@ -29,6 +31,8 @@ pub struct Context {
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
     pub(super) skipped_router: Option<SkippedRouter>,
+    /// Set if the body is too small to have a share, but the decoded request needs one.
+    pub(super) share: OnceLock<Arc<Share>>,
 }
 
 /// The target and the header fields are omitted, because they contain credentials.
@@ -38,6 +42,19 @@ impl fmt::Debug for Context {
             .field("operation", &self.operation().id)
             .field("request_id", &self.request_id)
             .finish_non_exhaustive()
+    }
+}
+
+/// The memory stays taken until the handler has returned and has dropped its `Call`.
+impl Room for Context {
+    fn grant(&self, bytes: usize) -> bool {
+        self.share().is_none_or(|share| share.grant(bytes))
+    }
+
+    fn give_back(&self, bytes: usize) {
+        if let Some(share) = self.share() {
+            share.give_back(bytes);
+        }
     }
 }
 
@@ -63,6 +80,22 @@ impl Context {
 
     pub(super) fn watch_body(&self) -> Arc<Watch> {
         self.body_watch.get_or_init(Arc::default).clone()
+    }
+
+    /// The share of the request in the memory of its server; `None` in other servers than `serve`.
+    pub(super) fn share(&self) -> Option<&Arc<Share>> {
+        super::receive::share(&self.parts.extensions).or_else(|| {
+            let account = self.account()?;
+            Some(self.share.get_or_init(|| Arc::new(Share::empty(account.clone()))))
+        })
+    }
+
+    fn account(&self) -> Option<&Arc<Account>> {
+        #[cfg(feature = "serve")]
+        if let Some(router) = &self.skipped_router {
+            return Some(&router.peer.account);
+        }
+        self.parts.extensions.get()
     }
 
     /// The extensions of the request, including those of a router that it has skipped.

@@ -14,6 +14,7 @@ use super::response::{HandlerFuture, HandlerResponse, write_response};
 use super::response_check::is_valid;
 use super::response_text;
 use super::surface::{Fault, decode};
+use crate::json::decoding::meter::Meter;
 use crate::message::body::PassedResponse;
 use crate::message::received::{Message, Received};
 use crate::message::{Read, Reader, Response, Write};
@@ -167,9 +168,14 @@ impl<'a> Exchange<'a> {
         reject(None)
     }
 
-    /// Decodes the request, and frees its bytes, which the handler does not need.
+    /// Decodes the request, and frees its bytes, which the handler does not need. They stay in the
+    /// budget, in place of the strings that were copied from them.
     fn read(&mut self, read: &mut dyn FnMut(&mut Reader<'_>)) -> Option<Rejection> {
-        let rejection = check_content(self.context, self.message, self.phases, read);
+        let meter = Meter::new(&**self.context);
+        let rejection = check_content(self.context, self.message, self.phases, &meter, read);
+        if rejection.is_none() {
+            meter.keep();
+        }
         if !self.context.plan.is_pass_through {
             self.message.received = Received::Absent;
         }

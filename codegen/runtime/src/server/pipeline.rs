@@ -23,6 +23,7 @@ use super::security::{Need, PresentedCredentials, presented_credentials};
 use super::service::Inner;
 use super::surface::Fault;
 use super::upload::receive_parts;
+use crate::json::decoding::meter::Meter;
 use crate::message::fields::Fields;
 use crate::message::received::{Message, Received};
 use crate::message::{Format, Media, ResponseSpec};
@@ -268,9 +269,15 @@ impl<'a> Pipeline<'a> {
         }
         let operation = self.context.operation();
         let content = std::mem::replace(&mut self.message.received, Received::Absent);
-        let faults =
-            self.message.visit_in(self.context.mode, &mut |reader| (operation.precheck)(reader));
+        let meter = Meter::new(&**self.context);
+        let faults = self.message.visit_metered(self.context.mode, Some(&meter), &mut |reader| {
+            (operation.precheck)(reader);
+        });
         self.message.received = content;
+
+        if meter.is_refused() {
+            return Err(receive::overloaded());
+        }
         check_parameters(operation, &faults).map_or(Ok(()), Err)
     }
 
@@ -407,14 +414,19 @@ impl<'a> Pipeline<'a> {
             }
             format if format.is_streamed() => {
                 if let Some(body) = self.take_stream()? {
+                    if !matches!(format, Format::Bytes)
+                        && let Some(share) = self.context.share()
+                    {
+                        self.context.watch_body().set_room(share.clone());
+                    }
                     self.set_content(Received::streamed(body, Some(sent)));
                 }
             }
             _ => self.receive_bytes().await?,
         }
         if let RequestBody::Bytes(bytes) = &mut self.body {
-            let received = Received::whole(std::mem::take(bytes), media, sent);
-            self.set_content(received.map_err(|reason| Rejection::unreadable(&reason))?);
+            let received = receive::convert(self.context, std::mem::take(bytes), media, sent)?;
+            self.set_content(received);
         }
         Ok(())
     }
@@ -467,7 +479,8 @@ impl<'a> Pipeline<'a> {
         }
         self.parameters();
         let precheck = self.context.operation().precheck;
-        check_content(self.context, &self.message, phases, &mut |reader| precheck(reader))
+        let meter = Meter::new(&**self.context);
+        check_content(self.context, &self.message, phases, &meter, &mut |reader| precheck(reader))
             .map_or(Ok(()), Err)
     }
 

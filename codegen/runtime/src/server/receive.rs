@@ -6,11 +6,13 @@ use super::options::Options;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::response_text;
 use super::surface::{Fault, ServiceError};
+use crate::json::decoding::meter::Meter;
 use crate::json::{DecodeError, ViolationKind};
-use crate::message::Media;
 use crate::message::body::watch::{Paced, Watch};
-use crate::message::body::{Body, BodyError, Gathered};
+use crate::message::body::{Body, BodyError, Gathered, NoRoom};
 use crate::message::media::{choose, field_text};
+use crate::message::received::Received;
+use crate::message::{Format, Media};
 use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
@@ -142,12 +144,13 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
         }
         BodyError::Decode(error) => Rejection::unreadable(&error.to_string()),
         BodyError::Malformed(sentence) => Rejection::fault(Fault::Unreadable, sentence),
+        BodyError::Failed(cause) if cause.is::<NoRoom>() => overloaded(),
         BodyError::Sent | BodyError::Failed(_) => incomplete(&error),
     }
 }
 
-/// The share of a request in the memory of its server. Small requests have none, nor do those of
-/// other servers than `serve`.
+/// The share of a body in the memory of its server. Small bodies have none, nor do those of other
+/// servers than `serve`.
 pub(super) fn share(extensions: &Extensions) -> Option<&Arc<Share>> {
     extensions.get()
 }
@@ -157,7 +160,48 @@ pub(super) fn hold(share: Option<&Arc<Share>>, bytes: usize) -> Result<(), Rejec
     if share.is_none_or(|share| share.resize(bytes)) {
         return Ok(());
     }
-    Err(Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED))
+    Err(overloaded())
+}
+
+/// The rejection of a request for which other requests leave no memory.
+pub(super) fn overloaded() -> Rejection {
+    Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED)
+}
+
+/// Converts a whole body to JSON.
+#[inline]
+pub(super) fn convert(
+    context: &Context,
+    bytes: Bytes,
+    media: &Media,
+    sent: &str,
+) -> Result<Received, Rejection> {
+    if matches!(media.format, Format::Json) {
+        return Received::whole(bytes, media, sent).map_err(|why| Rejection::unreadable(&why));
+    }
+
+    let length = bytes.len();
+    let meter = Meter::new(context);
+    let received = Received::whole_metered(bytes, media, sent, Some(&meter));
+    if meter.is_refused() {
+        return Err(overloaded());
+    }
+    meter.clear();
+    hold_converted(context, received.map_err(|why| Rejection::unreadable(&why))?, length)
+}
+
+/// Accounts for JSON that is longer than the `counted` bytes from which it was converted.
+pub(super) fn hold_converted(
+    context: &Context,
+    received: Received,
+    counted: usize,
+) -> Result<Received, Rejection> {
+    let meter = Meter::new(context);
+    if !meter.add(received.json().map_or(0, <[u8]>::len).saturating_sub(counted)) {
+        return Err(overloaded());
+    }
+    meter.keep();
+    Ok(received)
 }
 
 /// Receives the whole body.

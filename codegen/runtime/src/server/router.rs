@@ -127,13 +127,13 @@ pub(super) struct SkippedRouter {
     /// A handler that keeps its `Call` must not keep itself alive.
     router: Weak<axum::Router>,
     #[cfg(feature = "serve")]
-    pub(super) peer: std::net::SocketAddr,
+    pub(super) peer: super::budget::Peer,
     extensions: OnceLock<Extensions>,
 }
 
 impl SkippedRouter {
     #[cfg(feature = "serve")]
-    pub(super) fn new(router: &Arc<axum::Router>, peer: std::net::SocketAddr) -> Self {
+    pub(super) fn new(router: &Arc<axum::Router>, peer: super::budget::Peer) -> Self {
         Self { router: Arc::downgrade(router), peer, extensions: OnceLock::new() }
     }
 
@@ -142,7 +142,7 @@ impl SkippedRouter {
             let mut extensions = self.trace(parts).unwrap_or_else(|| parts.extensions.clone());
             extensions.remove::<Tracer>();
             #[cfg(feature = "serve")]
-            extensions.insert(axum::extract::ConnectInfo(self.peer));
+            extensions.insert(axum::extract::ConnectInfo(self.peer.address));
             extensions
         })
     }

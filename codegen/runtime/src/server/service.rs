@@ -310,6 +310,7 @@ impl Service {
             checks_responses: inner.options.checks_responses,
             mode: inner.mode,
             body_watch: OnceLock::new(),
+            share: OnceLock::new(),
             skipped_router,
             parts,
         });

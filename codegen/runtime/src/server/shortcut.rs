@@ -9,16 +9,15 @@
 //! No layer can see such a request or its response. They therefore get no extensions for the peer
 //! and the operation, which saves four allocations.
 
+use super::budget::Peer;
 use super::router::{SkippedRouter, convert};
 use super::service::{ResponseFuture, Service};
 use super::surface::Operation;
 use axum::body::Body;
-use axum::extract::ConnectInfo;
 use http::header::CONTENT_LENGTH;
 use http::{HeaderValue, Method, Request, Response};
 use std::any::TypeId;
 use std::convert::Infallible;
-use std::net::SocketAddr;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -43,7 +42,7 @@ impl App {
     }
 
     #[inline]
-    pub(super) fn call(&self, mut request: Request<Body>, peer: SocketAddr) -> AppFuture {
+    pub(super) fn call(&self, mut request: Request<Body>, peer: Peer) -> AppFuture {
         // axum has rules of its own for `HEAD`, `CONNECT` and methods that it does not know.
         let is_usual = matches!(
             *request.method(),
@@ -58,7 +57,7 @@ impl App {
                 Some(SkippedRouter::new(&self.router, peer)),
             ));
         }
-        request.extensions_mut().insert(ConnectInfo(peer));
+        peer.add_to(request.extensions_mut());
         // A router is always ready, so it needs no `poll_ready`.
         AppFuture::Routed(Box::pin(axum::Router::clone(&self.router).call(request)))
     }

@@ -38,7 +38,7 @@ fn peer(context: &Context) -> Option<SocketAddr> {
     let inserted = || {
         context.parts.extensions.get::<axum::extract::ConnectInfo<SocketAddr>>().map(|info| info.0)
     };
-    context.skipped_router.as_ref().map(|router| router.peer).or_else(inserted)
+    context.skipped_router.as_ref().map(|router| router.peer.address).or_else(inserted)
 }
 
 /// axum has no `ConnectInfo` without its feature `tokio`.

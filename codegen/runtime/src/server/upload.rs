@@ -31,6 +31,7 @@ pub(super) async fn receive_parts(
 ) -> Result<Received, Rejection> {
     let mut splitter = None;
     let mut received = 0_u64;
+    let mut in_memory = 0;
     let mut upload = Upload {
         context,
         rules,
@@ -42,11 +43,9 @@ pub(super) async fn receive_parts(
     while let Some(chunk) = poll_fn(|task| Pin::new(&mut body).poll_next(task)).await {
         let chunk = chunk.map_err(receive::rejection)?;
         received += chunk.len() as u64;
-        let in_memory = received.saturating_sub(upload.spool.as_ref().map_or(0, Spool::length));
-        receive::hold(
-            receive::share(&context.parts.extensions),
-            usize::try_from(in_memory).unwrap_or(usize::MAX),
-        )?;
+        let spooled = upload.spool.as_ref().map_or(0, Spool::length);
+        in_memory = usize::try_from(received.saturating_sub(spooled)).unwrap_or(usize::MAX);
+        receive::hold(receive::share(&context.parts.extensions), in_memory)?;
         // an empty body needs no boundary
         let splitter = match &mut splitter {
             Some(splitter) => splitter,
@@ -64,7 +63,7 @@ pub(super) async fn receive_parts(
     let Some(splitter) = splitter else { return Ok(Received::Absent) };
     splitter.finish().map_err(Rejection::unreadable)?;
     upload.end_part().await?;
-    Ok(Received::Parts(fields_of(upload.parts, rules)))
+    receive::hold_converted(context, Received::Parts(fields_of(upload.parts, rules)), in_memory)
 }
 
 struct Upload<'c> {

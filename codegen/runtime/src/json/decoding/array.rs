@@ -47,11 +47,17 @@ impl<'t> Value<'t> {
         // A small text can contain many items of a large type, so the capacity is bounded by the
         // length of the text.
         let affordable = || 8 * self.tape.raw_len(self.node) / size_of::<T>().max(1);
-        let mut items =
-            Vec::with_capacity(if count <= 4 { count } else { count.min(affordable().max(4)) });
+        let capacity = if count <= 4 { count } else { count.min(affordable().max(4)) };
+        self.spend_memory(capacity * size_of::<T>())?;
+        let mut items = Vec::with_capacity(capacity);
+
         let mut node = self.node + 1;
         for _ in 0..count {
             if let Some(item) = read(self.at(node)) {
+                if items.len() == items.capacity() {
+                    let more = items.len().min(count - items.len());
+                    self.reserve(&mut items, more)?;
+                }
                 items.push(item);
             }
             node = self.tape.after(node);
@@ -136,7 +142,11 @@ impl<'t> Positions<'t> {
     pub fn rest_with<T>(&mut self, read: fn(Value<'t>) -> Option<T>) -> Vec<T> {
         let mut rest = Vec::new();
         while let Some(value) = self.optional() {
-            rest.extend(read(value));
+            let Some(item) = read(value) else { continue };
+            let more = rest.len().max(1);
+            if rest.len() < rest.capacity() || value.reserve(&mut rest, more).is_some() {
+                rest.push(item);
+            }
         }
         rest
     }

@@ -121,7 +121,10 @@ impl<'t> Value<'t> {
     /// Pays for a further copy of a part of the text.
     pub(crate) fn spend_on_copying(self, bytes: usize) -> Option<()> {
         let limit = (16 << 20) + 8 * self.tape.raw_len(0) as u64;
-        if self.tape.budget.copied_bytes.spend(bytes, limit) { Some(()) } else { self.give_up() }
+        if !self.tape.budget.copied_bytes.spend(bytes, limit) {
+            return self.give_up();
+        }
+        self.spend_memory(bytes)
     }
 
     /// Whether the value may be read this many times to describe why it is invalid. It is invalid

@@ -80,6 +80,7 @@ impl Value<'_> {
             if has_rules {
                 names.holds(value, &name);
             }
+            self.spend_on_entry(&map)?;
             match map.entry(name) {
                 Entry::Occupied(_) if value.ignores_limit() => {}
                 Entry::Occupied(_) => return value.shape(&error_text::REPEATED),

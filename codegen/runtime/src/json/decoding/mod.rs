@@ -7,7 +7,7 @@
 //! `value.rs` has the scalars; `array.rs`, `map.rs`, `object/`, `enumeration.rs` and `union/` have
 //! the other kinds of schema. [`Mode`] selects how closely a value has to follow its schema, with
 //! the allowances of `tolerance.rs` and `repair.rs`. `limits.rs` and `stack.rs` bound the work that
-//! one text can cause.
+//! one text can cause, and `meter.rs` counts the memory of its values.
 //!
 //! This file has the entry points for a whole text, and `Decode` for types without constraints.
 
@@ -15,6 +15,7 @@ pub(crate) mod array;
 pub(crate) mod enumeration;
 pub(crate) mod limits;
 pub(crate) mod map;
+pub(crate) mod meter;
 pub(crate) mod notes;
 pub(crate) mod object;
 mod repair;
@@ -23,6 +24,7 @@ pub(crate) mod tolerance;
 pub(crate) mod union;
 pub(crate) mod value;
 
+use crate::json::decoding::meter::AnyMeter;
 use crate::json::tape::Scanned;
 use crate::json::{DecodeError, Invalid, SyntaxError, Tape, Value, error_text};
 use std::collections::BTreeMap;
@@ -53,7 +55,7 @@ pub fn decode_tolerantly<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
 
 /// Decodes a JSON text with a function.
 pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
-    Mode::Strict.read_as_sent(bytes, read)
+    Mode::Strict.read_as_sent(bytes, read, None)
 }
 
 /// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and
@@ -89,7 +91,7 @@ impl Mode {
     }
 
     pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
-        self.scan(bytes).map(|scanned| scanned.into_tape(self))
+        self.scan(bytes).map(|scanned| scanned.into_tape(self, None))
     }
 
     pub(crate) fn scan(self, bytes: &[u8]) -> Result<Scanned<'_>, SyntaxError> {
@@ -103,19 +105,29 @@ impl Mode {
         bytes: &[u8],
         read: fn(Value<'_>) -> Option<T>,
     ) -> Result<T, DecodeError> {
+        self.read_metered(bytes, read, None)
+    }
+
+    pub(crate) fn read_metered<T>(
+        self,
+        bytes: &[u8],
+        read: fn(Value<'_>) -> Option<T>,
+        meter: AnyMeter<'_>,
+    ) -> Result<T, DecodeError> {
         if !self.is_tolerant() {
-            return self.read_as_sent(bytes, read);
+            return self.read_as_sent(bytes, read, meter);
         }
-        self.read_as_sent(bytes, read)
-            .or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read))
+        self.read_as_sent(bytes, read, meter)
+            .or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read, meter))
     }
 
     fn read_as_sent<T>(
         self,
         bytes: &[u8],
         read: fn(Value<'_>) -> Option<T>,
+        meter: AnyMeter<'_>,
     ) -> Result<T, DecodeError> {
-        let tape = self.tape(bytes).map_err(DecodeError::Syntax)?;
+        let tape = self.scan(bytes).map_err(DecodeError::Syntax)?.into_tape(self, meter);
         tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
     }
 }
@@ -150,7 +162,7 @@ decode! {
     f32, [], v => v.f32_where(&crate::json::Number::ANY);
     bool, [], v => v.boolean();
     (), [], v => if v.is_null() { Some(()) } else { v.shape(&error_text::NULL) };
-    Box<T>, [T], v => T::decode(v).map(Box::new);
+    Box<T>, [T], v => T::decode(v).and_then(|value| v.spend_memory(size_of::<T>()).map(|()| Box::new(value)));
     Vec<T>, [T], v => v.items(0, usize::MAX);
     BTreeMap<String, T>, [T], v => v.map();
     Option<T>, [T], v => v.nullable(T::decode);

@@ -10,6 +10,7 @@ pub(crate) use index::{Child, FEW, Index, NameFilter};
 
 use crate::json::decoding::enumeration::Listing;
 use crate::json::decoding::limits::Budget;
+use crate::json::decoding::meter::AnyMeter;
 use crate::json::decoding::notes::Notes;
 use crate::json::decoding::union::{Memory, Probes, Survey, Tracker, Visits};
 use crate::json::error_text::json as error_text;
@@ -63,6 +64,7 @@ pub struct Tape<'a> {
     pub(crate) lax: Cell<bool>,
     pub(crate) notes: Notes,
     pub(crate) budget: Budget,
+    pub(crate) meter: AnyMeter<'a>,
     pub(crate) visits: Visits,
     pub(crate) memory: Memory,
     pub(crate) tracker: Tracker,
@@ -100,13 +102,14 @@ impl<'a> Scanned<'a> {
     }
 
     #[inline]
-    pub(crate) fn into_tape(self, mode: Mode) -> Tape<'a> {
+    pub(crate) fn into_tape(self, mode: Mode, meter: AnyMeter<'a>) -> Tape<'a> {
         Tape {
             text: self.text,
             nodes: self.nodes,
             lax: Cell::new(false),
             notes: Notes::default(),
             budget: Budget::new(),
+            meter,
             visits: Visits::default(),
             memory: Memory::default(),
             tracker: Tracker::default(),
@@ -124,7 +127,7 @@ impl<'a> Scanned<'a> {
 impl<'a> Tape<'a> {
     /// Scans a complete JSON text.
     pub fn new(bytes: &'a [u8]) -> Result<Self, SyntaxError> {
-        Scanned::new(bytes).map(|scanned| scanned.into_tape(Mode::Strict))
+        Scanned::new(bytes).map(|scanned| scanned.into_tape(Mode::Strict, None))
     }
 
     /// Scans a text in which strings may stand for numbers and booleans, as in parameters and

@@ -3,6 +3,7 @@
 pub(crate) mod watch;
 
 use crate::json::DecodeError;
+use crate::json::decoding::meter::Room;
 use crate::message::body::watch::Watch;
 use bytes::Bytes;
 use futures_core::Stream;
@@ -66,6 +67,24 @@ impl Error for BodyError {
         }
     }
 }
+
+/// The cause of [`BodyError::Failed`] if the server has no memory for an item of a stream.
+#[derive(Debug)]
+pub(crate) struct NoRoom;
+
+impl NoRoom {
+    pub(crate) fn into_error(self) -> BodyError {
+        BodyError::Failed(Box::new(self))
+    }
+}
+
+impl fmt::Display for NoRoom {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("other requests hold the memory of the server")
+    }
+}
+
+impl Error for NoRoom {}
 
 enum Source {
     Whole(Bytes),
@@ -196,6 +215,11 @@ impl Body {
 
     pub(crate) fn watched(self, watch: Arc<Watch>) -> Self {
         Self { watch: Some(watch), ..self }
+    }
+
+    /// The source of memory for the items of a stream, if they are counted.
+    pub(crate) fn take_room(&self) -> Option<Arc<dyn Room>> {
+        self.watch.as_ref()?.take_room()
     }
 
     /// Records in the watch an error that a reader has found in the content.

@@ -1,11 +1,12 @@
 //! The progress of a body: what happens to it while other code reads it, and how long it may pause.
 
 use crate::clock::{Instant, Sleep, sleep};
-use crate::message::body::{BodyError, ByteStream};
+use crate::json::decoding::meter::Room;
+use crate::message::body::{BodyError, ByteStream, NoRoom};
 use bytes::Bytes;
 use futures_core::Stream;
 use std::pin::Pin;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
@@ -15,9 +16,20 @@ use std::time::Duration;
 pub(crate) struct Watch {
     last_chunk: Mutex<Option<Instant>>,
     first_error: Mutex<Option<BodyError>>,
+    /// The source of memory for the items of a stream, until its reader takes it.
+    room: Mutex<Option<Arc<dyn Room>>>,
 }
 
 impl Watch {
+    #[cfg(feature = "server")]
+    pub(crate) fn set_room(&self, room: Arc<dyn Room>) {
+        *self.room.lock().unwrap_or_else(PoisonError::into_inner) = Some(room);
+    }
+
+    pub(crate) fn take_room(&self) -> Option<Arc<dyn Room>> {
+        self.room.lock().unwrap_or_else(PoisonError::into_inner).take()
+    }
+
     pub(crate) fn note_chunk(&self) {
         *self.last_chunk.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
     }
@@ -36,6 +48,7 @@ impl Watch {
                 BodyError::Sent => BodyError::Sent,
                 BodyError::Decode(error) => BodyError::Decode(error.clone()),
                 BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
+                BodyError::Failed(error) if error.is::<NoRoom>() => NoRoom.into_error(),
                 BodyError::Failed(error) => BodyError::Failed(error.to_string().into()),
             }
         });

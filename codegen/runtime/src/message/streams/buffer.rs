@@ -1,9 +1,12 @@
 //! Splitting a body into lines while it is still arriving.
 
-use crate::message::body::{Body, BodyError};
+use crate::json::decoding::meter::{AnyMeter, Meter, Room};
+use crate::message::body::{Body, BodyError, NoRoom};
+use bytes::{Buf as _, Bytes};
 use futures_core::Stream;
-use std::collections::VecDeque;
+use memchr::memchr2;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
 /// The maximum length of a line or an event.
@@ -24,21 +27,36 @@ pub(super) enum LineEnds {
 /// A reader of lines.
 pub(super) struct LineReader {
     body: Body,
-    /// Received bytes of a line that is not complete yet.
+    /// Received bytes that have not been looked at. They are split one line at a time, since a list
+    /// of short lines would take many times their memory.
+    unread: Bytes,
+    /// The start of a line that is not complete yet.
     rest: Vec<u8>,
-    lines: VecDeque<Vec<u8>>,
+    put_back: Option<Vec<u8>>,
     ends: LineEnds,
     /// Whether the last byte was a CR that ended a line. An LF after it belongs to the same line
     /// end.
     after_cr: bool,
     ended: bool,
+    /// In a server, it counts the lines of one item and the value that is decoded from them.
+    meter: Option<Meter<Arc<dyn Room>>>,
+    /// Whether the meter still counts an item that the handler has received.
+    has_ended_item: bool,
 }
 
 impl LineReader {
     pub(super) fn new(body: Body, ends: LineEnds) -> Self {
-        let rest = Vec::new();
-        let lines = VecDeque::new();
-        Self { body, rest, lines, ends, after_cr: false, ended: false }
+        Self {
+            meter: body.take_room().map(Meter::new),
+            body,
+            unread: Bytes::new(),
+            rest: Vec::new(),
+            put_back: None,
+            ends,
+            after_cr: false,
+            ended: false,
+            has_ended_item: false,
+        }
     }
 
     /// The next line. The last one may lack its line end.
@@ -46,68 +64,96 @@ impl LineReader {
         &mut self,
         context: &mut Context<'_>,
     ) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
-        loop {
-            if let Some(line) = self.lines.pop_front() {
-                return Poll::Ready(Some(Ok(line)));
+        if std::mem::take(&mut self.has_ended_item)
+            && let Some(meter) = &self.meter
+        {
+            meter.clear();
+        }
+        if let Some(line) = self.put_back.take() {
+            return Poll::Ready(Some(Ok(line)));
+        }
+
+        while !self.ended {
+            let (length, line_end) = self.find_line_end();
+            if self.meter.as_ref().is_some_and(|meter| !meter.add(length)) {
+                return self.fail(NoRoom.into_error());
             }
-            if self.ended {
-                let rest = std::mem::take(&mut self.rest);
-                return Poll::Ready((!rest.is_empty()).then_some(Ok(rest)));
+            self.rest.extend_from_slice(&self.unread.split_to(length));
+            if let Some(line_end) = line_end {
+                self.unread.advance(line_end);
+                return Poll::Ready(Some(Ok(std::mem::take(&mut self.rest))));
             }
+            if self.rest.len() > MAX_LINE {
+                return self.fail(BodyError::Malformed("a line of the stream is too long"));
+            }
+
             match ready!(Pin::new(&mut self.body).poll_next(context)) {
                 None => self.ended = true,
-                Some(Err(error)) => {
-                    self.ended = true;
-                    self.rest.clear();
-                    return Poll::Ready(Some(Err(error)));
-                }
-                Some(Ok(bytes)) => {
-                    self.take(&bytes);
-                    if self.rest.len() > MAX_LINE {
-                        self.ended = true;
-                        self.rest.clear();
-                        return Poll::Ready(Some(Err(BodyError::Malformed(
-                            "a line of the stream is too long",
-                        ))));
-                    }
-                }
+                Some(Err(error)) => return self.fail(error),
+                Some(Ok(bytes)) => self.unread = bytes,
             }
         }
+        let rest = std::mem::take(&mut self.rest);
+        Poll::Ready((!rest.is_empty()).then_some(Ok(rest)))
     }
 
     /// Makes a line the next one again.
     pub(super) fn put_back(&mut self, line: Vec<u8>) {
-        self.lines.push_front(line);
+        self.put_back = Some(line);
     }
 
-    /// Marks an error as one of the sender.
+    pub(super) fn meter(&self) -> AnyMeter<'_> {
+        Some(self.meter.as_ref()?)
+    }
+
+    /// Marks the lines so far as decoded. Their item counts until the next line is asked for.
+    pub(super) fn end_item(&mut self) {
+        self.has_ended_item = true;
+    }
+
+    /// Records the error that ends a request. An item that the meter has cut short is not the
+    /// sender's fault.
     pub(super) fn blame(&self, error: BodyError) -> BodyError {
-        self.body.blame(error)
+        let is_refused = self.meter.as_ref().is_some_and(Meter::is_refused);
+        self.body.blame(if is_refused { NoRoom.into_error() } else { error })
     }
 
-    fn take(&mut self, bytes: &[u8]) {
-        for byte in bytes {
-            let after_cr = std::mem::replace(&mut self.after_cr, false);
-            match (self.ends, *byte) {
-                (LineEnds::Events, b'\n') if after_cr => {}
-                (LineEnds::Events, b'\n' | b'\r') => {
-                    self.after_cr = *byte == b'\r';
-                    self.end_line();
-                }
-                (LineEnds::Json, b'\n') => {
-                    self.rest.push(b'\n');
-                    self.end_line();
-                }
-                (LineEnds::Json, RECORD_SEPARATOR) if !self.rest.is_empty() => {
-                    self.end_line();
-                    self.rest.push(RECORD_SEPARATOR);
-                }
-                (_, byte) => self.rest.push(byte),
+    /// The number of unread bytes that belong to the current line. If they complete it, also the
+    /// number of bytes to skip after them.
+    fn find_line_end(&mut self) -> (usize, Option<usize>) {
+        if !self.unread.is_empty()
+            && std::mem::take(&mut self.after_cr)
+            && self.unread.starts_with(b"\n")
+        {
+            self.unread.advance(1);
+        }
+
+        // The separator at the start of a record belongs to it.
+        let start =
+            usize::from(self.rest.is_empty() && self.unread.first() == Some(&RECORD_SEPARATOR));
+        let searched = self.unread.get(start..).unwrap_or_default();
+        let other_end = match self.ends {
+            LineEnds::Events => b'\r',
+            LineEnds::Json => RECORD_SEPARATOR,
+        };
+        let Some(found) = memchr2(b'\n', other_end, searched) else {
+            return (self.unread.len(), None);
+        };
+
+        let is_line_feed = searched.get(found) == Some(&b'\n');
+        match self.ends {
+            LineEnds::Events => {
+                self.after_cr = !is_line_feed;
+                (start + found, Some(1))
             }
+            LineEnds::Json => (start + found + usize::from(is_line_feed), Some(0)),
         }
     }
 
-    fn end_line(&mut self) {
-        self.lines.push_back(std::mem::take(&mut self.rest));
+    fn fail(&mut self, error: BodyError) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
+        self.ended = true;
+        self.unread = Bytes::new();
+        self.rest = Vec::new();
+        Poll::Ready(Some(Err(error)))
     }
 }

@@ -272,7 +272,8 @@ impl<T> Reading<T> {
     fn event(&self, block: Block) -> Option<Result<Event<T>, BodyError>> {
         let data = block.data?;
         let data = data.strip_suffix('\n').unwrap_or(&data);
-        let Some(read) = self.framing.read(block.name.as_deref(), data, self.read) else {
+        let meter = self.lines.meter();
+        let Some(read) = self.framing.read(block.name.as_deref(), data, self.read, meter) else {
             self.position.lock().is_done = true;
             return None;
         };
@@ -297,10 +298,13 @@ impl<T> Stream for Reading<T> {
                 }
             };
             let has_data = block.data.is_some();
-            match self.event(block) {
+            let event = self.event(block);
+            self.lines.end_item();
+            match event {
                 Some(event) => {
+                    let event = event.map_err(|error| self.lines.blame(error));
                     self.ended = event.as_ref().is_err_and(|error| is_final(error, self.read.1));
-                    return Poll::Ready(Some(event.map_err(|error| self.lines.blame(error))));
+                    return Poll::Ready(Some(event));
                 }
                 None => self.ended = has_data,
             }

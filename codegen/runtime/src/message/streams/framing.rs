@@ -1,6 +1,7 @@
 //! Converts between values and the fields `event` and `data` of server-sent events.
 
 use super::{ReadItem, json, read_item};
+use crate::json::decoding::meter::AnyMeter;
 use crate::json::{Encode, Mode, Value, Writer, encode};
 use crate::message::body::BodyError;
 use crate::message::draft::Direction;
@@ -23,7 +24,7 @@ pub struct Framing<T> {
 
 /// The functions for a `T` that implements [`NamedEvent`].
 struct ByName<T> {
-    read: fn(&str, &str, Mode) -> Result<T, BodyError>,
+    read: fn(&str, &str, Mode, AnyMeter<'_>) -> Result<T, BodyError>,
     write: fn(&T, Direction) -> Result<Fields, BodyError>,
 }
 
@@ -71,6 +72,7 @@ impl<T> Framing<T> {
         name: Option<&str>,
         data: &str,
         read: ReadItem<T>,
+        meter: AnyMeter<'_>,
     ) -> Option<Result<T, BodyError>> {
         let name = name.filter(|name| !name.is_empty()).unwrap_or(UNNAMED);
         let can_end =
@@ -79,8 +81,8 @@ impl<T> Framing<T> {
             return None;
         }
         Some(match &self.by_name {
-            Some(by_name) => (by_name.read)(name, data, read.1),
-            None => read_data(data, self.is_plain, read),
+            Some(by_name) => (by_name.read)(name, data, read.1, meter),
+            None => read_data(data, self.is_plain, read, meter),
         })
     }
 
@@ -101,8 +103,17 @@ impl<T> Framing<T> {
     }
 }
 
-fn read_data<T>(data: &str, is_text: bool, read: ReadItem<T>) -> Result<T, BodyError> {
-    if is_text { read_item(&encode(data), read) } else { read_item(data.as_bytes(), read) }
+fn read_data<T>(
+    data: &str,
+    is_text: bool,
+    read: ReadItem<T>,
+    meter: AnyMeter<'_>,
+) -> Result<T, BodyError> {
+    if is_text {
+        read_item(&encode(data), read, meter)
+    } else {
+        read_item(data.as_bytes(), read, meter)
+    }
 }
 
 fn write_data(
@@ -114,13 +125,18 @@ fn write_data(
     Ok(if is_text { crate::json::decode(json.as_bytes()).unwrap_or_default() } else { json })
 }
 
-fn read_named<T: NamedEvent>(name: &str, data: &str, mode: Mode) -> Result<T, BodyError> {
+fn read_named<T: NamedEvent>(
+    name: &str,
+    data: &str,
+    mode: Mode,
+    meter: AnyMeter<'_>,
+) -> Result<T, BodyError> {
     if let Some(kind) = kind::<T>(name) {
-        return read_data(data, kind.is_text, (kind.read, mode));
+        return read_data(data, kind.is_text, (kind.read, mode), meter);
     }
     // The decoder of the enum keeps the event, or reports the names that are allowed.
     let read: fn(Value<'_>) -> Option<T> = decode_event::<T>;
-    read_item(&encode(&UnlistedEvent { name, data }), (read, mode))
+    read_item(&encode(&UnlistedEvent { name, data }), (read, mode), meter)
 }
 
 fn write_named<T: NamedEvent>(event: &T, direction: Direction) -> Result<Fields, BodyError> {

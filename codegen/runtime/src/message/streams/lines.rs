@@ -69,11 +69,15 @@ impl<T> Stream for Reading<T> {
         while !self.ended {
             let Some(text) = ready!(self.texts.poll_text(context)) else { break };
             match text {
-                Ok(text) if text.trim_ascii().is_empty() => {}
+                Ok(text) if text.trim_ascii().is_empty() => self.texts.lines.end_item(),
                 text => {
-                    let value = text.and_then(|text| read_item(text.trim_ascii(), self.read));
+                    let meter = self.texts.lines.meter();
+                    let value =
+                        text.and_then(|text| read_item(text.trim_ascii(), self.read, meter));
+                    self.texts.lines.end_item();
+                    let value = value.map_err(|error| self.texts.lines.blame(error));
                     self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.1));
-                    return Poll::Ready(Some(value.map_err(|error| self.texts.lines.blame(error))));
+                    return Poll::Ready(Some(value));
                 }
             }
         }

@@ -10,6 +10,7 @@ pub use events::{Event, Events};
 pub use framing::Framing;
 pub use lines::Lines;
 
+use crate::json::decoding::meter::AnyMeter;
 use crate::json::encoding::written;
 use crate::json::{DecodeError, Encode, Mode, Value};
 use crate::message::body::{Body, BodyError};
@@ -24,8 +25,12 @@ use std::task::{Context, Poll, ready};
 type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
 
 /// For an invalid item of a response, this also finds out whether tolerance would help.
-fn read_item<T>(json: &[u8], (read, mode): ReadItem<T>) -> Result<T, BodyError> {
-    mode.read(json, read).map_err(|mut error| {
+fn read_item<T>(
+    json: &[u8],
+    (read, mode): ReadItem<T>,
+    meter: AnyMeter<'_>,
+) -> Result<T, BodyError> {
+    mode.read_metered(json, read, meter).map_err(|mut error| {
         if let (Mode::Lenient, DecodeError::Invalid(invalid)) = (mode, &mut error) {
             invalid.is_tolerable = Mode::Trial.read(json, read).is_ok();
         }

@@ -3,13 +3,16 @@
 use super::super::kind::push_quoted;
 use super::events::{Attribute, Events, Step, Tag, Why};
 use super::{Document, Form, Kind, Member, Name, Others, Place};
+use crate::json::decoding::meter::AnyMeter;
+use crate::json::error_text::TOO_COMPLEX;
 use crate::json::error_text::xml as error_text;
 use std::collections::HashSet;
 
 /// The JSON of an XML text, or the reason why it cannot be read.
-pub(crate) fn read(text: &str, document: &Document) -> Result<String, Why> {
+pub(crate) fn read(text: &str, document: &Document, meter: AnyMeter<'_>) -> Result<String, Why> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut source = Source { events: Events::new(text), document };
+    let namespaces_left = text.len().saturating_mul(64).saturating_add(16 << 20);
+    let mut source = Source { events: Events::new(text), document, meter, namespaces_left };
     let mut out = String::new();
     loop {
         match source.events.next()? {
@@ -47,9 +50,19 @@ fn push_scalar(out: &mut String, kind: Kind, text: &str) {
 struct Source<'x, 'd> {
     events: Events<'x>,
     document: &'d Document,
+    meter: AnyMeter<'d>,
+    /// The bytes of namespaces that names may still repeat. Without a limit, a long namespace and
+    /// many elements with its prefix would take memory in the square of the text's length.
+    namespaces_left: usize,
 }
 
 impl Source<'_, '_> {
+    /// Pays for JSON that the text has no counterpart for.
+    fn spend(&self, bytes: usize) -> Result<(), Why> {
+        let has_room = self.meter.is_none_or(|meter| meter.add(bytes));
+        if has_room { Ok(()) } else { Err(TOO_COMPLEX.to_owned()) }
+    }
+
     /// Reads the content of the element that has just started.
     fn value(&mut self, tag: &Tag, form: usize, out: &mut String) -> Result<(), Why> {
         if self.events.is_nil(tag) {
@@ -153,6 +166,7 @@ impl Members {
         for (index, member) in self.named.iter().enumerate() {
             let items = self.items.get_mut(index).map(std::mem::take).unwrap_or_default();
             if !items.is_empty() || member.place == (Place::Repeated { required: true }) {
+                source.spend(member.wire.len() + r#","":[]"#.len())?;
                 self.key(member.wire, out);
                 out.push('[');
                 out.push_str(&items);
@@ -187,18 +201,27 @@ impl Members {
 
     /// The property name of an undeclared element or attribute, with its namespace if it has a
     /// prefix.
-    fn unnamed(&self, source: &Source<'_, '_>, prefix: &str, local: &str) -> String {
-        let taken = self.named.iter().any(|member| member.wire == local);
-        match source.events.namespace(prefix).filter(|_| !prefix.is_empty()) {
-            Some(namespace) => format!("{{{namespace}}}{local}"),
-            None if taken => format!("{{}}{local}"),
-            None => local.to_owned(),
-        }
+    fn unnamed(
+        &self,
+        source: &mut Source<'_, '_>,
+        prefix: &str,
+        local: &str,
+    ) -> Result<String, Why> {
+        let Some(namespace) = source.events.namespace(prefix).filter(|_| !prefix.is_empty()) else {
+            let is_taken = self.named.iter().any(|member| member.wire == local);
+            return Ok(if is_taken { format!("{{}}{local}") } else { local.to_owned() });
+        };
+
+        let left = source.namespaces_left.checked_sub(namespace.len());
+        source.namespaces_left = left.ok_or(TOO_COMPLEX)?;
+        // The name is in the JSON, and in the set that finds repeated ones.
+        source.spend(2 * namespace.len())?;
+        Ok(format!("{{{namespace}}}{local}"))
     }
 
     fn attribute(
         &mut self,
-        source: &Source<'_, '_>,
+        source: &mut Source<'_, '_>,
         given: &Attribute,
         out: &mut String,
     ) -> Result<(), Why> {
@@ -207,8 +230,8 @@ impl Members {
             member.is_attribute() && source.events.is_attribute(&member.name, given)
         });
         let Some((index, member)) = found.and_then(|index| Some((index, named.get(index)?))) else {
-            if !source.events.is_aside(given) {
-                let name = self.unnamed(source, &given.prefix, &given.local);
+            if matches!(self.others, Others::Closed) && !source.events.is_aside(given) {
+                let name = self.unnamed(source, &given.prefix, &given.local)?;
                 self.unknown(&name, out);
             }
             return Ok(());
@@ -254,7 +277,10 @@ impl Members {
         tag: &Tag,
         out: &mut String,
     ) -> Result<(), Why> {
-        let name = self.unnamed(source, &tag.prefix, &tag.local);
+        if matches!(self.others, Others::Ignored) {
+            return source.skip();
+        }
+        let name = self.unnamed(source, &tag.prefix, &tag.local)?;
         let Others::Kept(form) = self.others else {
             self.unknown(&name, out);
             return source.skip();

@@ -36,7 +36,7 @@ static OPEN: Document = Document(
 
 #[track_caller]
 fn reads(xml: &str, json: &str) {
-    assert_eq!(read(xml, &PET).as_deref(), Ok(json), "{xml}");
+    assert_eq!(read(xml, &PET, None).as_deref(), Ok(json), "{xml}");
 }
 
 #[track_caller]
@@ -48,7 +48,7 @@ fn round(json: &str, body: &str) {
 
 #[track_caller]
 fn refuses(xml: &str, why: &str) {
-    let found = read(xml, &PET).unwrap_err();
+    let found = read(xml, &PET, None).unwrap_err();
     assert!(found.contains(why), "{found} of {}", xml.chars().take(80).collect::<String>());
 }
 
@@ -108,7 +108,10 @@ fn values_rejected_by_their_type() {
     reads("<Pet xmlns:q='urn:q'><q:good>1</q:good></Pet>", r#"{"{urn:q}good":null,"photos":[]}"#);
     reads("<Pet>text</Pet>", r##"{"#text":null,"photos":[]}"##);
     reads("<Pet><good><deep><deeper/></deep></good></Pet>", r#"{"good":{},"photos":[]}"#);
-    assert_eq!(read("<a c='1'>x<c><d/></c><b>y</b></a>", &OPEN).as_deref(), Ok(r#"{"b":"y"}"#));
+    assert_eq!(
+        read("<a c='1'>x<c><d/></c><b>y</b></a>", &OPEN, None).as_deref(),
+        Ok(r#"{"b":"y"}"#)
+    );
 }
 
 #[test]
@@ -182,7 +185,7 @@ fn every_prefix_of_a_document() {
     let xml = "\u{feff}<?xml version='1.0'?><Pet id='1' \
                xmlns:s='urn:sample'><s:n>ü&amp;<![CDATA[x]]></s:n><!-- c --></Pet>";
     for end in (0..xml.len()).filter(|end| xml.is_char_boundary(*end)) {
-        assert!(read(&xml[..end], &PET).is_err(), "{}", &xml[..end]);
+        assert!(read(&xml[..end], &PET, None).is_err(), "{}", &xml[..end]);
     }
 }
 

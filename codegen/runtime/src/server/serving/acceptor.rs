@@ -6,9 +6,8 @@ use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
 use super::reply::{Reply, Unreported};
 use super::ticker::Ticker;
-use crate::server::budget::Budget;
+use crate::server::budget::{Budget, Peer};
 use axum::body::Body;
-use axum::extract::ConnectInfo;
 use http::{Request, Response};
 use std::net::SocketAddr;
 use std::pin::pin;
@@ -46,8 +45,8 @@ pub async fn serve_connections<R, F>(
     R: Fn(Request<Body>) -> F + Clone + Send + 'static,
     F: Future<Output = Response<Body>> + Send + 'static,
 {
-    let respond = move |mut request: Request<Body>, peer: SocketAddr| {
-        request.extensions_mut().insert(ConnectInfo(peer));
+    let respond = move |mut request: Request<Body>, peer: Peer| {
+        peer.add_to(request.extensions_mut());
         Unreported::new(respond(request))
     };
     accept_until(listener, limits, HeaderLimit::accepted(&limits), respond, shutdown).await;
@@ -60,7 +59,7 @@ pub(super) async fn accept_until<R, F>(
     respond: R,
     shutdown: impl Future<Output = ()>,
 ) where
-    R: Fn(Request<Body>, SocketAddr) -> F + Clone + Send + 'static,
+    R: Fn(Request<Body>, Peer) -> F + Clone + Send + 'static,
     F: Future<Output = Reply> + Send + 'static,
 {
     limits.warn_of_zeros();
@@ -70,7 +69,7 @@ pub(super) async fn accept_until<R, F>(
         limits,
         header_limit,
         budget: Arc::new(Budget::new(limits.buffered_bytes)),
-        respond: Box::new(move |request: Request<Body>, peer: SocketAddr| -> Boxed<Reply> {
+        respond: Box::new(move |request: Request<Body>, peer: Peer| -> Boxed<Reply> {
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
             Box::pin(respond(request, peer))
         }),
@@ -112,7 +111,7 @@ pub(super) async fn accept_until<R, F>(
     }
 }
 
-type Respond = dyn Fn(Request<Body>, SocketAddr) -> Boxed<Reply> + Send + Sync;
+type Respond = dyn Fn(Request<Body>, Peer) -> Boxed<Reply> + Send + Sync;
 
 /// The state that all connections of a server share.
 pub(super) struct Shared {

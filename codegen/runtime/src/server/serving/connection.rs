@@ -13,7 +13,7 @@ use super::socket::{Socket, SocketState};
 use super::stall_timer::StallTimer;
 use super::unsent::{Sending, StreamExecutor, UnsentFrames};
 use super::work::{Summary, Work};
-use crate::server::budget::{ALLOWANCE, Account, Share};
+use crate::server::budget::{ALLOWANCE, Account, Peer, Share};
 use crate::server::request_id::RequestId;
 use crate::server::{ServiceError, request_id};
 use axum::body::Body;
@@ -105,7 +105,7 @@ impl Connection {
 
     pub(super) async fn serve<R, F>(self: Arc<Self>, stream: TcpStream, respond: R)
     where
-        R: Fn(Request<Body>, SocketAddr) -> F + Send + 'static,
+        R: Fn(Request<Body>, Peer) -> F + Send + 'static,
         F: Future<Output = Reply> + Send + 'static,
     {
         let socket =
@@ -152,7 +152,7 @@ impl Connection {
     /// Checks the header section and the limits, and passes the request to the application.
     fn start<R, F>(self: &Arc<Self>, request: Request<Incoming>, respond: &R) -> Work
     where
-        R: Fn(Request<Body>, SocketAddr) -> F,
+        R: Fn(Request<Body>, Peer) -> F,
         F: Future<Output = Reply> + Send + 'static,
     {
         let open = OpenRequest::new(self.clone());
@@ -191,7 +191,11 @@ impl Connection {
             request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
         }
 
-        Work::new(Box::pin(respond(request, self.peer)), open, summary)
+        Work::new(Box::pin(respond(request, self.peer())), open, summary)
+    }
+
+    fn peer(&self) -> Peer {
+        Peer { address: self.peer, account: self.account.clone() }
     }
 
     fn is_overloaded(&self, method: &Method) -> bool {
@@ -209,7 +213,7 @@ impl Connection {
         // A service may ignore the header field, which it takes for the caller's.
         request.extensions_mut().insert(id);
         refusal::mark_overloaded(&mut request);
-        (self.server.respond)(request, self.peer)
+        (self.server.respond)(request, self.peer())
     }
 
     /// Counts requests whose handler is running, or whose response is being produced.

@@ -23,8 +23,8 @@ pub struct ConnectionLimits {
     /// Further connections, whose requests get the status 503. Still more wait in the listen queue.
     /// Default: 64.
     pub overload_connections: usize,
-    /// The memory for the bodies that services receive, and for responses that are not sent yet.
-    /// Default: 512 MiB.
+    /// The memory for the bodies that services receive, the values that they decode, and responses
+    /// that are not sent yet. Default: 512 MiB.
     ///
     /// The last message that is admitted may exceed the limit, so it does not limit a single
     /// upload. While it is reached, bodies and responses to `GET` get the response for overload if

@@ -4,11 +4,11 @@ use super::metrics::RequestMetrics;
 use super::refusal::refuse;
 use super::reply::{Reply, Report};
 use super::viewer::DocsPage;
+use crate::server::budget::Peer;
 use crate::server::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
 use axum::body::Body;
 use http::{Method, Request, Response, StatusCode};
-use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -31,7 +31,7 @@ impl Site {
     pub(super) fn respond(
         self: Arc<Self>,
         request: Request<Body>,
-        peer: SocketAddr,
+        peer: Peer,
     ) -> impl Future<Output = Reply> {
         let since = Instant::now();
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {

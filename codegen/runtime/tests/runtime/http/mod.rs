@@ -26,6 +26,7 @@ mod harness;
 mod headers;
 mod hostile;
 mod https;
+mod memory;
 mod oauth;
 mod operations;
 mod outgoing;

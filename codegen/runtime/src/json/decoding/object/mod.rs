@@ -310,7 +310,9 @@ impl<'t> Members<'t> {
                 continue;
             }
             let _excuse = value.excuse_null();
-            if let Some(value) = read(value) {
+            if let Some(value) = read(value)
+                && self.object.spend_on_entry(&rest).is_some()
+            {
                 rest.insert(name.into_owned(), value);
             }
         }

@@ -28,6 +28,8 @@ struct Match {
     /// The number of nodes that the variant does not declare.
     undeclared: u32,
     dropped: Dropped,
+    /// The memory of the decoded variant.
+    memory: usize,
 }
 
 /// Why a union does not accept a value.
@@ -55,6 +57,11 @@ impl Choice {
         let further = self.further.as_deref().unwrap_or_default();
         std::iter::once(&self.first).chain(further).map(|found| found.variant)
     }
+
+    /// The memory of the first variant.
+    pub(super) fn memory(&self) -> usize {
+        self.first.memory
+    }
 }
 
 /// One pass over the variants of a union.
@@ -80,6 +87,7 @@ impl<'t> Value<'t> {
     /// Returns the choice, and makes its first variant the result of the union.
     #[inline]
     pub(super) fn choose(self, union: &dyn Union<'t>) -> Result<Choice, Mismatch> {
+        let spent = self.spent_memory();
         let outline = union.outline();
         let search = Search { union, outline, is_second_look: false, excluded: None };
         let mut chosen = self.search(&search)?;
@@ -91,6 +99,9 @@ impl<'t> Value<'t> {
         {
             return Err(Mismatch::BeyondLimit { variant });
         }
+
+        // Other variants that have matched are dropped.
+        self.reset_memory(spent + chosen.memory());
         Ok(chosen)
     }
 
@@ -202,9 +213,15 @@ impl<'t> Value<'t> {
     #[inline]
     fn try_variant(self, union: &dyn Union<'t>, variant: usize) -> Option<Match> {
         let tally = self.begin_tally();
+        let spent = self.spent_memory();
         let read = self.quietly(|value| union.read(variant, value));
         let (undeclared, dropped) = self.end_tally(tally);
-        read.map(|()| Match { variant, undeclared, dropped })
+        if read.is_none() {
+            self.reset_memory(spent);
+            return None;
+        }
+        let memory = self.spent_memory().saturating_sub(spent);
+        Some(Match { variant, undeclared, dropped, memory })
     }
 
     #[inline]
@@ -242,6 +259,12 @@ impl<'t> Value<'t> {
         self.note_dropped(&choice.first.dropped);
     }
 
+    /// Like [`build`](Self::build), if the union still holds the result of its search.
+    pub(super) fn rebuild(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
+        self.reset_memory(self.spent_memory().saturating_sub(choice.memory()));
+        self.build(choice, union)
+    }
+
     /// Decodes the chosen variants, under the conditions in which they matched.
     #[inline(never)]
     pub(super) fn build(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
@@ -270,6 +293,7 @@ impl<'t> Value<'t> {
             union.keep();
             return Some(());
         };
+        self.spend_memory((1 + further.len()) * union.size())?;
         union.keep_several(further.len(), &|position| {
             let other = further.get(position)?;
             self.spend_on_copying(

@@ -79,6 +79,8 @@ struct Question {
 struct StandIn {
     /// The length of its text.
     len: usize,
+    /// The memory of each clone.
+    memory: usize,
     value: Box<dyn Any>,
 }
 
@@ -172,6 +174,7 @@ impl<'t> Value<'t> {
         if self.table().is_full() {
             self.spend_on_repeating(self.nodes())?;
         } else {
+            self.spend_scratch(size_of::<Entry>())?;
             self.table().insert(self.node, question, verdict.clone(), has_unlisted);
         }
         Some(verdict)
@@ -179,13 +182,19 @@ impl<'t> Value<'t> {
 
     /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as
     /// it is cheapest to clone.
-    pub(super) fn offer_stand_in(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) {
+    pub(super) fn offer_stand_in(
+        self,
+        schema: SchemaId,
+        union: &dyn UnionWithStandIns<'t>,
+        choice: &Choice,
+    ) {
         let len = self.tape.raw_len(self.node);
         let mut table = self.table();
         if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)
+            && self.spend_scratch(choice.memory()).is_some()
             && let Some(value) = union.copy_result()
         {
-            table.stand_ins.insert(schema, StandIn { len, value });
+            table.stand_ins.insert(schema, StandIn { len, memory: choice.memory(), value });
         }
     }
 
@@ -198,7 +207,10 @@ impl<'t> Value<'t> {
         if self.tape.memory.purpose.get() == Purpose::Result {
             return None;
         }
-        union.keep_copy(&*self.table().stand_ins.get(&schema)?.value)
+        let table = self.table();
+        let stand_in = table.stand_ins.get(&schema)?;
+        self.spend_memory(stand_in.memory)?;
+        union.keep_copy(&*stand_in.value)
     }
 
     /// Runs a trial. Also returns whether its values are real ones, without a stand-in.

@@ -175,7 +175,7 @@ impl<'t> Value<'t> {
             Ok(choice) => {
                 self.count_choice(&choice);
                 if choice.has_several() {
-                    self.build(&choice, &slots)?;
+                    self.rebuild(&choice, &slots)?;
                 }
             }
             Err(mismatch) => self.refuse(mismatch, &slots)?,

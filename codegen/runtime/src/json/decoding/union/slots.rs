@@ -28,6 +28,9 @@ pub(super) struct Outline {
 pub(super) trait Union<'t> {
     fn outline(&self) -> Outline;
 
+    /// The size of the union's type.
+    fn size(&self) -> usize;
+
     /// Decodes a value as the variant with this index.
     fn read(&self, index: usize, value: Value<'t>) -> Option<()>;
 
@@ -94,6 +97,10 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
             variants: self.variants.count(),
             is_open: self.variants.unrecognized().is_some(),
         }
+    }
+
+    fn size(&self) -> usize {
+        size_of::<T>()
     }
 
     fn read(&self, index: usize, value: Value<'t>) -> Option<()> {

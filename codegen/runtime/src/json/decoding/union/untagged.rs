@@ -96,7 +96,7 @@ impl<'t> Value<'t> {
         let verdict = self.verdict(schema, &mut || {
             is_tried = true;
             let (outcome, _) = self.trial(|| self.choose(union));
-            Verdict::Union(outcome.inspect(|_| self.offer_stand_in(schema, union)))
+            Verdict::Union(outcome.inspect(|choice| self.offer_stand_in(schema, union, choice)))
         });
         let choice = match verdict? {
             Verdict::Union(Ok(choice)) => choice,
@@ -121,7 +121,7 @@ impl<'t> Value<'t> {
             purpose.set(Purpose::Verdict);
             return Some(());
         }
-        self.build(choice, union)
+        self.rebuild(choice, union)
     }
 
     /// Evaluates the assertion that `reads` accepts the value.
@@ -132,7 +132,9 @@ impl<'t> Value<'t> {
             // The decoded value is discarded, so what its type does not declare is no loss.
             let faults = notes.faults();
             let tally = self.begin_tally();
+            let spent = self.spent_memory();
             let (holds, _) = self.trial(|| reads(self));
+            self.reset_memory(spent);
             self.end_tally(tally);
             holds && notes.faults() == faults
         };

@@ -6,7 +6,7 @@
 //!
 //! Strings are not counted, since they are no longer than their text, which the caller counts.
 
-use crate::json::Value;
+use crate::json::{Decode, Value};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -190,6 +190,13 @@ impl Value<'_> {
             // Sorted names leave each node half full.
             _ => self.spend_memory(node / ENTRIES.div_ceil(2)),
         }
+    }
+
+    /// Decodes a value, and pays for its box.
+    pub(super) fn boxed<T: Decode>(self) -> Option<Box<T>> {
+        let value = T::decode(self)?;
+        self.spend_memory(size_of::<T>())?;
+        Some(Box::new(value))
     }
 
     /// Pays for more items in a vector, and reserves them.

@@ -162,7 +162,7 @@ decode! {
     f32, [], v => v.f32_where(&crate::json::Number::ANY);
     bool, [], v => v.boolean();
     (), [], v => if v.is_null() { Some(()) } else { v.shape(&error_text::NULL) };
-    Box<T>, [T], v => T::decode(v).and_then(|value| v.spend_memory(size_of::<T>()).map(|()| Box::new(value)));
+    Box<T>, [T], v => v.boxed();
     Vec<T>, [T], v => v.items(0, usize::MAX);
     BTreeMap<String, T>, [T], v => v.map();
     Option<T>, [T], v => v.nullable(T::decode);

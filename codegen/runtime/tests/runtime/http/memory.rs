@@ -1,4 +1,5 @@
 //! Requests that are far larger decoded than as text, and the budget of `serve`.
+#![allow(clippy::vec_box, reason = "recursive schemas have boxes")]
 
 use super::serving::{Running, http_2, soon};
 use axum::body::Body;
@@ -27,22 +28,22 @@ const ITEMS: usize = 1000;
 
 object! {
     pub struct Five, open {
-        pub a: Option<String> = optional "a" string_if,
-        pub b: Option<String> = optional "b" string_if,
-        pub c: Option<String> = optional "c" string_if,
-        pub d: Option<String> = optional "d" string_if,
-        pub e: Option<String> = optional "e" string_if,
+        pub first: Option<String> = optional "a" string_if,
+        pub second: Option<String> = optional "b" string_if,
+        pub third: Option<String> = optional "c" string_if,
+        pub fourth: Option<String> = optional "d" string_if,
+        pub fifth: Option<String> = optional "e" string_if,
     }
 }
 object! {
     /// It has the size of 30 optional strings.
     pub struct Wide, open {
-        pub a: Option<Five> = optional "a" value_if,
-        pub b: Option<Five> = optional "b" value_if,
-        pub c: Option<Five> = optional "c" value_if,
-        pub d: Option<Five> = optional "d" value_if,
-        pub e: Option<Five> = optional "e" value_if,
-        pub f: Option<Five> = optional "f" value_if,
+        pub first: Option<Five> = optional "a" value_if,
+        pub second: Option<Five> = optional "b" value_if,
+        pub third: Option<Five> = optional "c" value_if,
+        pub fourth: Option<Five> = optional "d" value_if,
+        pub fifth: Option<Five> = optional "e" value_if,
+        pub sixth: Option<Five> = optional "f" value_if,
     }
 }
 object! {

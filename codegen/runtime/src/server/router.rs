@@ -142,7 +142,7 @@ impl SkippedRouter {
             let mut extensions = self.trace(parts).unwrap_or_else(|| parts.extensions.clone());
             extensions.remove::<Tracer>();
             #[cfg(feature = "serve")]
-            extensions.insert(axum::extract::ConnectInfo(self.peer.address));
+            self.peer.clone().add_to(&mut extensions);
             extensions
         })
     }

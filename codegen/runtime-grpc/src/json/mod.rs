@@ -1,28 +1,45 @@
 //! [ProtoJSON](https://protobuf.dev/programming-guides/json/), the canonical JSON of messages.
 //!
-//! Generated types implement serde's traits by way of their encoding and a dynamic message of
-//! prost-reflect. That crate reads and writes the well-known types with a syntax of their own. The
-//! rest is in `read` and `write`, because prost-reflect 0.16 departs from the specification there;
-//! `tests.rs` has the cases.
+//! JSON is converted to the binary encoding of a message and back, with its descriptor. Generated
+//! types implement serde's traits by way of that encoding, and REST passes it to the service:
+//!
+//! ```text
+//! JSON ── document.rs ──▶ Document ── read/ ──▶ encoding ── fields.rs, write.rs ──▶ JSON
+//! ```
+//!
+//! Neither direction builds a tree of values: as dynamic messages of prost-reflect, the items of
+//! `[{"a":1},…]` would take about 90 times the memory of their text. That crate also departs from
+//! the specification in places; `tests.rs` has the cases. It only reads and writes `Timestamp`,
+//! `Duration` and `FieldMask`.
 
+pub(crate) mod document;
+mod fields;
 mod macros;
 mod read;
 #[cfg(test)]
 mod tests;
+pub(crate) mod wire;
 mod write;
 
 use std::sync::OnceLock;
 
 use prost::Message;
-use prost_reflect::{DescriptorError, DescriptorPool, DynamicMessage, MessageDescriptor};
+use prost_reflect::{DescriptorError, DescriptorPool, MessageDescriptor};
 use prost_types::{FileDescriptorProto, FileDescriptorSet};
 use serde::{Deserialize as _, Deserializer, Serialize as _, Serializer, de, ser};
 
 pub use prost_reflect::{self, ReflectMessage};
 pub use serde;
 
+use self::document::Document;
+#[cfg(feature = "rest")]
+pub(crate) use self::read::Encoder;
 pub use self::read::{ReadError, Unknown, read_field, read_message};
-pub use self::write::{FieldJson, MessageJson, Unset};
+pub(crate) use self::write::EncodedJson;
+pub use self::write::{MessageJson, Unset};
+
+/// prost's limit for nested messages.
+pub(crate) const MAX_DEPTH: usize = 100;
 
 /// The descriptors of a generated crate, which are decoded on their first use.
 #[derive(Debug)]
@@ -45,8 +62,7 @@ impl Descriptors {
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
         let descriptor = self.message(name).map_err(ser::Error::custom)?;
-        let message = DynamicMessage::decode(descriptor, value.encode_to_vec().as_slice());
-        MessageJson::new(&message.map_err(ser::Error::custom)?, Unset::Omit).serialize(serializer)
+        EncodedJson::new(&descriptor, &value.encode_to_vec(), Unset::Omit).serialize(serializer)
     }
 
     /// Reads a message, given its full name.
@@ -57,9 +73,9 @@ impl Descriptors {
     ) -> Result<M, D::Error> {
         let descriptor = self.message(name).map_err(de::Error::custom)?;
         let json = serde_json::Value::deserialize(deserializer)?;
-        let message =
-            read_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
-        message.transcode_to().map_err(de::Error::custom)
+        let encoded =
+            read::encode_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
+        M::decode(encoded.as_slice()).map_err(de::Error::custom)
     }
 
     /// Reads the name or number of a value, given the full name of its enum.
@@ -69,8 +85,9 @@ impl Descriptors {
         deserializer: D,
     ) -> Result<E, D::Error> {
         let json = serde_json::Value::deserialize(deserializer)?;
+        let json = Document::deserialize(&json).map_err(de::Error::custom)?;
         let descriptor = self.decoded().map_err(de::Error::custom)?.get_enum_by_name(name);
-        let number = descriptor.and_then(|descriptor| read::enum_number(&descriptor, &json));
+        let number = descriptor.and_then(|descriptor| read::enum_number(&descriptor, &json.root()));
         let value = number.and_then(|number| E::try_from(number).ok());
         value.ok_or_else(|| de::Error::custom(format_args!("expected a value of `{name}`")))
     }
@@ -125,17 +142,24 @@ enum Form {
     Any,
     /// The value of its only field.
     Wrapper,
-    /// A syntax of its own, which prost-reflect implements.
-    Special,
+    /// Any JSON value.
+    Value,
+    /// Any JSON object.
+    Struct,
+    /// Any JSON array.
+    List,
+    /// A string with a syntax of its own, which prost-reflect implements.
+    Text,
 }
 
 impl Form {
     fn of(message: &MessageDescriptor) -> Self {
         match message.full_name().strip_prefix("google.protobuf.") {
             Some("Any") => Self::Any,
-            Some("Duration" | "FieldMask" | "ListValue" | "Struct" | "Timestamp" | "Value") => {
-                Self::Special
-            }
+            Some("Value") => Self::Value,
+            Some("Struct") => Self::Struct,
+            Some("ListValue") => Self::List,
+            Some("Duration" | "FieldMask" | "Timestamp") => Self::Text,
             Some(
                 "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value"
                 | "Int64Value" | "StringValue" | "UInt32Value" | "UInt64Value",

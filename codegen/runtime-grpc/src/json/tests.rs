@@ -4,10 +4,10 @@ use prost::Message as _;
 use prost_reflect::{DescriptorPool, DynamicMessage};
 use prost_types::field_descriptor_proto::{Label, Type};
 use prost_types::{
-    Any, DescriptorProto, Duration, FieldDescriptorProto, FileDescriptorProto, Timestamp,
+    Any, DescriptorProto, Duration, FieldDescriptorProto, FieldMask, FileDescriptorProto, Timestamp,
 };
 
-use super::{Descriptors, MessageJson, Unknown, Unset, pool, read_message};
+use super::{Descriptors, EncodedJson, MessageJson, Unknown, Unset, pool, read_message};
 
 /// The built-in types, and `message Row { repeated google.protobuf.Value cells = 1; }`.
 fn types() -> DescriptorPool {
@@ -91,6 +91,18 @@ fn json_is_read_and_written_as_specified() {
         ),
         ("Row", r#"{"cells":null}"#, "{}"),
         ("Row", r#"{"cells":[null]}"#, r#"{"cells":[null]}"#),
+        (
+            "google.protobuf.Struct",
+            r#"{"":[3,-3.0,0,-0.0,1.5,1e19,1e30],"a":{"b":1e3}}"#,
+            r#"{"":[3,-3,0,-0.0,1.5,10000000000000000000,1e+30],"a":{"b":1000}}"#,
+        ),
+        ("google.protobuf.Value", "3", "3"),
+        ("google.protobuf.Struct", "[1]", "invalid type: sequence, expected a map"),
+        (
+            "google.protobuf.SourceCodeInfo",
+            r#"{"location":[{"span":[],"path":[-1,300],"leadingComments":""}]}"#,
+            r#"{"location":[{"path":[-1,300],"leadingComments":""}]}"#,
+        ),
     ];
     for (name, json, expected) in cases {
         assert_eq!(rewritten(name, json, Unknown::Reject, Unset::Omit), expected, "{name} {json}");
@@ -103,6 +115,53 @@ fn the_options_of_a_gateway_skip_unknown_fields_and_write_unset_ones() {
     assert_eq!(gateway("google.protobuf.Empty"), "{}");
     assert_eq!(gateway("google.rpc.RetryInfo"), r#"{"retryDelay":null}"#);
     assert_eq!(gateway("google.rpc.Status"), r#"{"code":0,"message":"","details":[]}"#);
+}
+
+#[test]
+fn a_packed_message_has_the_bytes_that_prost_writes() {
+    // The names are not in the order of their numbers.
+    let json =
+        serde_json::json!({ "@type": "/google.rpc.ErrorInfo", "reason": "a", "domain": "b" });
+    let any: Any = Descriptors::new(&[]).deserialize("google.protobuf.Any", json).unwrap();
+    assert_eq!(any.value, b"\x0a\x01a\x12\x01b");
+}
+
+#[test]
+fn a_long_mask_is_read_and_written_whole() {
+    let json = serde_json::Value::from(["aB,c"; 2000].join(","));
+    let mask: FieldMask =
+        Descriptors::new(&[]).deserialize("google.protobuf.FieldMask", &json).unwrap();
+    assert_eq!(mask.paths, ["a_b", "c"].repeat(2000));
+    let written = Descriptors::new(&[]).serialize(
+        "google.protobuf.FieldMask",
+        &mask,
+        serde_json::value::Serializer,
+    );
+    assert_eq!(written.unwrap(), json);
+}
+
+#[test]
+fn records_are_merged_as_a_decoder_merges_them() {
+    let cases: [(&str, &[u8], Option<&str>); 7] = [
+        ("Int32Value", b"\x08\x01\x08\x02", Some("2")),
+        // The string replaces the first list, and the others are joined.
+        ("Value", b"\x32\x02\x0a\x00\x1a\x00\x32\x02\x0a\x00\x32\x02\x0a\x00", Some("[null,null]")),
+        ("Struct", b"\x0a\x04\x12\x02\x20\x00\x0a\x04\x12\x02\x20\x01", Some(r#"{"":true}"#)),
+        // A list is packed in part, around an unknown group.
+        (
+            "SourceCodeInfo.Location",
+            b"\x08\x01\x7b\x7c\x0a\x02\x02\x03",
+            Some(r#"{"path":[1,2,3]}"#),
+        ),
+        ("SourceCodeInfo.Location", b"\x0a\x01\x80", None),
+        ("StringValue", b"\x0a\x01\xff", None),
+        ("StringValue", b"\x0a\x02a", None),
+    ];
+    for (name, bytes, expected) in cases {
+        let descriptor = types().get_message_by_name(&format!("google.protobuf.{name}")).unwrap();
+        let json = serde_json::to_string(&EncodedJson::new(&descriptor, bytes, Unset::Omit));
+        assert_eq!(json.ok().as_deref(), expected, "{name} {bytes:?}");
+    }
 }
 
 #[test]

@@ -7,14 +7,14 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use http_body_util::Full;
 use prost::Message as _;
-use prost_reflect::{DescriptorPool, DynamicMessage};
+use prost_reflect::DescriptorPool;
 use prost_types::Any;
 use serde_json::{Value as Json, json};
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
-use crate::json::{MessageJson, Unset};
+use crate::json::{EncodedJson, Unset};
 
 pub(super) fn json_media_type() -> HeaderValue {
     HeaderValue::from_static("application/json")
@@ -60,8 +60,7 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
 /// arrives.
 fn detail_json(detail: &Any, pool: &DescriptorPool) -> Json {
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
-        let any = DynamicMessage::decode(any, detail.encode_to_vec().as_slice()).ok()?;
-        serde_json::to_value(MessageJson::new(&any, Unset::Write)).ok()
+        serde_json::to_value(EncodedJson::new(&any, &detail.encode_to_vec(), Unset::Write)).ok()
     });
     readable.unwrap_or_else(
         || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),

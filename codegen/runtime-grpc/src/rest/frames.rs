@@ -4,7 +4,6 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use bytes::{Buf as _, Bytes, BytesMut};
-use prost::Message;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
@@ -15,13 +14,18 @@ use super::request::too_large;
 
 pub(super) const HEADER_SIZE: usize = 5;
 
-pub(super) fn append(message: &impl Message, frames: &mut Vec<u8>) -> Result<(), Status> {
-    let size = message.encoded_len();
-    let length = u32::try_from(size).map_err(|_| too_large(u32::MAX as usize))?;
-    frames.reserve(HEADER_SIZE + size);
-    frames.push(0);
-    frames.extend_from_slice(&length.to_be_bytes());
-    message.encode(frames).map_err(internal)
+/// Appends a frame with the message that `encode` appends.
+pub(super) fn append(
+    frames: &mut Vec<u8>,
+    encode: impl FnOnce(&mut Vec<u8>),
+) -> Result<(), Status> {
+    frames.extend_from_slice(&[0; HEADER_SIZE]);
+    let start = frames.len();
+    encode(frames);
+
+    let length = u32::try_from(frames.len() - start).map_err(|_| too_large(u32::MAX as usize))?;
+    frames.splice(start - size_of::<u32>()..start, length.to_be_bytes());
+    Ok(())
 }
 
 pub(super) enum Received {

@@ -1,18 +1,20 @@
 //! Builds the messages of a request from its body, path and query.
+//!
+//! The body can be large, so it goes straight from JSON to the binary encoding. Only the parameters
+//! become a dynamic message.
 
 use std::fmt::Display;
 
+use prost::Message as _;
 use prost_reflect::{DynamicMessage, Value};
-use serde_json::Value as Json;
 use tonic::Status;
 
+use super::merge::merge;
 use super::request::too_large;
 use super::routes::{Matched, Part};
 use super::{frames, parameters, update_mask};
-use crate::json::{Unknown, read_field, read_message};
-
-/// prost's limit for nested messages. The service would report more as an internal error.
-pub(super) const MAX_DEPTH: usize = 100;
+use crate::json::document::{Document, Json};
+use crate::json::{Encoder, MAX_DEPTH, Unknown};
 
 pub(super) struct Source<'a> {
     pub(super) matched: &'a Matched,
@@ -28,39 +30,31 @@ impl Source<'_> {
     pub(super) fn encode(&self, body: Vec<u8>) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
         let request = route.method.input();
-        let mut encoded = Vec::new();
-        let mut append = |message: DynamicMessage, json: Option<&Json>| {
-            frames::append(&self.complete(message, json)?, &mut encoded)?;
-            // The parameters are repeated in each message, so the result can be much larger than
-            // the body.
-            if encoded.len().saturating_sub(frames::HEADER_SIZE) > self.limit {
-                return Err(too_large(self.limit));
-            }
-            Ok(())
-        };
+        let mut frames = Vec::new();
         match &route.body {
-            Some(part) if part.is_raw(&request) => append(self.read_raw(part, body), None)?,
+            Some(part) if part.is_raw(&request) => {
+                self.append(&self.read_raw(part, body), None, &mut frames)?;
+            }
             Some(part) if route.method.is_client_streaming() => {
                 let parameters_size = self.parameters_size();
-                for (index, json) in
-                    serde_json::Deserializer::from_slice(&body).into_iter::<Json>().enumerate()
-                {
+                let documents = serde_json::Deserializer::from_slice(&body).into_iter::<Document>();
+                for (index, document) in documents.enumerate() {
                     // Each message reads the parameters again, including those that add nothing to
                     // its size.
                     if index.saturating_mul(parameters_size) > self.limit {
                         return Err(too_large(self.limit));
                     }
-                    let json = json.map_err(invalid_body)?;
-                    append(self.read_json(part, &json)?, Some(&json))?;
+                    self.append_json(part, &document.map_err(invalid_body)?, &mut frames)?;
                 }
             }
             Some(part) if !body.trim_ascii().is_empty() => {
-                let json: Json = serde_json::from_slice(&body).map_err(invalid_body)?;
-                append(self.read_json(part, &json)?, Some(&json))?;
+                let document = serde_json::from_slice(&body).map_err(invalid_body)?;
+                drop(body);
+                self.append_json(part, &document, &mut frames)?;
             }
-            _ => append(DynamicMessage::new(request), None)?,
+            _ => self.append(&self.encoder(), None, &mut frames)?,
         }
-        Ok(encoded)
+        Ok(frames)
     }
 
     fn parameters_size(&self) -> usize {
@@ -69,7 +63,11 @@ impl Source<'_> {
         query.len() + self.matched.variables.iter().map(String::len).sum::<usize>()
     }
 
-    fn read_raw(&self, part: &Part, body: Vec<u8>) -> DynamicMessage {
+    fn encoder(&self) -> Encoder {
+        Encoder::new(Unknown::Ignore, self.limit)
+    }
+
+    fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder {
         let mut message = DynamicMessage::new(self.matched.route.method.input());
         let content = match part {
             Part::Whole => Some(&mut message),
@@ -79,40 +77,75 @@ impl Source<'_> {
             content.set_field_by_name("content_type", Value::String(self.content_type.to_owned()));
             content.set_field_by_name("data", Value::Bytes(body.into()));
         }
-        message
+
+        let mut encoder = self.encoder();
+        encoder.bytes = message.encode_to_vec();
+        encoder
     }
 
-    fn read_json(&self, part: &Part, json: &Json) -> Result<DynamicMessage, Status> {
-        let request = self.matched.route.method.input();
-        let Part::Field(field) = part else {
-            return read_message(&request, json, Unknown::Ignore).map_err(invalid_body);
-        };
-        let mut message = DynamicMessage::new(request);
-        if let Some(value) = read_field(field, json, Unknown::Ignore).map_err(invalid_body)? {
-            message.set_field(field, value);
-        }
-        Ok(message)
-    }
-
-    /// Adds what is not in the body. The path comes last, so that a check of the URL also holds for
-    /// the message.
-    fn complete(
+    fn append_json(
         &self,
-        mut message: DynamicMessage,
-        json: Option<&Json>,
-    ) -> Result<DynamicMessage, Status> {
+        part: &Part,
+        document: &Document,
+        frames: &mut Vec<u8>,
+    ) -> Result<(), Status> {
+        let json = document.root();
+        let mut body = self.encoder();
+        let read = match part {
+            Part::Whole => body.message(&self.matched.route.method.input(), &json),
+            Part::Field(field) => body.field(&field.into(), &json),
+        };
+        read.map_err(invalid_body)?;
+        self.append(&body, Some(&json), frames)
+    }
+
+    /// Appends a message with the fields of the body and of the parameters. The path replaces
+    /// values of the body, so that a check of the URL also holds for the message.
+    fn append(
+        &self,
+        body: &Encoder,
+        json: Option<&Json<'_>>,
+        frames: &mut Vec<u8>,
+    ) -> Result<(), Status> {
         let route = &self.matched.route;
-        parameters::apply_query(route, self.query, &mut message)?;
-        parameters::apply_path(self.matched, &mut message)?;
-        if let (Some(mask), Some(Part::Field(body)), Some(json)) =
+        let mut message = DynamicMessage::new(route.method.input());
+        parameters::apply_query(route, self.query, &body.bytes, &mut message)?;
+        parameters::apply_path(self.matched, &body.bytes, &mut message)?;
+
+        let mut derived_mask = Vec::new();
+        if let (Some(mask), Some(Part::Field(field)), Some(json)) =
             (&route.update_mask, &route.body, json)
+            && !update_mask::has_paths(&message.get_field(mask))
         {
-            update_mask::fill(message.get_field_mut(mask), body, json, self.limit)?;
+            message.clear_field(mask);
+            derived_mask = update_mask::derive(mask, field, json, self.limit)?;
         }
-        if message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH)) {
+
+        // The service would report more levels as an internal error.
+        if body.deepest > MAX_DEPTH
+            || message.fields().any(|(_, value)| is_deeper_than(value, MAX_DEPTH))
+        {
             return Err(nested_too_deeply());
         }
-        Ok(message)
+        if body.is_cut {
+            return Err(too_large(self.limit));
+        }
+
+        let parameters = message.encode_to_vec();
+        let bound: Vec<_> = route.path_fields.iter().map(Vec::as_slice).collect();
+        frames.reserve(
+            frames::HEADER_SIZE + body.bytes.len() + parameters.len() + derived_mask.len(),
+        );
+        frames::append(frames, |out| {
+            merge(&body.bytes, &parameters, &bound, out);
+            out.extend_from_slice(&derived_mask);
+        })?;
+        // The parameters are repeated in each message, so the result can be much larger than the
+        // body.
+        if frames.len() - frames::HEADER_SIZE > self.limit {
+            return Err(too_large(self.limit));
+        }
+        Ok(())
     }
 }
 

@@ -16,6 +16,7 @@
 mod builder;
 mod error;
 mod frames;
+mod merge;
 mod message;
 mod parameters;
 mod request;

@@ -3,13 +3,16 @@
 use std::borrow::Cow;
 use std::collections::HashSet;
 
-use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, Value};
+use prost_reflect::{
+    DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Value,
+};
 use serde_json::Value as Json;
 use tonic::Status;
 
-use super::message::{MAX_DEPTH, invalid, nested_too_deeply};
+use super::merge::occupied_oneof;
+use super::message::{invalid, nested_too_deeply};
 use super::routes::{Matched, Part, Route, fields_along, single_message};
-use crate::json::{Unknown, read_field};
+use crate::json::{MAX_DEPTH, Unknown, read_field};
 
 /// The place of a text in a URL.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,14 +24,22 @@ enum Place {
     Query,
 }
 
-pub(super) fn apply_path(matched: &Matched, message: &mut DynamicMessage) -> Result<(), Status> {
+/// `body` has the encoded fields that the body sets, which are not in `message`.
+pub(super) fn apply_path(
+    matched: &Matched,
+    body: &[u8],
+    message: &mut DynamicMessage,
+) -> Result<(), Status> {
     let Route { template, path_fields, .. } = &*matched.route;
     for ((variable, fields), text) in
         template.variables.iter().zip(path_fields).zip(&matched.variables)
     {
         let place =
             if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
-        let result = decode(text, place).and_then(|text| set(message, fields, None, &text));
+        let result = decode(text, place).and_then(|text| {
+            check_oneofs(body, fields)?;
+            set(message, fields, None, &text)
+        });
         result.map_err(|reason| {
             invalid(format!("invalid path parameter `{}`: {reason}", variable.field))
         })?;
@@ -40,12 +51,17 @@ pub(super) fn apply_path(matched: &Matched, message: &mut DynamicMessage) -> Res
 pub(super) fn apply_query(
     route: &Route,
     query: &str,
+    body: &[u8],
     message: &mut DynamicMessage,
 ) -> Result<(), Status> {
     if query.is_empty() || matches!(route.body, Some(Part::Whole)) {
         return Ok(());
     }
     let request = route.method.input();
+    // Only a single record can be in a `oneof`, and a long list would be searched for each pair.
+    let is_single =
+        matches!(&route.body, Some(Part::Field(field)) if !field.is_list() && !field.is_map());
+    let body = if is_single { body } else { &[] };
     let mut seen = HashSet::new();
     for pair in query.split('&') {
         let (encoded_name, text) = pair.split_once('=').unwrap_or((pair, ""));
@@ -69,9 +85,9 @@ pub(super) fn apply_query(
         {
             return Err(refusal("it is given more than once".to_owned()));
         }
-        decode(text, Place::Query)
-            .and_then(|text| set(message, &fields, key, &text))
-            .map_err(refusal)?;
+        let text = decode(text, Place::Query).map_err(refusal)?;
+        check_oneofs(body, &fields).map_err(refusal)?;
+        set(message, &fields, key, &text).map_err(refusal)?;
     }
     Ok(())
 }
@@ -85,6 +101,14 @@ fn is_bound(route: &Route, fields: &[FieldDescriptor]) -> bool {
             .any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
 }
 
+fn check_oneofs(body: &[u8], fields: &[FieldDescriptor]) -> Result<(), String> {
+    occupied_oneof(body, fields).map_or(Ok(()), |oneof| Err(another_is_set(&oneof)))
+}
+
+fn another_is_set(oneof: &OneofDescriptor) -> String {
+    format!("another field of `{}` is set", oneof.name())
+}
+
 /// Sets the last of the fields. A list or a map gets one more value.
 fn set(
     message: &mut DynamicMessage,
@@ -96,7 +120,7 @@ fn set(
     if let Some(oneof) = field.containing_oneof()
         && oneof.fields().any(|other| other != *field && message.has_field(&other))
     {
-        return Err(format!("another field of `{}` is set", oneof.name()));
+        return Err(another_is_set(&oneof));
     }
     if !inner.is_empty() {
         return message

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::Body as _;
-use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, header};
+use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Version, header};
 use tonic::codegen::tokio_stream::{self, StreamExt as _};
 
 use super::message::Source;
@@ -55,6 +55,8 @@ pub(super) fn to_grpc(
         parts.headers.remove(name);
     }
     parts.method = Method::POST;
+    // gRPC needs HTTP/2, and later layers such as tonic-web refuse it with another version.
+    parts.version = Version::HTTP_2;
     let limit = BodyLimit::default();
     parts.extensions.insert(limit.clone());
 

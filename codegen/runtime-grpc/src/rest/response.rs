@@ -12,6 +12,7 @@ use futures_core::Stream;
 use http_body::Frame;
 use http_body_util::{Full, StreamBody};
 use prost_reflect::DynamicMessage;
+use serde::Serialize as _;
 use serde_json::json;
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderMap, HeaderName, HeaderValue, Response, header};
@@ -21,7 +22,7 @@ use tonic::{Code, Status};
 use super::error::{self, internal, json_media_type};
 use super::frames::{Messages, Received};
 use super::routes::{Part, Route};
-use crate::json::{FieldJson, MessageJson, Unset};
+use crate::json::{EncodedJson, Unset};
 
 /// The properties of a request that decide the form of its response.
 pub(super) struct Reply {
@@ -172,8 +173,9 @@ impl Stream for Chunks {
 }
 
 fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
-    let message = DynamicMessage::decode(route.method.output(), encoded).map_err(internal)?;
+    let descriptor = route.method.output();
     if is_raw(route) {
+        let message = DynamicMessage::decode(descriptor, encoded).map_err(internal)?;
         let raw = match &route.response_body {
             Part::Whole => raw_content(&message),
             Part::Field(field) => message.get_field(field).as_message().and_then(raw_content),
@@ -185,11 +187,11 @@ fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
         if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
+    let json = EncodedJson::new(&descriptor, &encoded, Unset::Write);
+    let mut serializer = serde_json::Serializer::new(&mut bytes);
     let written = match &route.response_body {
-        Part::Whole => serde_json::to_writer(&mut bytes, &MessageJson::new(&message, Unset::Write)),
-        Part::Field(field) => {
-            serde_json::to_writer(&mut bytes, &FieldJson::new(&message, field, Unset::Write))
-        }
+        Part::Whole => json.serialize(&mut serializer),
+        Part::Field(field) => json.serialize_field(field, &mut serializer),
     };
     written.map_err(internal)?;
     bytes.extend_from_slice(after.as_bytes());

@@ -1,31 +1,45 @@
 //! Derives the update mask of a `PATCH` request from the properties of its body.
 
+use std::ops::Range;
+
 use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
-use serde_json::Value as Json;
 use tonic::Status;
 
 use super::message::invalid_body;
 use super::request::too_large;
 use super::routes::{find_field, single_message};
-use crate::json::{Unknown, read_field};
+use crate::json::document::Json;
+use crate::json::wire::{Content, OpenRecord};
+use crate::json::{Encoder, Unknown};
 
-/// Lists the innermost properties of `json` in `mask`, unless the caller has sent a mask.
-pub(super) fn fill(
-    mask: &mut Value,
+/// The number of the field `paths` in a `FieldMask`.
+const PATHS: u32 = 1;
+
+/// Returns true if the caller has sent a mask.
+pub(super) fn has_paths(mask: &Value) -> bool {
+    mask.as_message().is_some_and(|mask| mask.has_field_by_number(PATHS))
+}
+
+/// The record of the field `mask`, with the innermost properties of `json`.
+pub(super) fn derive(
+    mask: &FieldDescriptor,
     body: &FieldDescriptor,
-    json: &Json,
+    json: &Json<'_>,
     limit: usize,
-) -> Result<(), Status> {
-    let list = mask
-        .as_message_mut()
-        .and_then(|mask| mask.get_field_by_name_mut("paths"))
-        .and_then(Value::as_list_mut);
-    let Some(list) = list.filter(|list| list.is_empty()) else { return Ok(()) };
-    let mut paths = Paths { found: Vec::new(), size: 0, limit };
+) -> Result<Vec<u8>, Status> {
+    let mut paths = Paths { text: String::new(), found: Vec::new(), size: 0, limit };
     paths.visit("", &Shape::of(body), json)?;
-    paths.found.sort_unstable();
-    list.extend(paths.found.into_iter().map(Value::String));
-    Ok(())
+    let Paths { text, mut found, .. } = paths;
+    let path = |range: &Range<usize>| text.as_bytes().get(range.clone()).unwrap_or_default();
+    found.sort_unstable_by_key(path);
+
+    let mut encoded = Vec::new();
+    let record = OpenRecord::of(&mask.into(), &mut encoded);
+    for range in &found {
+        Content::Delimited(path(range)).push(PATHS, &mut encoded);
+    }
+    record.close(&mut encoded);
+    Ok(encoded)
 }
 
 /// The meaning of the properties of an object.
@@ -49,27 +63,33 @@ impl Shape {
 }
 
 struct Paths {
-    found: Vec<String>,
+    /// All paths, one after the other.
+    text: String,
+    found: Vec<Range<usize>>,
     /// Each path repeats the names of its outer properties, so a small body can have a huge mask.
     size: usize,
     limit: usize,
 }
 
 impl Paths {
-    fn visit(&mut self, path: &str, shape: &Shape, json: &Json) -> Result<(), Status> {
+    fn visit(&mut self, path: &str, shape: &Shape, json: &Json<'_>) -> Result<(), Status> {
         self.size += path.len();
         if self.size > self.limit {
             return Err(too_large(self.limit));
         }
-        let properties =
-            json.as_object().filter(|object| !object.is_empty() && !matches!(shape, Shape::Atomic));
-        let Some(properties) = properties else {
-            self.found.extend((!path.is_empty()).then(|| path.to_owned()));
-            return Ok(());
+        let object = match json {
+            Json::Object(object) if !object.is_empty() && !matches!(shape, Shape::Atomic) => object,
+            _ if path.is_empty() => return Ok(()),
+            _ => {
+                self.found.push(self.text.len()..self.text.len() + path.len());
+                self.text.push_str(path);
+                return Ok(());
+            }
         };
+
         let inside =
             |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
-        for (name, value) in properties {
+        for (name, value) in object.properties() {
             if let Shape::Fields(message) = shape {
                 // Skipping a misspelled name could leave an empty mask, which stands for all
                 // fields.
@@ -79,12 +99,12 @@ impl Paths {
                 // The reader skips a misspelled value of an enum, so its path in the mask would
                 // erase the field.
                 if field.kind().as_enum().is_some() {
-                    let checked = read_field(&field, value, Unknown::Reject);
+                    let checked = Encoder::new(Unknown::Reject, 0).field(&(&field).into(), &value);
                     checked.map_err(|error| invalid_body(format!("{}: {error}", inside(name))))?;
                 }
-                self.visit(&inside(field.name()), &Shape::of(&field), value)?;
+                self.visit(&inside(field.name()), &Shape::of(&field), &value)?;
             } else {
-                self.visit(&inside(name), shape, value)?;
+                self.visit(&inside(name), shape, &value)?;
             }
         }
         Ok(())

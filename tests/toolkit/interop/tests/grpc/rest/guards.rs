@@ -221,6 +221,50 @@ async fn a_misspelled_value_does_not_erase_a_field() {
 }
 
 #[tokio::test]
+async fn the_path_replaces_the_body_and_shares_its_oneofs() {
+    let bindings = counterpart_grpc::rest_bindings! {
+        FILE_DESCRIPTOR_SET;
+        "POST" "/born/{author.born}" => "/library.v1.Library/ListBooks" body "*" response "request",
+        "POST" "/up/{ascending}" => "/library.v1.Library/ListBooks" body "*",
+        "POST" "/down" => "/library.v1.Library/ListBooks" body "descending",
+    };
+    let post = async |path, body| {
+        let mut server = RestLayer::new(bindings).layer(library::service(Library));
+        let response = server.call(request("POST", path, text(body))).await.unwrap();
+        let bytes = response.into_body().collect().await.unwrap().to_bytes();
+        serde_json::from_slice::<Value>(&bytes).unwrap()
+    };
+
+    // Zero has no record that could follow the one of the body.
+    let listed = post("/born/0", r#"{"author":{"givenName":"Jane","born":1775}}"#).await;
+    assert_eq!(listed["author"], json!({ "givenName": "Jane", "born": 0 }));
+    assert_eq!(
+        post("/up/title", r#"{"descending":""}"#).await["message"],
+        "invalid path parameter `ascending`: another field of `order` is set"
+    );
+    assert_eq!(
+        post("/down?ascending=title", r#""title""#).await["message"],
+        "invalid query parameter `ascending`: another field of `order` is set"
+    );
+}
+
+#[tokio::test]
+async fn rest_over_http_1_passes_the_layer_for_grpc_web() {
+    let (incoming, url) = listen();
+    let builder = grpc::rest::server(REST_BINDINGS).layer(tonic_web::GrpcWebLayer::new());
+    tokio::spawn(builder.add_service(library::service(Library)).serve_with_incoming(incoming));
+
+    let response = http_client().get(url.replace("forever", "1")).send().await.unwrap();
+    assert_eq!(response.version(), http::Version::HTTP_11);
+    assert!(response.text().await.unwrap().contains(r#""title":"Emma""#));
+
+    let web = http_client().post(url.replace("v1/books/forever", "library.v1.Library/GetBook"));
+    let web = web.header("content-type", "application/grpc-web").body(vec![0; 5]);
+    let frames = web.send().await.unwrap().text().await.unwrap();
+    assert!(frames.contains("Emma") && frames.contains("grpc-status:0"), "{frames:?}");
+}
+
+#[tokio::test]
 async fn metadata_of_a_handler_gets_a_prefix() {
     let mut get = request("GET", "/v1/books/2", Body::empty());
     get.headers_mut().insert("te", "trailers".parse().unwrap());

@@ -2,6 +2,7 @@
 
 mod guards;
 mod guide;
+mod memory;
 mod requests;
 
 fn http_client() -> reqwest::Client {

@@ -1,0 +1,232 @@
+//! Parsed JSON in about as much memory as its text.
+//!
+//! A `serde_json::Value` takes up to 90 times as much. A [`Document`] is one buffer with a record
+//! of protobuf's encoding for each name and value, whose number is its type. So a value that is not
+//! needed is skipped in one step, and the rest can be read in any order.
+
+use std::cmp::Reverse;
+use std::fmt;
+
+use serde::de::{self, DeserializeSeed, MapAccess, SeqAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use serde_json::Number;
+
+use super::wire::{Content, OpenRecord, Record, Records};
+
+// The numbers of records.
+const NULL: u32 = 1;
+const BOOLEAN: u32 = 2;
+const UNSIGNED: u32 = 3;
+/// It has the complement of the number, which is short.
+const NEGATIVE: u32 = 4;
+const FLOAT: u32 = 5;
+/// The text of a number.
+const DIGITS: u32 = 6;
+const STRING: u32 = 7;
+const ARRAY: u32 = 8;
+/// It has a string and a value for each property.
+const OBJECT: u32 = 9;
+
+pub(crate) struct Document(Vec<u8>);
+
+/// A value in a document.
+#[derive(Clone)]
+pub(crate) enum Json<'d> {
+    Null,
+    Bool(bool),
+    Number(Number),
+    String(&'d str),
+    Array(Array<'d>),
+    Object(Object<'d>),
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Array<'d>(&'d [u8]);
+
+#[derive(Clone, Copy)]
+pub(crate) struct Object<'d>(&'d [u8]);
+
+impl Document {
+    pub(crate) fn root(&self) -> Json<'_> {
+        Records::trusted(&self.0).next().map_or(Json::Null, Json::of)
+    }
+}
+
+impl<'d> Json<'d> {
+    fn of(record: Record<'d>) -> Self {
+        let text = |bytes| str::from_utf8(bytes).unwrap_or_default();
+        match (record.number, record.content) {
+            (BOOLEAN, Content::Varint(bits)) => Self::Bool(bits != 0),
+            (UNSIGNED, Content::Varint(bits)) => Self::Number(bits.into()),
+            (NEGATIVE, Content::Varint(bits)) => Self::Number((!bits).cast_signed().into()),
+            (FLOAT, Content::Fixed64(bits)) => {
+                Number::from_f64(f64::from_bits(bits)).map_or(Self::Null, Self::Number)
+            }
+            (DIGITS, Content::Delimited(bytes)) => {
+                text(bytes).parse().map_or(Self::Null, Self::Number)
+            }
+            (STRING, Content::Delimited(bytes)) => Self::String(text(bytes)),
+            (ARRAY, Content::Delimited(bytes)) => Self::Array(Array(bytes)),
+            (OBJECT, Content::Delimited(bytes)) => Self::Object(Object(bytes)),
+            _ => Self::Null,
+        }
+    }
+
+    pub(crate) fn as_str(&self) -> Option<&'d str> {
+        if let Self::String(text) = self { Some(text) } else { None }
+    }
+}
+
+impl<'d> Array<'d> {
+    pub(crate) fn items(self) -> impl Iterator<Item = Json<'d>> {
+        Records::trusted(self.0).map(Json::of)
+    }
+}
+
+impl<'d> Object<'d> {
+    pub(crate) fn is_empty(self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The last property with this name.
+    pub(crate) fn get(self, name: &str) -> Option<Json<'d>> {
+        let found = self.offsets().filter(|offset| self.name_at(*offset) == name.as_bytes()).last();
+        self.property_at(found?).map(|(_, value)| value)
+    }
+
+    /// The properties, sorted by name. Of several with the same name, the last one counts.
+    pub(crate) fn properties(self) -> impl Iterator<Item = (&'d str, Json<'d>)> {
+        let mut offsets = Vec::with_capacity(self.offsets().count());
+        offsets.extend(self.offsets());
+        offsets.sort_unstable_by_key(|offset| (self.name_at(*offset), Reverse(*offset)));
+        offsets.dedup_by_key(|offset| self.name_at(*offset));
+        offsets.into_iter().filter_map(move |offset| self.property_at(offset))
+    }
+
+    /// The start of each property.
+    fn offsets(self) -> impl Iterator<Item = usize> {
+        let mut records = Records(self.0);
+        std::iter::from_fn(move || {
+            let offset = self.0.len() - records.0.len();
+            records.nth(1).map(|_| offset)
+        })
+    }
+
+    fn records_at(self, offset: usize) -> impl Iterator<Item = Record<'d>> {
+        Records::trusted(self.0.get(offset..).unwrap_or_default())
+    }
+
+    fn name_at(self, offset: usize) -> &'d [u8] {
+        let name = self.records_at(offset).next();
+        name.and_then(|name| name.content.message().ok()).unwrap_or_default()
+    }
+
+    fn property_at(self, offset: usize) -> Option<(&'d str, Json<'d>)> {
+        let mut values = self.records_at(offset).map(Json::of);
+        Some((values.next()?.as_str()?, values.next()?))
+    }
+}
+
+impl<'de> Deserialize<'de> for Document {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let mut records = Vec::with_capacity(256);
+        Append(&mut records).deserialize(deserializer)?;
+        Ok(Self(records))
+    }
+}
+
+/// Appends the record of one value.
+struct Append<'r>(&'r mut Vec<u8>);
+
+impl Append<'_> {
+    #[expect(clippy::unnecessary_wraps, reason = "each method of the visitor ends with it")]
+    fn push<E>(self, number: u32, content: Content<'_>) -> Result<(), E> {
+        content.push(number, self.0);
+        Ok(())
+    }
+}
+
+impl<'de> DeserializeSeed<'de> for Append<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Append<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("any valid JSON value")
+    }
+
+    fn visit_unit<E: de::Error>(self) -> Result<(), E> {
+        self.push(NULL, Content::Varint(0))
+    }
+
+    fn visit_bool<E: de::Error>(self, value: bool) -> Result<(), E> {
+        self.push(BOOLEAN, Content::Varint(value.into()))
+    }
+
+    fn visit_u64<E: de::Error>(self, value: u64) -> Result<(), E> {
+        self.push(UNSIGNED, Content::Varint(value))
+    }
+
+    fn visit_i64<E: de::Error>(self, value: i64) -> Result<(), E> {
+        match u64::try_from(value) {
+            Ok(unsigned) => self.visit_u64(unsigned),
+            Err(_) => self.push(NEGATIVE, Content::Varint(!value.cast_unsigned())),
+        }
+    }
+
+    fn visit_u128<E: de::Error>(self, value: u128) -> Result<(), E> {
+        self.push(DIGITS, Content::Delimited(value.to_string().as_bytes()))
+    }
+
+    fn visit_i128<E: de::Error>(self, value: i128) -> Result<(), E> {
+        self.push(DIGITS, Content::Delimited(value.to_string().as_bytes()))
+    }
+
+    fn visit_f64<E: de::Error>(self, value: f64) -> Result<(), E> {
+        self.push(FLOAT, Content::Fixed64(value.to_bits()))
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<(), E> {
+        self.push(STRING, Content::Delimited(text.as_bytes()))
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
+        let array = OpenRecord::delimited(ARRAY, self.0);
+        while items.next_element_seed(Append(self.0))?.is_some() {}
+        array.close(self.0);
+        Ok(())
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut properties: A) -> Result<(), A::Error> {
+        let start = self.0.len();
+        let object = OpenRecord::delimited(OBJECT, self.0);
+        let first_name = self.0.len();
+        let mut has_name = properties.next_key_seed(Append(self.0))?.is_some();
+        if self.0.get(first_name..).is_some_and(is_name_of_number) {
+            let digits = properties.next_value::<String>()?;
+            digits.parse::<Number>().map_err(de::Error::custom)?;
+            self.0.truncate(start);
+            return self.push(DIGITS, Content::Delimited(digits.as_bytes()));
+        }
+
+        while has_name {
+            properties.next_value_seed(Append(self.0))?;
+            has_name = properties.next_key_seed(Append(self.0))?.is_some();
+        }
+        object.close(self.0);
+        Ok(())
+    }
+}
+
+/// If any crate of the program enables serde_json's feature `arbitrary_precision`, a number can
+/// arrive as an object with this one property.
+fn is_name_of_number(record: &[u8]) -> bool {
+    let has_arbitrary_precision = || "1e999".parse::<Number>().is_ok();
+    record.get(2..) == Some(b"$serde_json::private::Number") && has_arbitrary_precision()
+}

@@ -1,0 +1,94 @@
+//! The memory of a REST call is a small multiple of its bodies and its message, for any JSON.
+
+use bytes::Bytes;
+use counterpart_interop_tests::library::grpc::rest::RestLayer;
+use counterpart_interop_tests::library::types::library::v1::Book;
+use counterpart_interop_tests::library::{REST_BINDINGS, library};
+use http::Request;
+use http_body_util::{BodyExt as _, Full};
+use prost::Message as _;
+use tonic::codegen::Service as _;
+use tower_layer::Layer as _;
+
+use crate::library::Library;
+
+/// The factor in `docs/reference/limits.md`.
+const FACTOR: usize = 8;
+const LIMIT: usize = 64 << 10;
+
+const CREATE: &str = "POST /v1/shelves/1/books?bookId=emma";
+const UPDATE: &str = "PATCH /v1/shelves/1/books/2";
+const IMPORT: &str = "POST /v1/books:import";
+
+/// Replaces `…` with items, up to about this length.
+fn filled(template: &str, length: usize, item: impl Fn(usize) -> String) -> String {
+    let count = length / (item(length / 8).len() + 1);
+    template.replace('…', &(0..count).map(item).collect::<Vec<_>>().join(","))
+}
+
+fn peak(work: impl FnOnce()) -> usize {
+    allocation_counter::measure(work).bytes_max.try_into().unwrap()
+}
+
+/// Checks a call, whose decoded messages take this many bytes.
+fn check(route: &str, body: &str, status: u16, messages: usize) {
+    let (method, path) = route.split_once(' ').unwrap();
+    let request = Request::builder().method(method).uri(path);
+    let request = request.body(Full::new(Bytes::from(body.to_owned()))).unwrap();
+    let service = library::service(Library).max_decoding_message_size(LIMIT);
+    let mut server = RestLayer::new(REST_BINDINGS).layer(service);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+
+    let mut response = (0, Bytes::new());
+    let peak = peak(|| {
+        runtime.block_on(async {
+            let (head, body) = server.call(request).await.unwrap().into_parts();
+            response = (head.status.as_u16(), body.collect().await.unwrap().to_bytes());
+        });
+    });
+    assert_eq!(response.0, status, "{:.200} for {body:.50}", String::from_utf8_lossy(&response.1));
+    let allowed = FACTOR * (body.len() + response.1.len()) + messages;
+    assert!(peak <= allowed, "{peak} bytes exceed {allowed} for {body:.50}");
+}
+
+/// The memory of the book as a handler receives it.
+fn decoded_size(json: &str) -> usize {
+    let encoded = serde_json::from_str::<Book>(json).unwrap().encode_to_vec();
+    peak(|| drop(Book::decode(encoded.as_slice())))
+}
+
+#[test]
+fn json_that_is_dropped_takes_no_more_than_a_multiple_of_its_text() {
+    let length = LIMIT - 100;
+    let same = |text: &'static str| move |_| text.to_owned();
+    for (route, body, status) in [
+        (CREATE, filled(r#"{"unknown":[…]}"#, length, same(r#"{"a":0}"#)), 200),
+        (CREATE, filled(r#"{"unknown":[…]}"#, length, same("0.1")), 200),
+        (CREATE, filled(r#"{"unknown":[…]}"#, length, same("[[[]]]")), 200),
+        (CREATE, filled("{…}", length, |index| format!(r#""{index}":0"#)), 200),
+        (CREATE, filled("{…}", length, same(r#""":0"#)), 200),
+        (CREATE, filled("{…}", length, same(r#""notes":{"a":{}}"#)), 200),
+        (IMPORT, filled(r#"{"unknown":[…]}"#, length, same(r#"{"a":0}"#)), 200),
+        (UPDATE, filled(r#"{"notes":{…}}"#, length, same(r#""a":[0]"#)), 200),
+        // These are too large as messages.
+        (CREATE, filled(r#"{"notes":{"a":[…]}}"#, length, same("0")), 400),
+        (CREATE, filled(r#"{"notes":{"a":[…]}}"#, length, same(r#"{"":0}"#)), 400),
+        (UPDATE, filled(r#"{"notes":{…}}"#, length, |index| format!(r#""{index}":0"#)), 400),
+        // These are invalid.
+        (CREATE, filled(r#"{"title":[…]}"#, length, same(r#"{"a":0}"#)), 400),
+        (CREATE, filled(r#"{"notes":[…]}"#, length, same(r#"{"a":0}"#)), 400),
+        (CREATE, filled(r#"{"notes":"…"}"#, length, same("\u{7f}\u{7f}\u{7f}")), 400),
+    ] {
+        check(route, &body, status, 0);
+    }
+}
+
+#[test]
+fn a_struct_that_is_sent_back_takes_little_more_than_its_message() {
+    for item in ["0", "null", "[]", "[0]", r#"{"a":0}"#] {
+        let body = filled(r#"{"notes":{"a":[…]}}"#, LIMIT / 8, |_| item.to_owned());
+        check(CREATE, &body, 200, 2 * decoded_size(&body));
+    }
+    let body = filled(r#"{"notes":{…}}"#, LIMIT / 4, |index| format!(r#""{index}":0"#));
+    check(UPDATE, &body, 200, 2 * decoded_size(&body));
+}

@@ -93,7 +93,7 @@ pub use crate::legacy::client::*;
 use self::call_future::CallName;
 use self::incoming::ExpectedResponses;
 use self::outgoing::Outgoing;
-use self::retry::Budget;
+use self::retry::RepetitionBudget;
 use self::send::UnsentCall;
 use crate::json::Mode;
 use crate::message::{Draft, Read, Request, RequestSpec, Response, Write};
@@ -115,7 +115,7 @@ struct Inner {
     idempotent_requests: &'static [&'static str],
     secret_properties: &'static [&'static str],
     /// Clones share it even if their settings differ, because they call the same server.
-    budget: Arc<Budget>,
+    budget: Arc<RepetitionBudget>,
 }
 
 /// The part that all generated clients share. A generated client wraps it and adds a method for
@@ -130,7 +130,7 @@ impl Client {
         Self(Arc::new(Inner {
             transport: Arc::new(transport),
             options: ClientOptions::default(),
-            generated_mode: Mode::Lenient,
+            generated_mode: Mode::Response,
             credentials: BTreeMap::new(),
             contract: None,
             idempotent_requests: &[],
@@ -181,7 +181,7 @@ impl Client {
     pub(crate) fn mode(&self) -> Mode {
         match self.0.options.tolerance {
             Tolerance::AsGenerated => self.0.generated_mode,
-            Tolerance::Strict => Mode::Lenient,
+            Tolerance::Strict => Mode::Response,
             Tolerance::Tolerant => Mode::Tolerant,
         }
     }

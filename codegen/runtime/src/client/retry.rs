@@ -30,7 +30,7 @@ pub(super) struct FailedCall<'o> {
 
 /// The repetitions that a client and its clones have made without success.
 #[derive(Default)]
-pub(super) struct Budget {
+pub(super) struct RepetitionBudget {
     points: Mutex<u32>,
 }
 
@@ -70,7 +70,7 @@ impl FailedCall<'_> {
     }
 }
 
-impl Budget {
+impl RepetitionBudget {
     /// The points of one repetition. A call that succeeds at once earns a single point.
     const REPETITION: u32 = 5;
 

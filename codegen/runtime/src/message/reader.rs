@@ -296,7 +296,7 @@ impl Message {
     /// Runs a function that reads the message, and returns the faults that it found.
     pub(crate) fn visit(&self, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
         // Requests have no status code.
-        self.visit_in(if self.status == 0 { Mode::Strict } else { Mode::Lenient }, visit)
+        self.visit_in(if self.status == 0 { Mode::Strict } else { Mode::Response }, visit)
     }
 
     /// Like [`visit`](Self::visit), in a given mode.

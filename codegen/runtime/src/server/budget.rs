@@ -1,8 +1,9 @@
 //! The memory that all requests and responses of a server may occupy together.
 //!
-//! Each message that is held in memory has a [`Share`] of the [`Budget`], through the [`Account`]
-//! of its connection. The share of a request covers its text, and the values that are decoded from
-//! it. Three rules keep the server useful while the budget is short:
+//! Each message that is held in memory has a [`Reservation`] in the [`Budget`], which also counts
+//! towards the [`ConnectionUsage`] of its connection. The reservation of a request covers its text,
+//! and the values that are decoded from it. Three rules keep the server useful while the budget is
+//! short:
 //!
 //! - A connection may always hold its [`ALLOWANCE`], so callers that stall do not starve small
 //!   requests.
@@ -45,13 +46,14 @@ impl Budget {
     }
 }
 
+/// The part of the budget that one connection holds.
 #[derive(Debug)]
-pub(super) struct Account {
+pub(super) struct ConnectionUsage {
     budget: Arc<Budget>,
     held: AtomicUsize,
 }
 
-impl Account {
+impl ConnectionUsage {
     pub(super) fn new(budget: Arc<Budget>) -> Self {
         Self { budget, held: AtomicUsize::new(0) }
     }
@@ -75,50 +77,50 @@ impl Account {
     }
 }
 
-/// The other end of a connection. Unless a request skips axum's router, it has the account among
+/// The other end of a connection. Unless a request skips axum's router, it has the usage among
 /// its extensions.
 #[cfg(feature = "serve")]
 #[derive(Clone)]
 pub(super) struct Peer {
     pub(super) address: std::net::SocketAddr,
-    pub(super) account: Arc<Account>,
+    pub(super) usage: Arc<ConnectionUsage>,
 }
 
 #[cfg(feature = "serve")]
 impl Peer {
     pub(super) fn add_to(self, extensions: &mut http::Extensions) {
         extensions.insert(axum::extract::ConnectInfo(self.address));
-        extensions.insert(self.account);
+        extensions.insert(self.usage);
     }
 }
 
 /// The bytes of one message, until this is dropped. A request whose body has to be counted has an
-/// `Arc<Share>` among its extensions.
+/// `Arc<Reservation>` among its extensions.
 #[derive(Debug)]
-pub(super) struct Share {
-    account: Arc<Account>,
+pub(super) struct Reservation {
+    usage: Arc<ConnectionUsage>,
     bytes: AtomicUsize,
     overdraft: usize,
 }
 
-impl Share {
-    pub(super) fn empty(account: Arc<Account>) -> Self {
-        Self { account, bytes: AtomicUsize::new(0), overdraft: 0 }
+impl Reservation {
+    pub(super) fn empty(usage: Arc<ConnectionUsage>) -> Self {
+        Self { usage, bytes: AtomicUsize::new(0), overdraft: 0 }
     }
 
     /// Counts the bytes even if there is no room.
-    pub(super) fn take(account: Arc<Account>, bytes: usize) -> Self {
-        let overdraft = if account.has_room(bytes) { 0 } else { bytes };
-        account.add(bytes);
-        account.budget.overdraft.fetch_add(overdraft, Relaxed);
-        Self { account, bytes: AtomicUsize::new(bytes), overdraft }
+    pub(super) fn take(usage: Arc<ConnectionUsage>, bytes: usize) -> Self {
+        let overdraft = if usage.has_room(bytes) { 0 } else { bytes };
+        usage.add(bytes);
+        usage.budget.overdraft.fetch_add(overdraft, Relaxed);
+        Self { usage, bytes: AtomicUsize::new(bytes), overdraft }
     }
 
     /// Returns false, and keeps the present size, if there is no room.
     pub(super) fn resize(&self, bytes: usize) -> bool {
         let present = self.bytes.load(Relaxed);
         if bytes > present {
-            return self.grow(bytes - present, self.account.budget.regular);
+            return self.grow(bytes - present, self.usage.budget.regular);
         }
         self.give_back(present - bytes);
         true
@@ -126,16 +128,16 @@ impl Share {
 
     /// Adds bytes if they are within the allowance, or if other messages hold less than `limit`.
     fn grow(&self, more: usize, limit: usize) -> bool {
-        let account = &self.account;
+        let usage = &self.usage;
         let own = self.bytes.load(Relaxed);
-        let is_small = account.is_within_allowance(more);
+        let is_small = usage.is_within_allowance(more);
         // Checking and adding are one step. Otherwise two threads could both take the last room,
         // and then refuse each other.
-        let grown = account.budget.used.fetch_update(Relaxed, Relaxed, |used| {
+        let grown = usage.budget.used.fetch_update(Relaxed, Relaxed, |used| {
             used.checked_add(more).filter(|_| is_small || used.saturating_sub(own) < limit)
         });
         if grown.is_ok() {
-            account.held.fetch_add(more, Relaxed);
+            usage.held.fetch_add(more, Relaxed);
             self.bytes.fetch_add(more, Relaxed);
         }
         grown.is_ok()
@@ -146,23 +148,23 @@ impl Share {
     }
 }
 
-impl Room for Share {
+impl Room for Reservation {
     fn grant(&self, bytes: usize) -> bool {
         // Even with a budget of zero, a request that is alone is decoded. With HTTP/2, its header
-        // section has a share of its own.
-        self.grow(bytes, self.account.budget.regular.max(ALLOWANCE))
+        // section has a reservation of its own.
+        self.grow(bytes, self.usage.budget.regular.max(ALLOWANCE))
     }
 
     fn give_back(&self, bytes: usize) {
         self.bytes.fetch_sub(bytes, Relaxed);
-        self.account.remove(bytes);
+        self.usage.remove(bytes);
     }
 }
 
-impl Drop for Share {
+impl Drop for Reservation {
     fn drop(&mut self) {
-        self.account.remove(*self.bytes.get_mut());
-        self.account.budget.overdraft.fetch_sub(self.overdraft, Relaxed);
+        self.usage.remove(*self.bytes.get_mut());
+        self.usage.budget.overdraft.fetch_sub(self.overdraft, Relaxed);
     }
 }
 
@@ -177,11 +179,12 @@ mod tests {
         for seed in 0..200 {
             let mut random = fastrand::Rng::with_seed(seed);
             let budget = Arc::new(Budget::new(LIMIT));
-            let share = |_| Share::empty(Arc::new(Account::new(budget.clone())));
-            let mut growing: Vec<_> = (0..5).map(share).collect();
+            let reservation =
+                |_| Reservation::empty(Arc::new(ConnectionUsage::new(budget.clone())));
+            let mut growing: Vec<_> = (0..5).map(reservation).collect();
             // A refused request may keep its memory for a while.
             let mut refused = Vec::new();
-            while growing.iter().all(|share| share.bytes.load(Relaxed) < SIZE) {
+            while growing.iter().all(|reservation| reservation.bytes.load(Relaxed) < SIZE) {
                 assert!(!growing.is_empty(), "all messages are refused with the seed {seed}");
                 let index = random.usize(..growing.len());
                 if !growing[index].grant(random.usize(ALLOWANCE + 1..LIMIT / 2)) {

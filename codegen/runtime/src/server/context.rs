@@ -1,6 +1,6 @@
 //! The parts of a request that are known before its body arrives.
 
-use super::budget::{Account, Share};
+use super::budget::{ConnectionUsage, Reservation};
 use super::captures::Captures;
 use super::phase_groups::Plan;
 use super::policy::{Canonical, GateId};
@@ -31,8 +31,8 @@ pub struct Context {
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
     pub(super) skipped_router: Option<SkippedRouter>,
-    /// Set if the body is too small to have a share, but the decoded request needs one.
-    pub(super) share: OnceLock<Arc<Share>>,
+    /// Set if the body is too small for a reservation, but the decoded request needs one.
+    pub(super) reservation: OnceLock<Arc<Reservation>>,
 }
 
 /// The target and the header fields are omitted, because they contain credentials.
@@ -48,12 +48,12 @@ impl fmt::Debug for Context {
 /// The memory stays taken until the handler has returned and has dropped its `Call`.
 impl Room for Context {
     fn grant(&self, bytes: usize) -> bool {
-        self.share().is_none_or(|share| share.grant(bytes))
+        self.reservation().is_none_or(|reservation| reservation.grant(bytes))
     }
 
     fn give_back(&self, bytes: usize) {
-        if let Some(share) = self.share() {
-            share.give_back(bytes);
+        if let Some(reservation) = self.reservation() {
+            reservation.give_back(bytes);
         }
     }
 }
@@ -83,17 +83,17 @@ impl Context {
     }
 
     /// The share of the request in the memory of its server; `None` in other servers than `serve`.
-    pub(super) fn share(&self) -> Option<&Arc<Share>> {
-        super::receive::share(&self.parts.extensions).or_else(|| {
-            let account = self.account()?;
-            Some(self.share.get_or_init(|| Arc::new(Share::empty(account.clone()))))
+    pub(super) fn reservation(&self) -> Option<&Arc<Reservation>> {
+        super::receive::reservation(&self.parts.extensions).or_else(|| {
+            let usage = self.usage()?;
+            Some(self.reservation.get_or_init(|| Arc::new(Reservation::empty(usage.clone()))))
         })
     }
 
-    fn account(&self) -> Option<&Arc<Account>> {
+    fn usage(&self) -> Option<&Arc<ConnectionUsage>> {
         #[cfg(feature = "serve")]
         if let Some(router) = &self.skipped_router {
-            return Some(&router.peer.account);
+            return Some(&router.peer.usage);
         }
         self.parts.extensions.get()
     }

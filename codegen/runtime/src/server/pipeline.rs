@@ -415,9 +415,9 @@ impl<'a> Pipeline<'a> {
             format if format.is_streamed() => {
                 if let Some(body) = self.take_stream()? {
                     if !matches!(format, Format::Bytes)
-                        && let Some(share) = self.context.share()
+                        && let Some(reservation) = self.context.reservation()
                     {
-                        self.context.watch_body().set_room(share.clone());
+                        self.context.watch_body().set_room(reservation.clone());
                     }
                     self.set_content(Received::streamed(body, Some(sent)));
                 }

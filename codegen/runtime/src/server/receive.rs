@@ -1,6 +1,6 @@
 //! Receiving the body of a request: media type, size and bytes.
 
-use super::budget::Share;
+use super::budget::Reservation;
 use super::context::Context;
 use super::options::Options;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
@@ -151,13 +151,13 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
 
 /// The share of a body in the memory of its server. Small bodies have none, nor do those of other
 /// servers than `serve`.
-pub(super) fn share(extensions: &Extensions) -> Option<&Arc<Share>> {
+pub(super) fn reservation(extensions: &Extensions) -> Option<&Arc<Reservation>> {
     extensions.get()
 }
 
 /// Accounts for the memory that a body occupies now.
-pub(super) fn hold(share: Option<&Arc<Share>>, bytes: usize) -> Result<(), Rejection> {
-    if share.is_none_or(|share| share.resize(bytes)) {
+pub(super) fn hold(reservation: Option<&Arc<Reservation>>, bytes: usize) -> Result<(), Rejection> {
+    if reservation.is_none_or(|reservation| reservation.resize(bytes)) {
         return Ok(());
     }
     Err(overloaded())
@@ -211,16 +211,23 @@ pub(super) fn whole(
     limit: u64,
     options: &Options,
 ) -> Whole {
-    let share = share(extensions).cloned();
+    let reservation = reservation(extensions).cloned();
     let timeout = options.body_timeout;
-    Whole { body, gathered: Gathered::up_to(limit), share, timeout, is_late: false, timer: None }
+    Whole {
+        body,
+        gathered: Gathered::up_to(limit),
+        reservation,
+        timeout,
+        is_late: false,
+        timer: None,
+    }
 }
 
 /// The future of a whole body.
 pub(super) struct Whole {
     body: axum::body::Body,
     gathered: Gathered,
-    share: Option<Arc<Share>>,
+    reservation: Option<Arc<Reservation>>,
     timeout: Duration,
     /// Whether the body had not arrived when it was polled first.
     is_late: bool,
@@ -252,7 +259,7 @@ impl Whole {
                     if let Ok(bytes) = frame.into_data() {
                         let announced = || http_body::Body::size_hint(&self.body).lower();
                         self.gathered.add_before(bytes, announced).map_err(too_large)?;
-                        hold(self.share.as_ref(), self.gathered.memory())?;
+                        hold(self.reservation.as_ref(), self.gathered.memory())?;
                     }
                     // Polling hyper's channel once more for its end takes 200 instructions.
                     if http_body::Body::is_end_stream(&self.body) {

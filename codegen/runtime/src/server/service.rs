@@ -119,7 +119,7 @@ impl Service {
     #[doc(hidden)]
     #[must_use]
     pub fn read_as_client(self) -> Self {
-        self.change(|inner| inner.mode = Mode::Lenient)
+        self.change(|inner| inner.mode = Mode::Response)
     }
 
     /// Like [`read_as_client`](Self::read_as_client), for a tolerant client.
@@ -310,7 +310,7 @@ impl Service {
             checks_responses: inner.options.checks_responses,
             mode: inner.mode,
             body_watch: OnceLock::new(),
-            share: OnceLock::new(),
+            reservation: OnceLock::new(),
             skipped_router,
             parts,
         });

@@ -45,7 +45,7 @@ pub(super) async fn receive_parts(
         received += chunk.len() as u64;
         let spooled = upload.spool.as_ref().map_or(0, Spool::length);
         in_memory = usize::try_from(received.saturating_sub(spooled)).unwrap_or(usize::MAX);
-        receive::hold(receive::share(&context.parts.extensions), in_memory)?;
+        receive::hold(receive::reservation(&context.parts.extensions), in_memory)?;
         // an empty body needs no boundary
         let splitter = match &mut splitter {
             Some(splitter) => splitter,

@@ -22,7 +22,7 @@ pub fn deserialize_with<'de, T, D: Deserializer<'de>>(
     deserializer: D,
     read: fn(Value<'_>) -> Option<T>,
 ) -> Result<T, D::Error> {
-    Mode::Lenient.read(text(deserializer)?.as_bytes(), read).map_err(D::Error::custom)
+    Mode::Response.read(text(deserializer)?.as_bytes(), read).map_err(D::Error::custom)
 }
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {

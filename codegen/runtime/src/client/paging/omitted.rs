@@ -35,7 +35,7 @@ impl Declarations {
         };
         let body = JsonObject::from_members([(name.to_owned(), Json::of(&0_u64))]).into_json();
         awaited.with(Bytes::from(body.as_raw().to_owned())).is_ok_and(|incoming| {
-            let undeclared = incoming.message.read(Mode::Lenient, self.count_undeclared);
+            let undeclared = incoming.message.read(Mode::Response, self.count_undeclared);
             undeclared.is_ok_and(|nodes| nodes > 0)
         })
     }

@@ -99,7 +99,7 @@ impl<'t> Value<'t> {
     pub fn tuple(self) -> Positions<'t> {
         let faults = self.tape.notes.faults();
         let (next, end) = match self.byte() {
-            b'[' if !self.tape.budget.has_stack() => self.give_up().unwrap_or((0, 0)),
+            b'[' if !self.tape.limits.has_stack() => self.give_up().unwrap_or((0, 0)),
             b'[' => (self.node + 1, self.tape.end(self.node)),
             _ => (0, 0),
         };

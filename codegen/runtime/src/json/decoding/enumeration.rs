@@ -187,15 +187,15 @@ mod tests {
     #[test]
     fn only_responses_can_contain_unlisted_values() {
         let unlisted = State::Unrecognized("lost".into());
-        assert_eq!(Mode::Lenient.read(br#""lost""#, State::decode).unwrap(), unlisted);
-        assert_eq!(Mode::Lenient.read(br#""open""#, State::decode).unwrap(), State::Open);
+        assert_eq!(Mode::Response.read(br#""lost""#, State::decode).unwrap(), unlisted);
+        assert_eq!(Mode::Response.read(br#""open""#, State::decode).unwrap(), State::Open);
         assert_eq!(crate::json::encode(&unlisted), br#""lost""#);
         let error = crate::json::decode::<State>(br#""lost""#).unwrap_err().to_string();
         assert!(error.contains("open"), "{error}");
-        assert!(Mode::Lenient.read(b"7", State::decode).is_err());
+        assert!(Mode::Response.read(b"7", State::decode).is_err());
 
-        assert_eq!(Mode::Lenient.read(b"7", Level::decode).unwrap(), Level::Unrecognized(7));
-        assert_eq!(Mode::Lenient.read(b"1", Level::decode).unwrap(), Level::Low);
+        assert_eq!(Mode::Response.read(b"7", Level::decode).unwrap(), Level::Unrecognized(7));
+        assert_eq!(Mode::Response.read(b"1", Level::decode).unwrap(), Level::Low);
         assert!(crate::json::decode::<Level>(b"7").is_err());
     }
 
@@ -210,9 +210,9 @@ mod tests {
     fn assertions_only_apply_to_requests() {
         assert_eq!(crate::json::decode::<Size>(br#""s""#).unwrap(), Size::S);
         assert!(crate::json::decode::<Size>(br#""xl""#).is_err());
-        assert_eq!(Mode::Lenient.read(br#""xl""#, Size::decode).unwrap(), Size::Xl);
+        assert_eq!(Mode::Response.read(br#""xl""#, Size::decode).unwrap(), Size::Xl);
         assert_eq!(
-            Mode::Lenient.read(br#""xxl""#, Size::decode).unwrap(),
+            Mode::Response.read(br#""xxl""#, Size::decode).unwrap(),
             Size::Unrecognized("xxl".into())
         );
     }
@@ -251,10 +251,10 @@ mod tests {
                 |value| Other::decode(value).map(|other| format!("{other:?}")),
             ])
         };
-        let read = |text: &str| Mode::Lenient.read(text.as_bytes(), either).unwrap();
+        let read = |text: &str| Mode::Response.read(text.as_bytes(), either).unwrap();
         assert_eq!(read(r#""gone""#), "Gone");
         assert_eq!(read(r#""lost""#), r#"Unrecognized("lost")"#);
-        let nested = Mode::Lenient.read(br#"[[["lost"]]]"#, name).unwrap();
+        let nested = Mode::Response.read(br#"[[["lost"]]]"#, name).unwrap();
         assert_eq!(nested, r#"[[[Unrecognized("lost")]]]"#);
     }
 }

@@ -21,7 +21,7 @@ impl Allowance {
     }
 }
 
-pub(crate) struct Budget {
+pub(crate) struct Limits {
     /// The lowest address of the stack that is known to be safe. After a limit was exceeded, no
     /// address is high enough, which ends all further descents.
     stack_floor: Cell<usize>,
@@ -38,7 +38,7 @@ pub(crate) struct Budget {
     exceeded_at: Cell<Option<u32>>,
 }
 
-impl Budget {
+impl Limits {
     #[inline]
     pub(crate) fn new() -> Self {
         Self {
@@ -79,7 +79,7 @@ pub struct Level<'t>(&'t Tape<'t>);
 impl Drop for Level<'_> {
     #[inline]
     fn drop(&mut self) {
-        let levels = &self.0.budget.levels;
+        let levels = &self.0.limits.levels;
         levels.set(levels.get().wrapping_sub(1));
     }
 }
@@ -89,20 +89,20 @@ impl<'t> Value<'t> {
     #[doc(hidden)]
     #[inline]
     pub fn descend(self) -> Option<Level<'t>> {
-        let budget = &self.tape.budget;
-        if budget.levels.get() >= MAX_LEVELS || !budget.has_stack() {
+        let limits = &self.tape.limits;
+        if limits.levels.get() >= MAX_LEVELS || !limits.has_stack() {
             return self.give_up();
         }
-        budget.levels.set(budget.levels.get() + 1);
+        limits.levels.set(limits.levels.get() + 1);
         Some(Level(self.tape))
     }
 
     /// Makes the whole text invalid.
     #[cold]
     pub(crate) fn give_up<T>(self) -> Option<T> {
-        let budget = &self.tape.budget;
-        budget.exceeded_at.set(budget.exceeded_at().or(Some(self.node)));
-        budget.stack_floor.set(usize::MAX);
+        let limits = &self.tape.limits;
+        limits.exceeded_at.set(limits.exceeded_at().or(Some(self.node)));
+        limits.stack_floor.set(usize::MAX);
         self.tape.notes.count_fault();
         None
     }
@@ -115,13 +115,13 @@ impl<'t> Value<'t> {
     /// Pays for reading nodes that may have been read any number of times before.
     pub(crate) fn spend_on_repeating(self, nodes: usize) -> Option<()> {
         let limit = 2_000_000 + 128 * u64::from(self.tape.after(0));
-        if self.tape.budget.repeated_nodes.spend(nodes, limit) { Some(()) } else { self.give_up() }
+        if self.tape.limits.repeated_nodes.spend(nodes, limit) { Some(()) } else { self.give_up() }
     }
 
     /// Pays for a further copy of a part of the text.
     pub(crate) fn spend_on_copying(self, bytes: usize) -> Option<()> {
         let limit = (16 << 20) + 8 * self.tape.raw_len(0) as u64;
-        if !self.tape.budget.copied_bytes.spend(bytes, limit) {
+        if !self.tape.limits.copied_bytes.spend(bytes, limit) {
             return self.give_up();
         }
         self.spend_memory(bytes)
@@ -131,6 +131,6 @@ impl<'t> Value<'t> {
     /// in any case.
     pub(crate) fn can_explain(self, times: usize) -> bool {
         let limit = 200_000 + 128 * u64::from(self.tape.after(0));
-        self.tape.budget.explained_nodes.spend(self.nodes().saturating_mul(times), limit)
+        self.tape.limits.explained_nodes.spend(self.nodes().saturating_mul(times), limit)
     }
 }

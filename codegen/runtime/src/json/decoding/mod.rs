@@ -75,8 +75,8 @@ pub(crate) enum Mode {
     /// two schemas.
     ///
     /// Values that an open enumeration or union does not list are accepted, too.
-    Lenient,
-    /// Like `Lenient`, and with [tolerance](crate::json::decoding::tolerance).
+    Response,
+    /// Like `Response`, and with [tolerance](crate::json::decoding::tolerance).
     Tolerant,
     /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its
     /// enumerations would be open, so closed ones yield a substitute, and the result must be

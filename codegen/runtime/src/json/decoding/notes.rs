@@ -180,7 +180,7 @@ impl Tape<'_> {
     /// Whether no violation was recorded, and no limit was exceeded.
     #[inline]
     pub(crate) fn is_clean(&self) -> bool {
-        self.notes.faults() == 0 && self.budget.exceeded_at().is_none()
+        self.notes.faults() == 0 && self.limits.exceeded_at().is_none()
     }
 
     /// The pointer from a value to one inside it.
@@ -208,7 +208,7 @@ impl Tape<'_> {
             let list = self.notes.list.borrow();
             list.shape == 0 && list.constraint > 0
         };
-        if !constraints_alone || self.budget.exceeded_at().is_some() {
+        if !constraints_alone || self.limits.exceeded_at().is_some() {
             return None;
         }
         self.notes.faults.set(0);
@@ -218,7 +218,7 @@ impl Tape<'_> {
     /// All violations, in the order of the text.
     pub(crate) fn invalid(&self) -> Invalid {
         let mut list = self.notes.list.take();
-        if let Some(node) = self.budget.exceeded_at() {
+        if let Some(node) = self.limits.exceeded_at() {
             // The other violations may only be consequences of the limit.
             let message = error_text::TOO_COMPLEX.to_owned();
             list = List::default();

@@ -72,7 +72,11 @@ impl<'t> Value<'t> {
     #[cold]
     pub(crate) fn excuse(self) -> Excuse<'t> {
         let tape = self.tape;
-        Excuse { tape, mode: tape.mode.replace(Mode::Lenient), attempt: tape.notes.begin_attempt() }
+        Excuse {
+            tape,
+            mode: tape.mode.replace(Mode::Response),
+            attempt: tape.notes.begin_attempt(),
+        }
     }
 
     /// For an optional property: a `null` that its type does not allow is read as absent.
@@ -85,7 +89,7 @@ impl<'t> Value<'t> {
     /// variant.
     pub(crate) fn exact_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
         if self.is_tolerant() {
-            let mode = self.tape.mode.replace(Mode::Lenient);
+            let mode = self.tape.mode.replace(Mode::Response);
             let exact = select();
             self.tape.mode.set(mode);
             if exact.is_some() {

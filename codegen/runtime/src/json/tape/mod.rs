@@ -9,10 +9,10 @@ mod scalars;
 pub(crate) use index::{Child, FEW, Index, NameFilter};
 
 use crate::json::decoding::enumeration::Listing;
-use crate::json::decoding::limits::Budget;
+use crate::json::decoding::limits::Limits;
 use crate::json::decoding::meter::AnyMeter;
 use crate::json::decoding::notes::Notes;
-use crate::json::decoding::union::{Memory, Probes, Survey, Tracker, Visits};
+use crate::json::decoding::union::{Probes, Survey, Tracker, VerdictCache, Visits};
 use crate::json::error_text::json as error_text;
 use crate::json::scan::{same_bytes, significant, unescape, utf8};
 use crate::json::{Mode, SyntaxError};
@@ -63,10 +63,10 @@ pub struct Tape<'a> {
     /// Whether strings may be decoded as numbers and booleans.
     pub(crate) lax: Cell<bool>,
     pub(crate) notes: Notes,
-    pub(crate) budget: Budget,
+    pub(crate) limits: Limits,
     pub(crate) meter: AnyMeter<'a>,
     pub(crate) visits: Visits,
-    pub(crate) memory: Memory,
+    pub(crate) verdicts: VerdictCache,
     pub(crate) tracker: Tracker,
     pub(crate) probes: Probes,
     pub(crate) survey: Survey,
@@ -108,10 +108,10 @@ impl<'a> Scanned<'a> {
             nodes: self.nodes,
             lax: Cell::new(false),
             notes: Notes::default(),
-            budget: Budget::new(),
+            limits: Limits::new(),
             meter,
             visits: Visits::default(),
-            memory: Memory::default(),
+            verdicts: VerdictCache::default(),
             tracker: Tracker::default(),
             probes: Probes::default(),
             survey: Survey::default(),

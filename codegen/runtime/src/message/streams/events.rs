@@ -333,7 +333,7 @@ mod tests {
         let read: fn(crate::json::Value<'_>) -> Option<String> =
             <String as crate::json::Decode>::decode;
         let mut events =
-            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Lenient));
+            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Response));
         let polled =
             Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
         assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));

@@ -112,7 +112,7 @@ mod tests {
     fn items(body: Body) -> Vec<String> {
         let read: fn(crate::json::Value<'_>) -> Option<crate::json::Json> =
             <crate::json::Json as crate::json::Decode>::decode;
-        let mut lines = Lines::read(body, (read, Mode::Lenient));
+        let mut lines = Lines::read(body, (read, Mode::Response));
         let mut items = Vec::new();
         while let Poll::Ready(Some(item)) =
             Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop()))

@@ -31,7 +31,7 @@ fn read_item<T>(
     meter: AnyMeter<'_>,
 ) -> Result<T, BodyError> {
     mode.read_metered(json, read, meter).map_err(|mut error| {
-        if let (Mode::Lenient, DecodeError::Invalid(invalid)) = (mode, &mut error) {
+        if let (Mode::Response, DecodeError::Invalid(invalid)) = (mode, &mut error) {
             invalid.is_tolerable = Mode::Trial.read(json, read).is_ok();
         }
         BodyError::Decode(error)

@@ -13,7 +13,7 @@ use super::socket::{Socket, SocketState};
 use super::stall_timer::StallTimer;
 use super::unsent::{Sending, StreamExecutor, UnsentFrames};
 use super::work::{Summary, Work};
-use crate::server::budget::{ALLOWANCE, Account, Peer, Share};
+use crate::server::budget::{ALLOWANCE, ConnectionUsage, Peer, Reservation};
 use crate::server::request_id::RequestId;
 use crate::server::{ServiceError, request_id};
 use axum::body::Body;
@@ -61,7 +61,7 @@ pub(super) struct Connection {
     pub(super) server: Arc<Shared>,
     pub(super) shutdown: Shutdown,
     pub(super) socket: Arc<SocketState>,
-    pub(super) account: Arc<Account>,
+    pub(super) usage: Arc<ConnectionUsage>,
     pub(super) unsent: UnsentFrames,
     peer: SocketAddr,
     permit: Permit,
@@ -91,7 +91,7 @@ impl Connection {
         shutdown: Shutdown,
     ) -> Arc<Self> {
         Arc::new(Self {
-            account: Arc::new(Account::new(server.budget.clone())),
+            usage: Arc::new(ConnectionUsage::new(server.budget.clone())),
             server,
             shutdown,
             socket: Arc::default(),
@@ -172,7 +172,7 @@ impl Connection {
             head::restore_header_fields(&mut request);
             has_room = summary
                 .head
-                .insert(Share::empty(self.account.clone()))
+                .insert(Reservation::empty(self.usage.clone()))
                 .resize(STREAM_BYTES + head.bytes);
         }
 
@@ -188,14 +188,14 @@ impl Connection {
         let is_small =
             || request.body().size_hint().upper().is_some_and(|length| length <= ALLOWANCE as u64);
         if summary.has_body && (summary.is_multiplexed() || !is_small()) {
-            request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
+            request.extensions_mut().insert(Arc::new(Reservation::empty(self.usage.clone())));
         }
 
         Work::new(Box::pin(respond(request, self.peer())), open, summary)
     }
 
     fn peer(&self) -> Peer {
-        Peer { address: self.peer, account: self.account.clone() }
+        Peer { address: self.peer, usage: self.usage.clone() }
     }
 
     fn is_overloaded(&self, method: &Method) -> bool {

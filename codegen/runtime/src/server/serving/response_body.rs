@@ -9,7 +9,7 @@ use super::connection::OpenRequest;
 use super::unsent::{Chunk, Progress, UnsentFrame};
 use super::work::Summary;
 use crate::message::media::essence;
-use crate::server::budget::{ALLOWANCE, Share};
+use crate::server::budget::{ALLOWANCE, Reservation};
 use crate::server::failure::log_panic;
 use axum::body::Body;
 use bytes::Bytes;
@@ -49,7 +49,7 @@ pub(super) struct ResponseBody {
 impl ResponseBody {
     pub(super) fn has_room(body: &Body, request: &OpenRequest) -> bool {
         let length = body.size_hint().upper().and_then(|length| usize::try_from(length).ok());
-        length == Some(0) || request.account.has_room(length.unwrap_or(usize::MAX))
+        length == Some(0) || request.usage.has_room(length.unwrap_or(usize::MAX))
     }
 
     pub(super) fn wrap(
@@ -96,14 +96,17 @@ impl ResponseBody {
         // With HTTP/1, hyper's buffer limits the number of small frames, and the socket their time.
         let uncounted = if self.is_multiplexed { 0 } else { ALLOWANCE };
         if data.len() > uncounted {
-            let share = Share::take(self.request.account.clone(), data.len());
+            let reservation = Reservation::take(self.request.usage.clone(), data.len());
             let progress = self.progress.get_or_insert_with(Progress::of_this_task).clone();
             let (sender, written) = (self.is_multiplexed && self.length > DEFAULT_WINDOW)
                 .then(oneshot::channel)
                 .unzip();
             self.written = written;
-            self.current =
-                Some(self.request.unsent.add(UnsentFrame { share, progress, _on_drop: sender }));
+            self.current = Some(self.request.unsent.add(UnsentFrame {
+                reservation,
+                progress,
+                _on_drop: sender,
+            }));
         }
         self.rest = data;
     }

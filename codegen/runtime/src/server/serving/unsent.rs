@@ -5,7 +5,7 @@
 //! [`Chunk`]s that it hands out do both.
 
 use super::stall_timer::StallTimer;
-use crate::server::budget::Share;
+use crate::server::budget::Reservation;
 use bytes::{Buf, Bytes};
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
@@ -63,7 +63,7 @@ impl Progress {
 
 /// A frame of a body. All of its memory is in use until its last chunk is dropped.
 pub(super) struct UnsentFrame {
-    pub(super) share: Share,
+    pub(super) reservation: Reservation,
     pub(super) progress: Arc<Progress>,
     /// Dropping it wakes a body that waits until this frame is written.
     pub(super) _on_drop: Option<oneshot::Sender<()>>,
@@ -130,7 +130,7 @@ impl UnsentFrames {
             let Some(frame) = entry.frame.upgrade() else { continue };
             sending = Sending::Waiting;
 
-            let timeout = if frame.share.is_overdraft() {
+            let timeout = if frame.reservation.is_overdraft() {
                 send_timeout.min(OVERDRAFT_TIMEOUT)
             } else {
                 send_timeout

@@ -6,7 +6,7 @@ use super::connection::OpenRequest;
 use super::log::loggable_method;
 use super::reply::Reply;
 use super::response_body::ResponseBody;
-use crate::server::budget::Share;
+use crate::server::budget::Reservation;
 use crate::server::request_id;
 use axum::body::Body;
 use http::header::CONNECTION;
@@ -23,7 +23,7 @@ pub(super) struct Summary {
     version: Version,
     pub(super) has_body: bool,
     /// The memory of the header section, if the connection can have many.
-    pub(super) head: Option<Share>,
+    pub(super) head: Option<Reservation>,
     /// Set for `GET`, which has no effect, so that it can still be refused when its response turns
     /// out to be too large.
     refusable_target: Option<Uri>,

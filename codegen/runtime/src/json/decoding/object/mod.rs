@@ -47,7 +47,7 @@ pub struct Members<'t> {
 impl<'t> Value<'t> {
     /// Starts decoding an object.
     pub fn object(self) -> Members<'t> {
-        if self.byte() != b'{' || self.tag_set_aside().is_some() || !self.tape.budget.has_stack() {
+        if self.byte() != b'{' || self.tag_set_aside().is_some() || !self.tape.limits.has_stack() {
             return self.unusual_object();
         }
         Members::new(self, self.tape.end(self.node))
@@ -58,7 +58,7 @@ impl<'t> Value<'t> {
     /// place.
     #[inline(never)]
     fn unusual_object(self) -> Members<'t> {
-        if !self.tape.budget.has_stack() {
+        if !self.tape.limits.has_stack() {
             let nothing = Members::new(self, 0);
             let _: Option<()> = self.give_up();
             return nothing;

@@ -18,16 +18,16 @@
 //! | the entry for generated code | `untagged.rs` |
 //! | trying the variants, and choosing among those that match | `choice.rs` |
 //! | counting what a variant drops | `dropped.rs` |
-//! | a value of no known variant, in a response | `open.rs` |
+//! | a value of no known variant, in a response | `open.rs`, and `tags.rs` for optional tags |
 //! | the violations, if nothing is chosen | `mismatch.rs` |
 //!
 //! The other files keep that search safe and small. `visit.rs` ends cycles among schemas, and
 //! `cache.rs` keeps nested unions from taking exponential time. `probe.rs` keeps a limit of the
 //! decoder from selecting the wrong variant. `slots.rs` lets all unions share one copy of the code.
 
+mod cache;
 mod choice;
 mod dropped;
-mod memory;
 mod mismatch;
 mod open;
 mod probe;
@@ -36,8 +36,8 @@ mod tags;
 mod untagged;
 mod visit;
 
+pub(crate) use cache::VerdictCache;
 pub(crate) use dropped::Tracker;
-pub(crate) use memory::Memory;
 pub use open::{OpenUnion, ReadOnAnyTape};
 pub(crate) use probe::Probes;
 pub(crate) use tags::Survey;
@@ -299,7 +299,7 @@ mod tests {
             (r#"{"size":"a"}"#, "other"),
             ("[]", "invalid"),
         ] {
-            assert_eq!(variant(Mode::Lenient, text), lenient, "{text}");
+            assert_eq!(variant(Mode::Response, text), lenient, "{text}");
         }
         assert_eq!(variant(Mode::Strict, r#"{"error":"a"}"#), "invalid");
     }
@@ -307,7 +307,7 @@ mod tests {
     #[test]
     fn properties_of_nested_objects_count() {
         let text = r#"{"error":"a","job":{"size":1,"new":{"a":[1,2]}}}"#;
-        let read = Mode::Lenient.read(text.as_bytes(), Nested::decode);
+        let read = Mode::Response.read(text.as_bytes(), Nested::decode);
         assert!(matches!(read, Ok(Nested::Holder(_))), "{read:?}");
     }
 }

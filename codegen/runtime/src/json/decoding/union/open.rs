@@ -10,7 +10,7 @@
 //!
 //! A variant never holds a value that has [the tag of another one](super::tags), or a new tag.
 
-use super::memory::Purpose;
+use super::cache::Purpose;
 use super::probe::Probe;
 use super::slots::Union;
 use super::{ReadVariant, SchemaId, Selection, Selector, UnionRule, Variants};
@@ -159,10 +159,10 @@ impl<'t> Value<'t> {
             && self.accepts_unlisted()
     }
 
-    /// The JSON of an unrecognized value. A trial gets a stand-in, since each enclosing variant
+    /// The JSON of an unrecognized value. A trial gets a placeholder, since each enclosing variant
     /// would copy the text again.
     pub(super) fn unrecognized(self) -> Option<Json> {
-        let purpose = &self.tape.memory.purpose;
+        let purpose = &self.tape.verdicts.purpose;
         if purpose.get() == Purpose::Result {
             return Json::decode(self);
         }

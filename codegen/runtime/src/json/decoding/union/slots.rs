@@ -52,10 +52,10 @@ pub(super) trait Union<'t> {
 
 /// Clones results for use as placeholders in trials. It is a separate trait because it requires
 /// `T: Clone`.
-pub(super) trait UnionWithStandIns<'t>: Union<'t> {
+pub(super) trait UnionWithPlaceholders<'t>: Union<'t> {
     fn copy_result(&self) -> Option<Box<dyn Any>>;
 
-    fn keep_copy(&self, stand_in: &dyn Any) -> Option<()>;
+    fn keep_copy(&self, placeholder: &dyn Any) -> Option<()>;
 }
 
 pub(super) struct Slots<'v, T, V: ?Sized> {
@@ -138,18 +138,18 @@ impl<'t, T, V: Variants<'t, T> + ?Sized> Union<'t> for Slots<'_, T, V> {
     }
 }
 
-impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithStandIns<'t>
+impl<'t, T: Clone + 'static, V: Variants<'t, T> + ?Sized> UnionWithPlaceholders<'t>
     for Slots<'_, T, V>
 {
     fn copy_result(&self) -> Option<Box<dyn Any>> {
         fill(&self.latest, None);
-        let stand_in: Box<dyn Any> = Box::new(self.result.take());
-        self.keep_copy(&*stand_in).map(|()| stand_in)
+        let placeholder: Box<dyn Any> = Box::new(self.result.take());
+        self.keep_copy(&*placeholder).map(|()| placeholder)
     }
 
     // Not inlined, so that `copy_result` shares the code that clones a value.
     #[inline(never)]
-    fn keep_copy(&self, stand_in: &dyn Any) -> Option<()> {
-        fill(&self.result, stand_in.downcast_ref::<Option<T>>()?.clone())
+    fn keep_copy(&self, placeholder: &dyn Any) -> Option<()> {
+        fill(&self.result, placeholder.downcast_ref::<Option<T>>()?.clone())
     }
 }

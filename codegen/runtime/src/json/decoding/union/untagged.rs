@@ -2,9 +2,9 @@
 //! asserted types.
 
 use super::ReadVariant;
+use super::cache::{Purpose, Verdict};
 use super::choice::Choice;
-use super::memory::{Purpose, Verdict};
-use super::slots::{Slots, Union, UnionWithStandIns};
+use super::slots::{Slots, Union, UnionWithPlaceholders};
 use super::visit::SchemaId;
 use crate::json::{Json, Value, error_text};
 
@@ -60,7 +60,7 @@ impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {
 
 impl<'t> Value<'t> {
     /// Decodes a union by trying its variants. Whether one matches must not depend on the values
-    /// that it decodes, since those of nested unions can be stand-ins.
+    /// that it decodes, since those of nested unions can be placeholders.
     #[doc(hidden)]
     pub fn untagged<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
     where
@@ -72,9 +72,9 @@ impl<'t> Value<'t> {
         slots.take_result()
     }
 
-    fn try_variants(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+    fn try_variants(self, schema: SchemaId, union: &dyn UnionWithPlaceholders<'t>) -> Option<()> {
         let visit = self.visit(schema)?;
-        if self.needs_memory(&visit) {
+        if self.needs_cache(&visit) {
             return self.remembered(schema, union);
         }
 
@@ -91,12 +91,12 @@ impl<'t> Value<'t> {
 
     /// Like the search above, but takes the choice from the cache if the value was judged before.
     #[inline(never)]
-    fn remembered(self, schema: SchemaId, union: &dyn UnionWithStandIns<'t>) -> Option<()> {
+    fn remembered(self, schema: SchemaId, union: &dyn UnionWithPlaceholders<'t>) -> Option<()> {
         let mut is_tried = false;
         let verdict = self.verdict(schema, &mut || {
             is_tried = true;
             let (outcome, _) = self.trial(|| self.choose(union));
-            Verdict::Union(outcome.inspect(|choice| self.offer_stand_in(schema, union, choice)))
+            Verdict::Union(outcome.inspect(|choice| self.offer_placeholder(schema, union, choice)))
         });
         let choice = match verdict? {
             Verdict::Union(Ok(choice)) => choice,
@@ -104,7 +104,7 @@ impl<'t> Value<'t> {
             Verdict::Type(_) => return self.give_up(),
         };
 
-        if is_tried || self.use_stand_in(schema, union).is_some() {
+        if is_tried || self.use_placeholder(schema, union).is_some() {
             return self.settle(&choice, union);
         }
         self.count_choice(&choice);
@@ -116,7 +116,7 @@ impl<'t> Value<'t> {
     #[inline(never)]
     fn settle(self, choice: &Choice, union: &dyn Union<'t>) -> Option<()> {
         self.count_choice(choice);
-        let purpose = &self.tape.memory.purpose;
+        let purpose = &self.tape.verdicts.purpose;
         if purpose.get() != Purpose::Result {
             purpose.set(Purpose::Verdict);
             return Some(());
@@ -138,7 +138,7 @@ impl<'t> Value<'t> {
             self.end_tally(tally);
             holds && notes.faults() == faults
         };
-        if !self.needs_memory(&visit) {
+        if !self.needs_cache(&visit) {
             return evaluate();
         }
         let verdict = self.verdict(schema, &mut || {

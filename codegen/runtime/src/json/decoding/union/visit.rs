@@ -79,7 +79,7 @@ impl<'t> Value<'t> {
     /// all that it could accept is accepted without the detour.
     #[inline]
     pub(super) fn visit(self, schema: SchemaId) -> Option<Visit<'t>> {
-        if !self.tape.budget.has_stack() {
+        if !self.tape.limits.has_stack() {
             return self.give_up();
         }
         let outer = self.tape.visits.innermost.get();

@@ -4,13 +4,13 @@
 //! So from the moment at which a nested value is visited again, the verdict for each is remembered.
 //!
 //! A verdict is not enough, as a variant can only be tried by decoding it, and it needs values for
-//! its fields. In a trial it gets a stand-in: any other value of the type, which is cheap to clone.
-//! The outermost union discards a result with stand-ins, and decodes the chosen variants once more,
-//! this time by the verdicts alone.
+//! its fields. In a trial it gets a placeholder: any other value of the type, which is cheap to
+//! clone. The outermost union discards a result with placeholders, and decodes the chosen variants
+//! once more, this time by the verdicts alone.
 
 use super::choice::{Choice, Mismatch};
 use super::probe::Probe;
-use super::slots::UnionWithStandIns;
+use super::slots::UnionWithPlaceholders;
 use super::visit::{SchemaId, Visit};
 use crate::json::decoding::enumeration::Listing;
 use crate::json::{Mode, Value};
@@ -30,14 +30,14 @@ pub(super) enum Verdict {
 pub(super) enum Purpose {
     #[default]
     Result,
-    /// They are the result only if they need no stand-in.
+    /// They are the result only if they need no placeholder.
     Trial,
-    /// A trial that has used a stand-in.
+    /// A trial that has used a placeholder.
     Verdict,
 }
 
 #[derive(Default)]
-pub(crate) struct Memory {
+pub(crate) struct VerdictCache {
     pub(super) purpose: Cell<Purpose>,
     /// Most texts have no nested unions, and pay for one word.
     table: RefCell<Option<Box<Table>>>,
@@ -49,7 +49,7 @@ struct Table {
     /// For each node: `UNVISITED`, `VISITED`, or `FIRST_ENTRY` plus the index of its latest entry.
     latest: Vec<u32>,
     entries: Vec<Entry>,
-    stand_ins: BTreeMap<SchemaId, StandIn>,
+    placeholders: BTreeMap<SchemaId, Placeholder>,
 }
 
 const UNVISITED: u32 = 0;
@@ -57,7 +57,7 @@ const VISITED: u32 = 1;
 const FIRST_ENTRY: u32 = 2;
 
 struct Entry {
-    question: Question,
+    key: Key,
     verdict: Verdict,
     /// Whether a value was refused only because its enumeration does not list it.
     has_unlisted: bool,
@@ -67,7 +67,7 @@ struct Entry {
 
 /// All that a verdict depends on, apart from the value.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Question {
+struct Key {
     schema: SchemaId,
     mode: Mode,
     probe: Probe,
@@ -76,7 +76,7 @@ struct Question {
     tag_set_aside: Option<&'static str>,
 }
 
-struct StandIn {
+struct Placeholder {
     /// The length of its text.
     len: usize,
     /// The memory of each clone.
@@ -85,11 +85,10 @@ struct StandIn {
 }
 
 impl Table {
-    fn find(&self, node: u32, question: Question) -> Option<&Entry> {
+    fn find(&self, node: u32, key: Key) -> Option<&Entry> {
         let entry = |link: u32| self.entries.get(link.checked_sub(FIRST_ENTRY)? as usize);
         let latest = entry(*self.latest.get(node as usize)?);
-        std::iter::successors(latest, |later| entry(later.earlier))
-            .find(|entry| entry.question == question)
+        std::iter::successors(latest, |later| entry(later.earlier)).find(|entry| entry.key == key)
     }
 
     /// The size is bounded, since each of many variants could have another union for the same
@@ -98,11 +97,11 @@ impl Table {
         self.entries.len() >= 100_000 + 4 * self.latest.len()
     }
 
-    fn insert(&mut self, node: u32, question: Question, verdict: Verdict, has_unlisted: bool) {
+    fn insert(&mut self, node: u32, key: Key, verdict: Verdict, has_unlisted: bool) {
         let link = u32::try_from(self.entries.len() + FIRST_ENTRY as usize);
         if let (Some(latest), Ok(link)) = (self.latest.get_mut(node as usize), link) {
             self.entries.push(Entry {
-                question,
+                key,
                 verdict,
                 has_unlisted,
                 earlier: std::mem::replace(latest, link),
@@ -113,14 +112,14 @@ impl Table {
 
 impl<'t> Value<'t> {
     fn table(self) -> RefMut<'t, Table> {
-        RefMut::map(self.tape.memory.table.borrow_mut(), |table| {
+        RefMut::map(self.tape.verdicts.table.borrow_mut(), |table| {
             &mut **table.get_or_insert_with(|| {
                 let latest = vec![UNVISITED; self.tape.after(0) as usize];
                 Box::new(Table {
                     is_needed: false,
                     latest,
                     entries: Vec::new(),
-                    stand_ins: BTreeMap::new(),
+                    placeholders: BTreeMap::new(),
                 })
             })
         })
@@ -128,7 +127,7 @@ impl<'t> Value<'t> {
 
     /// Whether the verdict of this visit is looked up and kept.
     #[inline]
-    pub(super) fn needs_memory(self, visit: &Visit<'_>) -> bool {
+    pub(super) fn needs_cache(self, visit: &Visit<'_>) -> bool {
         visit.can_recur() && self.mark_as_visited()
     }
 
@@ -150,7 +149,7 @@ impl<'t> Value<'t> {
     ) -> Option<Verdict> {
         let tape = self.tape;
         let listing = self.tape.listing.get();
-        let question = Question {
+        let key = Key {
             schema,
             mode: tape.mode.get(),
             probe: tape.probes.current.get(),
@@ -159,13 +158,13 @@ impl<'t> Value<'t> {
             tag_set_aside: self.tag_set_aside(),
         };
 
-        if let Some(entry) = self.table().find(self.node, question) {
+        if let Some(entry) = self.table().find(self.node, key) {
             tape.listing.set(if entry.has_unlisted { Listing::Missed } else { listing });
             return Some(entry.verdict.clone());
         }
 
         // An unlisted value before this one is no part of the verdict.
-        tape.listing.set(if question.is_listed { Listing::Required } else { listing });
+        tape.listing.set(if key.is_listed { Listing::Required } else { listing });
         let verdict = judge();
         let has_unlisted = tape.listing.get() == Listing::Missed;
         tape.listing.set(if has_unlisted { Listing::Missed } else { listing });
@@ -175,48 +174,48 @@ impl<'t> Value<'t> {
             self.spend_on_repeating(self.nodes())?;
         } else {
             self.spend_scratch(size_of::<Entry>())?;
-            self.table().insert(self.node, question, verdict.clone(), has_unlisted);
+            self.table().insert(self.node, key, verdict.clone(), has_unlisted);
         }
         Some(verdict)
     }
 
     /// Caches the result as the schema's placeholder in later trials. The shortest value wins, as
     /// it is cheapest to clone.
-    pub(super) fn offer_stand_in(
+    pub(super) fn offer_placeholder(
         self,
         schema: SchemaId,
-        union: &dyn UnionWithStandIns<'t>,
+        union: &dyn UnionWithPlaceholders<'t>,
         choice: &Choice,
     ) {
         let len = self.tape.raw_len(self.node);
         let mut table = self.table();
-        if table.stand_ins.get(&schema).is_none_or(|known| len < known.len)
+        if table.placeholders.get(&schema).is_none_or(|known| len < known.len)
             && self.spend_scratch(choice.memory()).is_some()
             && let Some(value) = union.copy_result()
         {
-            table.stand_ins.insert(schema, StandIn { len, memory: choice.memory(), value });
+            table.placeholders.insert(schema, Placeholder { len, memory: choice.memory(), value });
         }
     }
 
     /// Makes another value of the schema the result of the union, if this is a trial.
-    pub(super) fn use_stand_in(
+    pub(super) fn use_placeholder(
         self,
         schema: SchemaId,
-        union: &dyn UnionWithStandIns<'t>,
+        union: &dyn UnionWithPlaceholders<'t>,
     ) -> Option<()> {
-        if self.tape.memory.purpose.get() == Purpose::Result {
+        if self.tape.verdicts.purpose.get() == Purpose::Result {
             return None;
         }
         let table = self.table();
-        let stand_in = table.stand_ins.get(&schema)?;
-        self.spend_memory(stand_in.memory)?;
-        union.keep_copy(&*stand_in.value)
+        let placeholder = table.placeholders.get(&schema)?;
+        self.spend_memory(placeholder.memory)?;
+        union.keep_copy(&*placeholder.value)
     }
 
-    /// Runs a trial. Also returns whether its values are real ones, without a stand-in.
+    /// Runs a trial. Also returns whether its values are real ones, without a placeholder.
     #[inline]
     pub(super) fn trial<R>(self, read: impl FnOnce() -> R) -> (R, bool) {
-        let purpose = &self.tape.memory.purpose;
+        let purpose = &self.tape.verdicts.purpose;
         let outer = purpose.replace(Purpose::Trial);
         let outcome = read();
         (outcome, purpose.replace(outer) == Purpose::Trial)

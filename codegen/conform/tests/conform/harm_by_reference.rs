@@ -17,6 +17,7 @@ use crate::support::{Received, Reply, all, complaints, listen, run};
 const OLD_NOTES: [i64; 8] = [-1, 0, 1, 2, 3, 4, 7, 1_000];
 
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "each is drawn at random by itself")]
 struct Model {
     /// The parameter or property of a folder that has its notes.
     name: &'static str,

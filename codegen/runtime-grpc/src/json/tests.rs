@@ -128,7 +128,7 @@ fn a_packed_message_has_the_bytes_that_prost_writes() {
 
 #[test]
 fn a_long_mask_is_read_and_written_whole() {
-    let json = serde_json::Value::from(["aB,c"; 2000].join(","));
+    let json = serde_json::Value::from(vec!["aB,c"; 2000].join(","));
     let mask: FieldMask =
         Descriptors::new(&[]).deserialize("google.protobuf.FieldMask", &json).unwrap();
     assert_eq!(mask.paths, ["a_b", "c"].repeat(2000));

@@ -279,7 +279,7 @@ fn take_group<'w>(bytes: &mut &'w [u8], number: u32) -> Option<&'w [u8]> {
         match decode_key(bytes).ok()? {
             (ended, WireType::EndGroup) if ended == number => return all.get(..length),
             (inner, wire_type) => {
-                skip_field(wire_type, inner, bytes, DecodeContext::default()).ok()?
+                skip_field(wire_type, inner, bytes, DecodeContext::default()).ok()?;
             }
         }
     }

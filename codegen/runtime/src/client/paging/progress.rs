@@ -101,7 +101,7 @@ impl Progress {
             Payload::None => {}
             Payload::Whole(bytes) => copy.payload = Payload::Whole(bytes.clone()),
             Payload::Stream(_) => {
-                copy.faults.push("a stream cannot be sent once for each page".to_owned())
+                copy.faults.push("a stream cannot be sent once for each page".to_owned());
             }
         }
         copy

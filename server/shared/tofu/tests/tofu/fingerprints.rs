@@ -1,5 +1,7 @@
 //! What the fingerprint of a plan depends on.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
 use std::fs;
 
 use counterpart_tofu::Fingerprint;

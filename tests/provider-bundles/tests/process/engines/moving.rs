@@ -47,7 +47,7 @@ async fn databases_of_the_releases_move_with_identical_responses() {
             let (warnings, rest): (Vec<_>, Vec<_>) =
                 of_file.lines().partition(|line| line.contains("was copied to"));
             assert_eq!(warnings.len(), 1, "{of_file}");
-            assert_eq!(Vec::from_iter(print(&to).lines()), rest);
+            assert_eq!(print(&to).lines().collect::<Vec<_>>(), rest);
         }
         let (code, text) = world.run(&["migrate-data", "--from", &from, "--to", &to]);
         assert!(code == Some(1) && text.contains("empty"), "{text}");

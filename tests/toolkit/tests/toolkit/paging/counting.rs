@@ -71,7 +71,7 @@ async fn an_assumed_first_page_is_not_sent_and_counts_can_refute_it() {
         let pager = client.pager::<_, ModelResponse, ModelError, i64>(
             &ModelRequest::default(),
             rule.items(&["items"]).page_count(&["pages"]),
-            |item| item.value(),
+            counterpart::Decode::decode,
         );
         assert_eq!(stop(pager).await, (delivered, PageErrorKind::Miscounted), "{bodies:?}");
         let requests = ["/v1/model", "/v1/model?position=2", "/v1/model?position=1"];

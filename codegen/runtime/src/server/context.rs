@@ -82,7 +82,8 @@ impl Context {
         self.body_watch.get_or_init(Arc::default).clone()
     }
 
-    /// The share of the request in the memory of its server; `None` in other servers than `serve`.
+    /// The reservation of the request in the memory of its server; `None` in other servers than
+    /// `serve`.
     pub(super) fn reservation(&self) -> Option<&Arc<Reservation>> {
         super::receive::reservation(&self.parts.extensions).or_else(|| {
             let usage = self.usage()?;

@@ -149,8 +149,8 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
     }
 }
 
-/// The share of a body in the memory of its server. Small bodies have none, nor do those of other
-/// servers than `serve`.
+/// The reservation of a body in the memory of its server. Small bodies have none, nor do those of
+/// other servers than `serve`.
 pub(super) fn reservation(extensions: &Extensions) -> Option<&Arc<Reservation>> {
     extensions.get()
 }

@@ -43,6 +43,21 @@ object! {
         pub text: Option<String> = optional "text" string_if,
     }
 }
+object! {
+    pub struct Card, open {
+        pub last: String = required "last" string,
+        pub state: Option<PaidState> = optional "state" value_if,
+    }
+}
+object! {
+    pub struct Bank, open {
+        pub iban: String = required "iban" string,
+        pub state: Option<LostState> = optional "state" value_if,
+    }
+}
+untagged_union! {
+    pub enum Method one_of else Unrecognized { Card(Card) = value, Bank(Bank) = value, }
+}
 object! { pub struct Early, open, pins("version" = 1) {} }
 object! {
     pub struct Later, open {
@@ -145,6 +160,15 @@ fn a_faulty_variant_does_not_become_another_one() {
 fn without_a_tag_the_other_properties_decide() {
     assert!(matches!(kept(r#"{"sum":1,"currency":"usd"}"#), Event::Paid(_)));
     assert!(matches!(kept(r#"{"currency":"usd","count":1}"#), Event::Lost(_)));
+}
+
+#[test]
+fn a_new_state_does_not_hide_the_variant_that_required_properties_select() {
+    assert!(matches!(kept(r#"{"last":"1","state":"blocked"}"#), Method::Card(_)));
+    assert!(matches!(
+        kept(r#"{"last":"1","iban":"2","state":"blocked"}"#),
+        Method::Unrecognized(_)
+    ));
 }
 
 #[test]

@@ -42,6 +42,11 @@ impl Property<'_> {
         is_tag.then_some((lists.len(), Reverse(longest)))
     }
 
+    /// Whether each variant lists several values, as for a `status` that each kind has its own of.
+    fn has_only_long_lists(&self) -> bool {
+        self.lists.values().all(|list| list.len() > 1)
+    }
+
     /// The variants whose list lacks the value.
     fn refusing_variants(&self) -> impl Iterator<Item = usize> {
         let is_listed = |list: &List| list.iter().any(|text| self.value.is_tag_value(text));
@@ -68,6 +73,11 @@ impl<'t> Value<'t> {
         let tags = properties.iter().zip(&ranks).filter(|(_, rank)| rank.as_ref() == Some(best));
         let tags: Vec<&Property<'t>> = tags.map(|(property, _)| property).collect();
 
+        // If the other properties leave one variant, such a property is only an enumeration in it.
+        if tags.iter().all(|tag| tag.has_only_long_lists()) && self.has_one_variant(union) {
+            return BTreeSet::new();
+        }
+
         let mut excluded: BTreeSet<usize> =
             tags.iter().flat_map(|tag| tag.refusing_variants()).collect();
 
@@ -78,6 +88,11 @@ impl<'t> Value<'t> {
             }
         }
         excluded
+    }
+
+    fn has_one_variant(self, union: &dyn Union<'t>) -> bool {
+        let accepts = |variant: &usize| self.trial(|| self.is_variant(union, *variant)).0;
+        (0..union.outline().variants).filter(accepts).take(2).count() == 1
     }
 
     /// Returns true if the variant accepts this object only by dropping all of its properties.

@@ -17,7 +17,8 @@ use crate::workspace::{self, Outcome, cargo, root, target};
 
 /// The model passes between the stages of the generator, and may gain fields and variants.
 const MODEL: &str = "counterpart_model";
-const GROWTH: [&str; 3] = [
+const GROWTH: [&str; 4] = [
+    "enum_struct_variant_field_added",
     "constructible_struct_adds_field",
     "enum_variant_added",
     "enum_no_repr_variant_discriminant_changed",

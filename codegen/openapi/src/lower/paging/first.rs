@@ -93,8 +93,9 @@ pub(super) fn warning(
     let (message, help) = if let Some((first, shown)) = rule.first.zip(documented(operation)) {
         (
             format!("{title} has `first = {first}`, but the document has {shown} for `{name}`"),
-            "add an earlier rule that names the operation in `operation`, with its right `first`"
-                .to_owned(),
+            format!(
+                "remove `first`, or set it to {shown}; if the document is wrong, name the operation in `operation`"
+            ),
         )
     } else {
         let assumed = match operation.policy.paging.as_ref()?.style {

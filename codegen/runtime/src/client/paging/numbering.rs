@@ -9,6 +9,7 @@ use super::input::PageInput;
 use super::rule::{First, Unit};
 use crate::json::Json;
 use crate::message::{Draft, RequestSpec};
+use std::collections::HashSet;
 
 /// The statement of a response about further pages.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -49,7 +50,10 @@ enum Start {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Probe {
     NotSent,
+    /// The request is for the offset 1.
     Sent,
+    /// The request is for the offset 0 again. A new first item also moves the first page to 1.
+    Repeated,
     Passed,
 }
 
@@ -68,6 +72,10 @@ pub(super) struct Numbering {
     items: u64,
     longest_page: u64,
     first_page: Summary,
+    /// The items of the latest page that had any.
+    latest_items: Vec<u64>,
+    /// Whether the total is reached, and one more request only makes sure of that.
+    is_beyond_total: bool,
     /// Whether the counts of the latest page promise another one.
     is_page_announced: bool,
     probe: Probe,
@@ -109,6 +117,8 @@ impl Numbering {
             items: 0,
             longest_page: 0,
             first_page: Summary::default(),
+            latest_items: Vec::new(),
+            is_beyond_total: false,
             is_page_announced: false,
             probe: Probe::NotSent,
             suspect: None,
@@ -120,6 +130,7 @@ impl Numbering {
         let position = match self.suspect {
             Some(suspect) => suspect,
             None if self.probe == Probe::Sent => 1,
+            None if self.probe == Probe::Repeated => 0,
             None => self.first.saturating_add(self.passed()),
         };
         self.input.set(draft, spec, &Json::of(&position));
@@ -182,10 +193,14 @@ impl Numbering {
                 Ok(Treatment::Discard)
             }
             Probe::Sent if self.repeats_first_page(page) => {
+                self.probe = Probe::Repeated;
+                Ok(Treatment::Discard)
+            }
+            Probe::Repeated if self.repeats_first_page(page) => {
                 Err("the offsets 0 and 1 select the same items; set `first = 1` in the rule"
                     .to_owned())
             }
-            Probe::Sent => {
+            Probe::Sent | Probe::Repeated => {
                 self.probe = Probe::Passed;
                 Ok(Treatment::Discard)
             }
@@ -202,6 +217,9 @@ impl Numbering {
         if self.pages == 0 {
             self.first_page = Summary { items: page.items.clone(), ..*page };
         }
+        if page.length > 0 {
+            self.latest_items.clone_from(&page.items);
+        }
         self.pages = self.pages.saturating_add(1);
         self.items = self.items.saturating_add(page.length);
         self.longest_page = self.longest_page.max(page.length);
@@ -209,22 +227,28 @@ impl Numbering {
             Some(all) => self.passed() < all,
             None => self.missing_items(page).is_some(),
         };
+        self.is_beyond_total = self.may_start_at_one()
+            && page.flag.is_none()
+            && page.total.is_some_and(|total| total == self.passed());
     }
 
     /// Whether the counts of the latest page make it the last one; `None` if it has no counts.
     pub(super) fn is_last(&self, page: &Summary) -> Option<bool> {
         let Some(all) = page.page_count else {
-            // A caller who starts at 1 may know that the server counts from there. One item would
-            // then be left.
-            let is_unsure = self.unit == Unit::Items
-                && self.start == Start::Caller(1)
-                && self.rule == First::Assumed(0);
-            return page.total.map(|total| !is_unsure && self.items_so_far() == Some(total));
+            return page
+                .total
+                .map(|total| !self.may_start_at_one() && self.items_so_far() == Some(total));
         };
         // If page 0 was empty, the pages may count from 1, and one would be left.
         let is_unsure = self.first == 0 && self.first_page.length == 0 && all > 1;
         // A count below what was received is wrong, so only an empty page ends such a list.
         Some(self.passed() == all && !is_unsure || self.passed() > all && page.length == 0)
+    }
+
+    /// A caller who starts at 1 may know that the server counts from there. One item is then left
+    /// when the total seems to be reached.
+    fn may_start_at_one(&self) -> bool {
+        self.unit == Unit::Items && self.start == Start::Caller(1) && self.rule == First::Assumed(0)
     }
 
     /// The number of items before the next position. It is unknown if pages were skipped.
@@ -245,9 +269,11 @@ impl Numbering {
         let is_suspicious = self.skipped == 0
             && if self.first == 0 {
                 // A server that counts from 1 may have nothing at 0.
-                self.items == 0 && self.pages == 1 && self.missing_items(page).is_some()
+                self.items == 0 && self.pages == 1 && self.announces_items(page)
             } else {
-                self.lacks_one_unit(page) || self.lacks_last_page(page)
+                self.items == 0 && self.announces_items(page)
+                    || self.lacks_one_unit(page)
+                    || self.lacks_last_page(page)
             };
         let suspect = match (self.first, self.start) {
             (0, _) => 1,
@@ -257,6 +283,10 @@ impl Numbering {
         };
         self.suspect = is_suspicious.then_some(suspect);
         is_suspicious
+    }
+
+    fn announces_items(&self, page: &Summary) -> bool {
+        page.total.or(page.page_count).is_some_and(|count| count > 0)
     }
 
     /// A `first` that is too high skips one item or one full page.
@@ -282,11 +312,27 @@ impl Numbering {
         self.suspect.is_some()
     }
 
+    /// Returns true if the list seems complete, and the current request only makes sure of that.
+    pub(super) fn is_optional(&self) -> bool {
+        self.is_checking_start() || self.is_beyond_total
+    }
+
+    /// Returns true if the server has taken a position after its last item for the last one.
+    pub(super) fn repeats_end(&self, page: &Summary) -> bool {
+        self.is_beyond_total && page.items.last() == self.latest_items.last()
+    }
+
     /// Judges the response for the suspected position. A server for which that is no position sends
-    /// nothing, or its first page again.
+    /// nothing, or its first or last page again.
     pub(super) fn check_start(&self, page: &Summary) -> Result<(), String> {
+        let known: HashSet<&u64> = self.first_page.items.iter().chain(&self.latest_items).collect();
+        let is_new = |item: &u64| !known.contains(item);
+        let has_skipped_items = match self.unit {
+            Unit::Pages => !page.items.is_empty() && page.items.iter().all(is_new),
+            Unit::Items => page.items.first().is_some_and(is_new),
+        };
         match self.suspect {
-            Some(suspect) if page.length > 0 && !self.repeats_first_page(page) => Err(format!(
+            Some(suspect) if has_skipped_items => Err(format!(
                 "the list lacks the items at position {suspect}, so the server does not count from \
                  {}; correct `first` in the rule",
                 self.first

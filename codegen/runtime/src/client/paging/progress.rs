@@ -140,11 +140,7 @@ impl Progress {
             PageError::new(spec, PageErrorKind::NotAPage, format!("the response {status} {reason}"))
         };
         if status == StatusCode::NO_CONTENT {
-            return Ok(if self.is_checking_start() {
-                Treatment::Discard
-            } else {
-                Treatment::Deliver
-            });
+            return Ok(if self.is_optional() { Treatment::Discard } else { Treatment::Deliver });
         }
 
         // This converts JSON in another charset, as the call itself has done.
@@ -183,6 +179,9 @@ impl Progress {
         if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
             let checked = numbering.check_start(&summary);
             checked.map_err(|reason| self.error(PageErrorKind::Miscounted, reason))?;
+            return Ok(Treatment::Discard);
+        }
+        if self.numbering.as_ref().is_some_and(|it| it.repeats_end(&summary)) {
             return Ok(Treatment::Discard);
         }
         if self.screen(&summary)? == Treatment::Discard {
@@ -231,9 +230,9 @@ impl Progress {
         Ok(())
     }
 
-    /// Returns true if the list is complete, and the current request only checks its start.
-    pub(super) fn is_checking_start(&self) -> bool {
-        self.numbering.as_ref().is_some_and(Numbering::is_checking_start)
+    /// Returns true if the list seems complete, and the current request only makes sure of that.
+    pub(super) fn is_optional(&self) -> bool {
+        self.numbering.as_ref().is_some_and(Numbering::is_optional)
     }
 
     fn screen(&mut self, page: &Summary) -> Result<Treatment, PageError> {

@@ -174,8 +174,9 @@ impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, 
             let outcome = ready!(Pin::new(call).poll(context));
             this.pending = None;
 
-            // Many servers refuse a position before their first one, which confirms the rule.
-            let is_check = this.progress.is_checking_start();
+            // Many servers refuse a position outside of their list, which shows that it is
+            // complete.
+            let is_check = this.progress.is_optional();
             let page = match outcome.map(|reply| this.page(reply)) {
                 Ok(Err(error)) if is_check && error.kind() != PageErrorKind::Miscounted => Ok(None),
                 Err(_) if is_check => Ok(None),

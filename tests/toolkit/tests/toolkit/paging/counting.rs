@@ -50,9 +50,30 @@ async fn equal_neighbors_differ_from_offsets_that_count_from_one() {
     assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 2.0, 3.0]");
     assert_eq!(script.requests(), [0, 2, 1, 2, 4].map(|at| format!("/v1/offset?%24skip={at}")));
 
-    let (client, _) = serve(&responses(&[first, second, first])).await;
+    let (client, _) = serve(&responses(&[first, second, first, first])).await;
     let stopped = stop(client.by_offset_pager(&ByOffsetRequest::default())).await;
     assert_eq!(stopped, (2, PageErrorKind::Miscounted));
+
+    // An item that is inserted at the front looks the same, until the offset 0 is read again.
+    let moved = r#"{"prices":[0,1]}"#;
+    let (client, _) = serve(&responses(&[first, second, first, moved, second, "{}"])).await;
+    let prices = client.by_offset_pager(&ByOffsetRequest::default()).collect_all().await.unwrap();
+    assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 2.0, 3.0]");
+}
+
+#[tokio::test]
+async fn a_request_beyond_the_total_may_fail_or_repeat_the_last_item() {
+    let all = ok(r#"{"items":[2,3],"total":3}"#);
+    for beyond in [Prepared { status: 416, ..ok("") }, ok(r#"{"items":[3],"total":3}"#)] {
+        let script = Script::serve(&[all, beyond]).await;
+        let client = Client::new(script.transport());
+        let pager = client.pager::<_, ModelResponse, ModelError, i64>(
+            &ModelRequest { position: Some(1), size: None },
+            Paging::offset(PageInput::Query("position")).items(&["items"]).total(&["total"]),
+            counterpart::Decode::decode,
+        );
+        assert_eq!(pager.collect_all().await.unwrap(), [2, 3]);
+    }
 }
 
 /// Crates of earlier releases have this form of a rule too.

@@ -257,10 +257,8 @@ async fn a_count_reveals_a_wrong_first() {
     for (server, size) in cases().filter(|(server, _)| server.is_numbered()) {
         let server =
             Arc::new(Server { empty_page: None, overestimate: 0, failure: None, ..server });
-        // The only page of a list, requested by the wrong number, looks like an empty list.
-        let pages = server.pages(size.unwrap_or(3).min(server.size_cap)).len();
         let shows_overlap = server.style == Style::Offset && server.first == 1 && server.clamps;
-        if server.signs.total || server.signs.page_count && pages > 1 || shows_overlap {
+        if server.signs.total || server.signs.page_count || shows_overlap {
             let outcome = list(&server, server.rule(1 - server.first), None, size).await;
             let is_right = outcome.as_ref().is_ok_and(|items| *items == server.items());
             assert!(is_right || outcome.is_err(), "{server:?} with the size {size:?}: {outcome:?}");

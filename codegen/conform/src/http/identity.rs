@@ -57,29 +57,32 @@ impl Identity {
             *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number)
         });
         let mut parts: Vec<Vec<Identifier>> =
-            leading.iter().map(|name| leading_marks(&stem(name), &all)).collect();
+            leading.iter().map(|name| leading_identifiers(&stem(name), &all)).collect();
         let usual =
             IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
         // `{name}` may be `ruleName`, but `{id}` is not `ownerId`.
         let is_qualified = |name: &String| !is_id(&path.parameter) && name.ends_with(&path.key);
         let qualified = all.iter().map(|(name, _)| name.clone()).filter(is_qualified);
-        parts.push(marks(keys.into_iter().chain(usual).chain(qualified), &all));
+        parts.push(identifiers_at(keys.into_iter().chain(usual).chain(qualified), &all));
         Self { parts }
     }
 
     /// All keys for which the resource has values, the likeliest first.
     pub(super) fn keys(&self) -> Vec<Key> {
-        self.parts.iter().fold(vec![Key::new()], |keys, marks| {
+        self.parts.iter().fold(vec![Key::new()], |keys, identifiers| {
             let extended = |key: Key| {
-                marks.iter().map(move |mark| [key.clone(), vec![mark.place.clone()]].concat())
+                identifiers
+                    .iter()
+                    .map(move |identifier| [key.clone(), vec![identifier.place.clone()]].concat())
             };
             keys.into_iter().flat_map(extended).collect()
         })
     }
 
     pub(super) fn ids(&self, key: &Key) -> Option<Vec<String>> {
-        let text =
-            |(marks, place): (&Vec<Identifier>, &String)| Some(find(marks, place)?.text.clone());
+        let text = |(identifiers, place): (&Vec<Identifier>, &String)| {
+            Some(find(identifiers, place)?.text.clone())
+        };
         self.parts.iter().zip(key).map(text).collect()
     }
 
@@ -90,9 +93,9 @@ impl Identity {
 
     /// Returns true if the two have different values in one place, and so are different resources.
     pub(super) fn contradicts(&self, other: &Self) -> bool {
-        self.aliases().iter().any(|mark| {
-            find(other.aliases(), &mark.place)
-                .is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&mark.text))
+        self.aliases().iter().any(|identifier| {
+            find(other.aliases(), &identifier.place)
+                .is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&identifier.text))
         })
     }
 
@@ -100,25 +103,29 @@ impl Identity {
     /// this one has too. `{"id": 7, "number": 7}` may have been found by its id, and so need not be
     /// the new `{"number": 7}`.
     pub(super) fn accounts_for(&self, read: &Self, id: &str) -> bool {
-        let mut holders =
-            read.aliases().iter().filter(|mark| mark.text.eq_ignore_ascii_case(id)).peekable();
-        holders.peek().is_some() && holders.all(|mark| find(self.aliases(), &mark.place).is_some())
+        let mut holders = read
+            .aliases()
+            .iter()
+            .filter(|identifier| identifier.text.eq_ignore_ascii_case(id))
+            .peekable();
+        holders.peek().is_some()
+            && holders.all(|identifier| find(self.aliases(), &identifier.place).is_some())
     }
 
     /// Returns true if the resource that was `read` at `id` shows signs of being another one. If
     /// both have that id, other differences do not count, since a server may normalise a name.
     pub(super) fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
         let holders: Vec<&Identifier> =
-            read.aliases().iter().filter(|mark| mark.text == id).collect();
+            read.aliases().iter().filter(|identifier| identifier.text == id).collect();
         let shared: Vec<&&Identifier> =
-            holders.iter().filter(|mark| self.aliases().contains(mark)).collect();
-        let has_same_id = shared.iter().any(|mark| mark.place.ends_with("id"));
+            holders.iter().filter(|identifier| self.aliases().contains(identifier)).collect();
+        let has_same_id = shared.iter().any(|identifier| identifier.place.ends_with("id"));
         !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
     }
 }
 
-pub(super) fn find<'m>(marks: &'m [Identifier], place: &str) -> Option<&'m Identifier> {
-    marks.iter().find(|mark| mark.place == place)
+pub(super) fn find<'i>(identifiers: &'i [Identifier], place: &str) -> Option<&'i Identifier> {
+    identifiers.iter().find(|identifier| identifier.place == place)
 }
 
 /// The stems of the properties that hold the last parameter of a path: `petid` and `id` for
@@ -147,7 +154,7 @@ fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 /// The values for a parameter such as `owner`: that property, `ownerName`, or `login` within it.
-fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Identifier> {
+fn leading_identifiers(parameter: &str, all: &[(String, &Value)]) -> Vec<Identifier> {
     let objects =
         all.iter().filter(|(name, _)| name == parameter).flat_map(|(_, object)| members(object));
     let inner = objects.filter(|(name, _)| !is_secret(name));
@@ -155,22 +162,25 @@ fn leading_marks(parameter: &str, all: &[(String, &Value)]) -> Vec<Identifier> {
     let qualified = IDENTIFIERS
         .iter()
         .flat_map(|word| [format!("{parameter}/{word}"), format!("{parameter}{word}")]);
-    marks(
+    identifiers_at(
         [parameter.to_owned()].into_iter().chain(qualified),
         &all.iter().cloned().chain(inner).collect::<Vec<_>>(),
     )
 }
 
-fn marks(places: impl Iterator<Item = String>, all: &[(String, &Value)]) -> Vec<Identifier> {
-    let mut marks: Vec<Identifier> = Vec::new();
+fn identifiers_at(
+    places: impl Iterator<Item = String>,
+    all: &[(String, &Value)],
+) -> Vec<Identifier> {
+    let mut identifiers: Vec<Identifier> = Vec::new();
     for place in places {
         let value = all
             .iter()
             .find(|(name, value)| *name == place && (value.is_string() || value.is_number()));
         let text = value.and_then(|(_, value)| scalar(value)).filter(|text| fits_in_path(text));
-        if let Some(text) = text.filter(|_| find(&marks, &place).is_none()) {
-            marks.push(Identifier { place, text });
+        if let Some(text) = text.filter(|_| find(&identifiers, &place).is_none()) {
+            identifiers.push(Identifier { place, text });
         }
     }
-    marks
+    identifiers
 }

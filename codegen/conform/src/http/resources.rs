@@ -229,26 +229,28 @@ impl Resources {
 
     /// Takes the new values from the response to an update, which need not have all of them.
     pub(super) fn update_aliases(&mut self, address: &Address, identity: &Identity) {
-        for mark in self
+        for alias in self
             .aliases
             .get_mut(address)
             .into_iter()
             .flatten()
-            .filter(|mark| !mark.place.ends_with("id"))
+            .filter(|alias| !alias.place.ends_with("id"))
         {
-            find(identity.aliases(), &mark.place).into_iter().for_each(|new| mark.clone_from(new));
+            find(identity.aliases(), &alias.place)
+                .into_iter()
+                .for_each(|new| alias.clone_from(new));
         }
     }
 
     /// The value for a reference to a resource. `teamId` needs its id, even if its path has the
     /// name.
     pub(super) fn id_for<'r>(&'r self, name: &str, address: &'r Address) -> Option<&'r str> {
-        let is_in_path = |mark: &Identifier| {
-            mark.place.ends_with("id") && address.ids.last() == Some(&mark.text)
+        let is_in_path = |alias: &Identifier| {
+            alias.place.ends_with("id") && address.ids.last() == Some(&alias.text)
         };
         let aliases = self.aliases(address);
         let id = find(aliases, "id").filter(|_| !aliases.iter().any(is_in_path) && is_id(name));
-        id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
+        id.map(|alias| &alias.text).or(address.ids.last()).map(String::as_str)
     }
 
     /// Grows whenever a response shows something new.
@@ -384,8 +386,9 @@ impl Resources {
     /// Marks a renamed resource as gone, and gives its other identifying values to the new address.
     pub(super) fn move_to(&mut self, from: &Address, to: &Address) {
         let mut aliases = self.aliases(from).to_vec();
-        aliases
-            .retain(|mark| from.ids.last() == to.ids.last() || from.ids.last() != Some(&mark.text));
+        aliases.retain(|alias| {
+            from.ids.last() == to.ids.last() || from.ids.last() != Some(&alias.text)
+        });
         self.aliases.insert(to.clone(), aliases);
         self.set(from.clone(), State::Gone);
     }

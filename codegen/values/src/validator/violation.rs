@@ -47,6 +47,8 @@ pub(crate) enum Rule {
     Required(Box<[String]>),
     /// The value matches several alternatives of `oneOf`.
     Ambiguous,
+    /// The check has ended at the limit of the validator, so the value may be valid.
+    TooDeep,
     Other,
 }
 
@@ -81,7 +83,7 @@ impl Fault {
     }
 
     pub(super) fn too_deep() -> Self {
-        Self { rule: Rule::Other, violation: Violation::too_deep() }
+        Self { rule: Rule::TooDeep, violation: Violation::too_deep() }
     }
 
     pub(super) fn missing(names: &[&String]) -> Self {
@@ -118,6 +120,7 @@ impl Violation {
     /// Whether the check ended at a limit of the validator, so that the value may be valid
     /// nevertheless.
     pub fn is_limit(&self) -> bool {
+        // Callers construct this type, so it cannot gain a field. The crate uses `Rule::TooDeep`.
         *self == Self::too_deep()
     }
 

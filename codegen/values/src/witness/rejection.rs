@@ -72,7 +72,7 @@ pub(super) fn reasons(
     keys: &[Key],
 ) -> Vec<Fault> {
     let Some(first) =
-        validator.find_fault(ty, value).err().filter(|first| !first.violation.is_limit())
+        validator.find_fault(ty, value).err().filter(|first| first.rule != Rule::TooDeep)
     else {
         return Vec::new();
     };

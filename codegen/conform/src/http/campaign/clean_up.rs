@@ -23,7 +23,7 @@ impl Campaign<'_> {
         let mut statuses = HashMap::new();
         // An older resource may also refer to a newer one, which then stays until the second pass.
         for address in own.iter().rev().chain(own.iter().rev()) {
-            if self.is_own(address)
+            if self.is_still_own(address)
                 && let Some(status) = self.discard(address)
             {
                 statuses.insert(address, status);
@@ -33,11 +33,11 @@ impl Campaign<'_> {
         let mut leftovers = Leftovers::default();
         for address in &own {
             // The removal of another resource may have taken this one with it.
-            if self.is_own(address) && self.known.resources.has_reached(&address.template) {
+            if self.is_still_own(address) && self.known.resources.has_reached(&address.template) {
                 self.visit(Method::Get, address, "a resource of this run is read at the end");
             }
 
-            if self.is_own(address) {
+            if self.is_still_own(address) {
                 let reason = self.reason_for_staying(address, statuses.get(address).copied());
                 leftovers.add(reason, self.client.redact(&address.path()));
             }
@@ -46,7 +46,7 @@ impl Campaign<'_> {
         leftovers
     }
 
-    fn is_own(&self, address: &Address) -> bool {
+    fn is_still_own(&self, address: &Address) -> bool {
         self.known.resources.state(address) == Some(State::Own)
     }
 

@@ -165,7 +165,8 @@ impl<'c> Campaign<'c> {
             return None;
         }
         if let Some(risk) = self.risk(at, probe) {
-            // A fault in a reference that is not sent does not explain why an operation fails.
+            // The report gives this as the reason if the operation never succeeds. The invalid
+            // `{"noteId": true}` would not have succeeded anyway, so it is no such reason.
             let explains_failure = risk != Risk::Reference || probe.purpose == Purpose::Valid;
             self.progress[at].is_withheld |= explains_failure;
             return None;

@@ -5,7 +5,8 @@ use counterpart_model::Method;
 use super::Campaign;
 use super::exchange::{Probe, Sent};
 use super::guard::{Decision, Risk};
-use super::knowledge::{Existence, Lookup};
+use super::knowledge::Existence::{self, Absent, Possible};
+use super::knowledge::Lookup;
 use super::life_cycle::READ_BY_ID;
 use crate::http::client::Response;
 use crate::http::draft::Draft;
@@ -38,7 +39,7 @@ impl<'c> Campaign<'c> {
     /// Returns true if the server has a resource under a made-up name in a request.
     pub(super) fn has_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
         let mut addresses = self.known.addresses_of_made_up_names(at, draft).into_iter();
-        addresses.any(|address| self.look_up(&Lookup::Name(address)) == Existence::Possible)
+        addresses.any(|address| self.look_up(&Lookup::Name(address)) == Possible)
     }
 
     /// Reads an address, unless the result is known.
@@ -47,41 +48,42 @@ impl<'c> Campaign<'c> {
             return *existence;
         }
 
-        let is_absent = match lookup {
-            Lookup::Target(address) => self.is_target_absent(address),
-            Lookup::Name(address) => self.is_name_free(address),
-            Lookup::Reference(address) => self.is_referent_absent(address),
+        let existence = match lookup {
+            Lookup::Target(address) => self.look_up_target(address),
+            Lookup::Name(address) => self.look_up_name(address),
+            Lookup::Reference(address) => self.look_up_referent(address),
         };
-        let existence = if is_absent { Existence::Absent } else { Existence::Possible };
         self.known.lookups.insert(lookup.clone(), existence);
         existence
     }
 
-    fn is_target_absent(&mut self, address: &Address) -> bool {
-        let Some(reader) = self.known.find(Method::Get, &address.template) else { return false };
+    fn look_up_target(&mut self, address: &Address) -> Existence {
+        let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
         // An operation that has never succeeded may refuse every request.
         let is_reliable = self.progress[reader].is_established();
 
         // An invalid id is looked up too, since a faulty server may accept it.
-        let Some(draft) = self.draft_for(reader, address) else { return false };
-        let exchange = self.send(reader, &Probe::valid(draft, READ_BY_ID));
-        exchange.is_some_and(|read| read.is_absent() || (is_reliable && read.is_refused))
+        let Some(draft) = self.draft_for(reader, address) else { return Possible };
+        match self.send(reader, &Probe::valid(draft, READ_BY_ID)) {
+            Some(read) if read.is_absent() || (is_reliable && read.is_refused) => Absent,
+            _ => Possible,
+        }
     }
 
-    fn is_referent_absent(&mut self, address: &Address) -> bool {
-        let Some(reader) = self.known.find(Method::Get, &address.template) else { return false };
+    fn look_up_referent(&mut self, address: &Address) -> Existence {
+        let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
         match self.peek(address).map(|response| response.status) {
-            Some(404 | 410) => true,
-            Some(400 | 422) => self.progress[reader].is_established(),
-            _ => false,
+            Some(404 | 410) => Absent,
+            Some(400 | 422) if self.progress[reader].is_established() => Absent,
+            _ => Possible,
         }
     }
 
     /// A name that is taken counts as borrowed from then on, so that requests get another one.
-    fn is_name_free(&mut self, address: &Address) -> bool {
-        let Some(name) = address.ids.last() else { return true };
+    fn look_up_name(&mut self, address: &Address) -> Existence {
+        let Some(name) = address.ids.last() else { return Absent };
         if self.peek(address).is_none_or(|response| response.status >= 300) {
-            return true;
+            return Absent;
         }
 
         // A mock finds a resource under any name, so the success only counts if the operation can
@@ -95,10 +97,11 @@ impl<'c> Campaign<'c> {
             can_fail = self.peek(&other).is_some_and(|response| response.status >= 300);
         }
 
-        if can_fail {
-            self.known.provenance.note_taken(name);
+        if !can_fail {
+            return Absent;
         }
-        !can_fail
+        self.known.provenance.note_taken(name);
+        Possible
     }
 
     /// Reads a resource without learning from the response, which would make it one that has

@@ -39,7 +39,7 @@ impl<'c> Campaign<'c> {
             return self.send_with_unique_values(at, probe);
         }
 
-        let forbidden = self.forbidden_references(at, &probe.draft);
+        let forbidden = self.look_up_all_forbidden(at, &probe.draft);
         let exchange = self.send_without_references(at, probe, &forbidden);
         let has_failed = exchange.as_ref().is_none_or(|exchange| !exchange.is_success);
         if !has_failed || probe.purpose != Purpose::Valid || self.progress[at].is_established() {
@@ -62,24 +62,34 @@ impl<'c> Campaign<'c> {
         second.or(exchange)
     }
 
-    /// Returns true if the value at a spot is a reference that the guard would refuse.
-    pub(super) fn is_forbidden_at(&mut self, at: usize, draft: &Draft<'c>, spot: &Spot) -> bool {
+    /// The reference at a spot, if the guard would refuse it.
+    pub(super) fn look_up_forbidden_at(
+        &mut self,
+        at: usize,
+        draft: &Draft<'c>,
+        spot: &Spot,
+    ) -> Option<Reference> {
         if self.known.is_unrestricted(draft.layout.operation) {
-            return false;
+            return None;
         }
         let mut references = self.known.references(at, draft).into_iter();
-        references.any(|one| {
-            one.spot == *spot && one.default.is_none() && self.is_forbidden(at, draft, &one)
+        references.find(|one| {
+            one.spot == *spot && one.default.is_none() && self.look_up_is_forbidden(at, draft, one)
         })
     }
 
-    fn forbidden_references(&mut self, at: usize, draft: &Draft<'c>) -> Vec<Reference> {
+    fn look_up_all_forbidden(&mut self, at: usize, draft: &Draft<'c>) -> Vec<Reference> {
         let mut references = self.known.references(at, draft);
-        references.retain(|reference| self.is_forbidden(at, draft, reference));
+        references.retain(|reference| self.look_up_is_forbidden(at, draft, reference));
         references
     }
 
-    fn is_forbidden(&mut self, at: usize, draft: &Draft<'c>, reference: &Reference) -> bool {
+    fn look_up_is_forbidden(
+        &mut self,
+        at: usize,
+        draft: &Draft<'c>,
+        reference: &Reference,
+    ) -> bool {
         loop {
             match self.known.is_forbidden(at, draft, reference) {
                 Continue(is_forbidden) => return is_forbidden,
@@ -235,7 +245,7 @@ impl<'c> Campaign<'c> {
         let mut changed = draft.clone();
         *changed.at_mut(&reference.spot)? = value;
         let is_usable = self.is_as_valid(draft, &changed, reference.spot.input)
-            && !self.is_forbidden_at(at, &changed, &reference.spot);
+            && self.look_up_forbidden_at(at, &changed, &reference.spot).is_none();
         is_usable.then_some(changed)
     }
 

@@ -24,6 +24,16 @@ pub(super) struct PathKey {
     pub(super) place: String,
 }
 
+/// The place of a resource in the path of a request.
+#[derive(Clone, Copy)]
+enum Level {
+    /// The last one, in a request to this operation.
+    Target {
+        at: usize,
+    },
+    Parent,
+}
+
 impl<'c> Knowledge<'c> {
     /// Writes a request with the values in its path that the operation takes.
     pub(super) fn write_request(&self, at: usize, draft: &Draft<'c>) -> Option<Request> {
@@ -90,7 +100,7 @@ impl<'c> Knowledge<'c> {
     /// the name of a team `3`.
     pub(super) fn may_misread_id(&self, at: usize, draft: &Draft<'c>) -> bool {
         let last = item_paths(draft.layout.operation).pop();
-        last.is_some_and(|path| self.is_ambiguous(draft, &path, self.operations[at].takes_ids))
+        last.is_some_and(|path| self.is_ambiguous(draft, &path, Level::Target { at }))
     }
 
     /// Returns true if `DELETE /teams/3/members/ann` may change a member of the team with the name
@@ -98,7 +108,7 @@ impl<'c> Knowledge<'c> {
     fn may_misread_parent(&self, draft: &Draft<'c>) -> bool {
         let paths = item_paths(draft.layout.operation);
         let mut parents = paths.iter().rev().skip(1);
-        parents.any(|parent| self.is_ambiguous(draft, parent, self.takes_ids_for(parent)))
+        parents.any(|parent| self.is_ambiguous(draft, parent, Level::Parent))
     }
 
     /// Whether the operations on a kind of resource are known to take its id.
@@ -116,7 +126,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if a request writes at a small id, while the operation may take the name of the
     /// resource instead, or its number if no `GET` has confirmed the id.
-    fn is_ambiguous(&self, draft: &Draft<'c>, path: &ItemPath, takes_ids: bool) -> bool {
+    fn is_ambiguous(&self, draft: &Draft<'c>, path: &ItemPath, level: Level) -> bool {
         if is_reading(draft.layout.operation) || is_id(&path.parameter) {
             return false;
         }
@@ -133,6 +143,10 @@ impl<'c> Knowledge<'c> {
             return false;
         }
 
+        let takes_ids = match level {
+            Level::Target { at } => self.operations[at].takes_ids,
+            Level::Parent => self.takes_ids_for(path),
+        };
         let is_name = |text: &String| {
             let ids = Address::below(path, &address.ids, text.clone()).ids;
             let fits = || text.parse::<i64>().is_err() && draft.allows_ids(&self.validator, &ids);

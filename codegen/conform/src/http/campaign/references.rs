@@ -422,7 +422,7 @@ pub(super) fn readings(value: &Value) -> Vec<String> {
                 number.saturating_add(if item.starts_with('-') { -1 } else { 1 }).to_string(),
             );
         }
-        // Only a limit has low bits that are likely to be a small number.
+        // Cut to 32 bits, the limit 9007199254740993 is 1, but a random number stays large.
         if !is_unguessable(start) && u32::try_from(number.unsigned_abs()).is_err() {
             readings.push(number.rem_euclid(1 << 32).to_string());
         }

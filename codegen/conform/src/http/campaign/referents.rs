@@ -50,7 +50,7 @@ impl<'c> Knowledge<'c> {
         };
 
         // A server finds a resource by its exact id before it tries to convert that.
-        let is_own = |id: &String| self.is_own(reference, reference.kinds(), id);
+        let is_own = |id: &String| self.has_created(reference, reference.kinds(), id);
         let count = if ids.first().is_some_and(is_own) { 1 } else { ids.len() };
         for id in ids.iter().take(count).filter(|id| !self.is_named(reference, id)) {
             let may_exist = match &reference.referent {
@@ -67,7 +67,8 @@ impl<'c> Knowledge<'c> {
     /// Returns true if the run has no way to replace a reference by one to its own resource.
     pub(super) fn may_be_needed(&self, reference: &Reference) -> bool {
         match reference.kinds() {
-            // The owner of a list often takes its items along, and here they may be of any kind.
+            // `{"contents": [1]}` does not tell the kind, and deleting a folder often deletes its
+            // contents. Deleting a task with `{"assigneeId": 1}` rarely deletes the user.
             [] => !reference.is_in_list,
             kinds => !kinds.iter().any(|kind| self.can_create(kind)),
         }
@@ -122,7 +123,7 @@ impl<'c> Knowledge<'c> {
         if kinds.iter().any(|kind| self.is_found(kind, id)) {
             return Continue(true);
         }
-        if self.is_own(reference, kinds, id) || self.is_random(id) {
+        if self.has_created(reference, kinds, id) || self.is_random(id) {
             return Continue(false);
         }
         // A resource with a small number may exist although it cannot be read.
@@ -162,7 +163,7 @@ impl<'c> Knowledge<'c> {
     /// The value need not be a reference at all, so a small number passes if no kind has it.
     fn may_exist_in_any_kind(&self, reference: &Reference, id: &str) -> Step<bool> {
         let kinds = &self.resources.paths;
-        let is_own = self.is_own(reference, kinds, id);
+        let is_own = self.has_created(reference, kinds, id);
         let is_number = id.parse::<i128>().is_ok();
 
         let has_id = |address: &Address| self.resources.id_for("id", address) == Some(id);
@@ -209,7 +210,7 @@ impl<'c> Knowledge<'c> {
 
     /// Whether the run has created a resource of one of these kinds with an id. Its name does not
     /// count, since a note with the name `7` is not note 7.
-    fn is_own(&self, reference: &Reference, kinds: &[ItemPath], id: &str) -> bool {
+    fn has_created(&self, reference: &Reference, kinds: &[ItemPath], id: &str) -> bool {
         let has_id = |address: &Address| {
             let own_id = find(self.resources.aliases(address), "id").map(|alias| &alias.text);
             match (own_id, &reference.ty) {

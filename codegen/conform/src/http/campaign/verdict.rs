@@ -36,13 +36,10 @@ impl<'c> Campaign<'c> {
     /// Sends the trials of an operation, in each media type.
     pub(super) fn vary(&mut self, at: usize) {
         let progress = &self.progress[at];
-        let is_always_refused =
-            progress.reach.responses.keys().all(|status| matches!(status, 401 | 403));
-        let Some(baseline) =
-            progress.baseline.clone().filter(|_| !is_always_refused && !self.has_ended())
-        else {
+        if progress.reach.responses.is_empty() || progress.refuses_caller() || self.has_ended() {
             return;
-        };
+        }
+        let Some(baseline) = progress.baseline.clone() else { return };
 
         let mut others = progress.layouts.clone();
         others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
@@ -188,7 +185,9 @@ impl<'c> Campaign<'c> {
     ) -> Reply {
         // With another id in its place, the request would not be the one that the trial describes.
         let changed = trial.spot.as_ref().filter(|_| !trial.is_addition);
-        if changed.is_some_and(|spot| self.is_forbidden_at(at, &trial.probe.draft, spot)) {
+        if changed
+            .is_some_and(|spot| self.look_up_forbidden_at(at, &trial.probe.draft, spot).is_some())
+        {
             return Reply::Other;
         }
 

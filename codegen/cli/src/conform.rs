@@ -30,10 +30,12 @@ each, such as a missing property. Ids come from earlier responses. The report li
   - the statuses and error codes that no request has reached
 
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
-invented data, so use it on a server for tests. It changes and deletes only resources that it has
-created, or that you name, and lists those that it leaves behind. At its end, it warns if existing
-data that it has seen is gone or changed. Each failure shows its request as a `curl` command,
-without credentials.
+invented data, so use it on a server for tests. It sends changes and deletions only for resources
+that it has created, or that you name, and lists those that it leaves behind. A new resource may
+still refer to an existing one, if it cannot be created without that or the reference is not
+recognised, and the server may then delete both together. At its end, the run warns if existing data
+that it has seen is gone, has changed, or could not be checked. Each failure shows its request as a
+`curl` command, without credentials.
 
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml

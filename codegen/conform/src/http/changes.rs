@@ -10,8 +10,18 @@ pub(super) enum Change {
     Gone,
     /// JSON pointers to the parts that differ. Their values may be secrets, and are not kept.
     Changed(Vec<String>),
-    /// The resource could not be read again.
-    Unknown,
+    Unknown(Obstacle),
+}
+
+/// The reason for which a resource could not be checked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    /// It is missing from a list that may have further pages, and has no `GET` of its own.
+    Unlisted,
+    /// The request has failed, or the time was up.
+    Unreadable,
+    /// The run had reached its limit of recorded resources.
+    Unrecorded,
 }
 
 /// The paths or descriptions of resources, in the order in which the run has seen them.
@@ -35,38 +45,28 @@ impl Changes {
     /// A resource may be seen in a list and by itself. The first definite result counts.
     pub(super) fn add(&mut self, resource: String, change: Change) {
         match self.0.iter_mut().find(|(known, _)| *known == resource) {
-            Some((_, known @ Change::Unknown)) => *known = change,
+            Some((_, known @ Change::Unknown(_))) => *known = change,
             Some(_) => {}
             None => self.0.push((resource, change)),
         }
     }
 
+    /// Adds resources that have no other result.
+    pub(super) fn add_unrecorded(&mut self, resources: impl Iterator<Item = String>) {
+        self.0.extend(resources.map(|resource| (resource, Change::Unknown(Obstacle::Unrecorded))));
+    }
+
     /// The messages of the warnings. There is none if all resources are as they were.
     pub(super) fn warnings(&self) -> Vec<String> {
-        let lines: Vec<String> =
-            self.0.iter().filter_map(|(resource, change)| line(resource, change)).collect();
-        let mut warnings = Vec::new();
+        let (unknown, changed): (Vec<_>, Vec<_>) =
+            self.0.iter().partition(|(_, change)| matches!(change, Change::Unknown(_)));
 
-        if !lines.is_empty() {
-            let mut message =
-                "existing data has changed, through this run or another user of the server:"
-                    .to_owned();
-            lines.iter().take(LISTED).for_each(|line| message += &format!("\n- {line}"));
-            if lines.len() > LISTED {
-                message +=
-                    &format!("\nand {} more, which `--format json` lists", lines.len() - LISTED);
-            }
-            warnings.push(message);
-        }
-
-        let unknown = self.0.len() - lines.len();
-        if unknown > 0 {
-            let noun = if unknown == 1 { "resource" } else { "resources" };
-            warnings.push(format!(
-                "{unknown} existing {noun} could not be read again, so a change would go unnoticed"
-            ));
-        }
-        warnings
+        let lists = [
+            ("existing data has changed, through this run or another user of the server:", changed),
+            ("existing data could not be checked, so a change would go unnoticed:", unknown),
+        ];
+        let lists = lists.into_iter().filter(|(_, entries)| !entries.is_empty());
+        lists.map(|(heading, entries)| warning(heading, &entries)).collect()
     }
 
     pub(super) fn json(&self) -> Value {
@@ -74,7 +74,7 @@ impl Changes {
             let state = match change {
                 Change::Gone => "gone",
                 Change::Changed(_) => "changed",
-                Change::Unknown => "unknown",
+                Change::Unknown(_) => "unknown",
             };
             json!({ "resource": resource, "state": state, "properties": change.pointers() })
         };
@@ -82,16 +82,30 @@ impl Changes {
     }
 }
 
-fn line(resource: &str, change: &Change) -> Option<String> {
+fn warning(heading: &str, entries: &[&(String, Change)]) -> String {
+    let mut lines = vec![heading.to_owned()];
+    for (resource, change) in entries.iter().take(LISTED) {
+        lines.push(format!("- {resource} {}", predicate(change)));
+    }
+    if entries.len() > LISTED {
+        lines.push(format!("and {} more, which `--format json` lists", entries.len() - LISTED));
+    }
+    lines.join("\n")
+}
+
+fn predicate(change: &Change) -> String {
     let parts = change.pointers().iter().filter(|pointer| !pointer.is_empty());
     // A line break in a name from the server must not begin a line of the report.
     let parts: Vec<String> =
         parts.map(|pointer| format!("`{}`", pointer.replace('\n', r"\u{a}"))).collect();
 
-    match change {
-        Change::Gone => Some(format!("{resource} is gone")),
-        Change::Changed(_) if parts.is_empty() => Some(format!("{resource} has changed")),
-        Change::Changed(_) => Some(format!("{resource} has changed at {}", parts.join(", "))),
-        Change::Unknown => None,
-    }
+    let text = match change {
+        Change::Gone => "is gone",
+        Change::Changed(_) if parts.is_empty() => "has changed",
+        Change::Changed(_) => return format!("has changed at {}", parts.join(", ")),
+        Change::Unknown(Obstacle::Unlisted) => "has left its list: it is gone, or on another page",
+        Change::Unknown(Obstacle::Unreadable) => "could not be read again",
+        Change::Unknown(Obstacle::Unrecorded) => "was seen after the run had reached its limit",
+    };
+    text.to_owned()
 }

@@ -174,7 +174,8 @@ impl Report {
     }
 
     /// Returns true if an id that was passed to [`Plan::accept`](super::Plan::accept) matches no
-    /// difference. The ids of operations that got no request are not stale.
+    /// difference. The ids of operations that got no request, and of trials that were withheld, are
+    /// not stale.
     pub fn is_stale(&self, id: &str) -> bool {
         self.results.as_ref().is_some_and(|results| results.is_stale(id))
     }

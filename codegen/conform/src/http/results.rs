@@ -1,7 +1,7 @@
 //! Groups the symptoms of a run: by operation for programs, and by cause for people.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
 use serde_json::{Value, json};
@@ -38,6 +38,8 @@ pub(super) struct Results {
     pub(super) accepted: Vec<Symptom>,
     /// The titles of the operations that got no request.
     pub(super) uncalled: Vec<String>,
+    /// The ids of the differences that trials without a result could have shown.
+    pub(super) untested: HashSet<String>,
 }
 
 /// Symptoms with one cause. The first one is the example.
@@ -83,6 +85,7 @@ impl Results {
 
     pub(super) fn is_stale(&self, id: &str) -> bool {
         self.accepted.iter().all(|one| one.id.as_deref() != Some(id))
+            && !self.untested.contains(id)
             && !self.uncalled.iter().any(|title| is_of_operation(id, title))
     }
 

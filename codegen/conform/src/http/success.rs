@@ -16,6 +16,8 @@ use super::wire::scalar;
 const MAX_LISTED: usize = 100;
 /// The properties in which responses commonly have the resource.
 const ENVELOPES: [&str; 2] = ["data", "result"];
+/// The properties of an envelope that describe the response.
+const METADATA: [&str; 6] = ["_links", "links", "_meta", "meta", "errors", "warnings"];
 
 /// A successful response, with its request.
 pub(super) struct Success<'s, 'c> {
@@ -30,7 +32,7 @@ pub(super) struct Success<'s, 'c> {
 impl Success<'_, '_> {
     /// The first items of the arrays in the body.
     pub(super) fn listed(&self) -> impl Iterator<Item = &Value> {
-        lists_in(&self.body).flat_map(|items| items.iter().take(MAX_LISTED))
+        lists_in(&self.body).into_iter().flat_map(|items| items.iter().take(MAX_LISTED))
     }
 
     /// The name and the value of the property that has the id of the resource in the body, which
@@ -107,14 +109,22 @@ impl Success<'_, '_> {
     }
 }
 
-/// The items of a body that is an array, or of the arrays at its top.
+/// The items of the lists in a body: `[…]`, `{"users": […]}` or `{"_embedded": {"users": […]}}`.
 pub(super) fn items_in(body: &Value) -> impl Iterator<Item = &Value> {
-    lists_in(body).flatten()
+    lists_in(body).into_iter().flatten()
 }
 
-fn lists_in(body: &Value) -> impl Iterator<Item = &Vec<Value>> {
-    let properties = body.as_object().into_iter().flat_map(|body| body.values());
-    [body].into_iter().chain(properties).filter_map(Value::as_array)
+fn lists_in(body: &Value) -> Vec<&Vec<Value>> {
+    let Some(properties) = body.as_object() else { return Vec::from_iter(body.as_array()) };
+    let mut lists: Vec<_> = properties.values().filter_map(Value::as_array).collect();
+
+    // Only an object without a list of its own is an envelope.
+    let content = properties.iter().filter(|(name, _)| !METADATA.contains(&name.as_str()));
+    let content = content.map(|(_, value)| value);
+    if !content.clone().any(Value::is_array) {
+        lists.extend(content.flat_map(lists_in));
+    }
+    lists
 }
 
 /// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.

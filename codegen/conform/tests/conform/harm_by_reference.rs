@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
-use counterpart_conform::http::{Options, Outcome, Plan, Report};
+use counterpart_conform::http::{Difference, Document, Options, Outcome, Plan, Report, Selection};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Value, json};
 
@@ -378,6 +378,10 @@ fn ids_in(value: &Value) -> Vec<i64> {
 
 /// `interfere` may change the server after each request.
 fn visit(model: Model, seed: u64, interfere: fn(&mut Server, &Received)) -> (Report, Server) {
+    visit_with(model, Plan::new(Options { seed, requests: 200, ..all() }), interfere)
+}
+
+fn visit_with(model: Model, plan: Plan, interfere: fn(&mut Server, &Received)) -> (Report, Server) {
     let server = Arc::new(Mutex::new(Server::new(model)));
     let shared = Arc::clone(&server);
     let url = listen(move |request| {
@@ -387,7 +391,6 @@ fn visit(model: Model, seed: u64, interfere: fn(&mut Server, &Received)) -> (Rep
         reply
     });
 
-    let plan = Plan::new(Options { seed, requests: 200, ..all() });
     let report = run(&url, &model.document(), &[], plan);
     let server = std::mem::replace(&mut *server.lock().unwrap(), Server::new(model));
     (report, server)
@@ -449,6 +452,51 @@ fn a_note_that_cannot_be_created_is_only_used_if_a_folder_needs_one() {
         assert!(!server.notes.contains_key(&1));
         assert!(complaints(&report).contains("\n- /notes/1 is gone"), "{}", complaints(&report));
     }
+}
+
+#[test]
+fn skipping_the_creation_of_notes_does_not_allow_existing_ones() {
+    let model = Model { name: "noteId", form: Form::Number, needs_note: true, ..Model::PLAIN };
+    let (document, hints) = Document::parse_with_hints(&model.document()).unwrap();
+    let selection = Selection::new(&document, &hints, &[], &["POST /notes".to_owned()]).unwrap();
+
+    let (report, server) = visit_with(model, Plan::new(all()).select(selection), |_, _| {});
+    assert_eq!(server.harm, [""; 0]);
+    assert!(complaints(&report).contains("`--value noteId=ID`"), "{}", complaints(&report));
+}
+
+#[test]
+fn the_report_names_a_needed_list_of_an_unknown_kind() {
+    let model =
+        Model { name: "member_ids", needs_note: true, notes: Notes::HaveNoPost, ..Model::PLAIN };
+    let (report, server) = visit(model, 1, |_, _| {});
+    assert_eq!(server.harm, [""; 0]);
+    assert!(complaints(&report).contains("`--value member_ids=ID`"), "{}", complaints(&report));
+
+    let values = vec![("member_ids".to_owned(), "1".to_owned())];
+    let (report, _) = visit_with(model, Plan::new(Options { values, ..all() }), |_, _| {});
+    assert!(has_succeeded(&report, "POST /folders"), "{}", complaints(&report));
+}
+
+#[test]
+fn the_type_of_a_reference_is_tested_with_a_new_note_or_its_id_is_not_stale() {
+    // The trials of this optional reference start from the note that folder 1 shows.
+    let model = Model { name: "assigneeId", form: Form::Number, ..Model::PLAIN };
+    let (report, server) = visit(model, 1, |_, _| {});
+    assert_eq!(server.harm, [""; 0]);
+    let is_conversion = |one: &Difference| {
+        one.operation == "POST /folders"
+            && one.message.ends_with("refused: `/assigneeId` must be an integer, not a string")
+    };
+    let conversion = report.differences().into_iter().find(is_conversion);
+    let id = conversion.unwrap_or_else(|| panic!("{}", complaints(&report))).id;
+
+    let model = Model { notes: Notes::HaveNoPost, ..model };
+    let (report, server) = visit_with(model, Plan::new(all()).accept(&id), |_, _| {});
+    assert_eq!(server.harm, [""; 0]);
+    assert_eq!(json_of(&report)["accepted"], json!([]));
+    assert!(!report.is_stale(&id));
+    assert!(report.is_stale("invalid-accepted:000000000000"));
 }
 
 #[test]

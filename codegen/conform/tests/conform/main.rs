@@ -2,6 +2,7 @@
 
 mod addressing;
 mod curl;
+mod existing_data;
 mod guard;
 mod harm;
 mod harm_by_address;

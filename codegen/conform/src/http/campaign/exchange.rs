@@ -167,8 +167,9 @@ impl<'c> Campaign<'c> {
         if let Some(risk) = self.risk(at, probe) {
             // The report gives this as the reason if the operation never succeeds. The invalid
             // `{"noteId": true}` would not have succeeded anyway, so it is no such reason.
-            let explains_failure = risk != Risk::Reference || probe.purpose == Purpose::Valid;
-            self.progress[at].is_withheld |= explains_failure;
+            if risk != Risk::Reference || probe.purpose == Purpose::Valid {
+                self.progress[at].note_withheld(risk);
+            }
             return None;
         }
 

@@ -152,6 +152,20 @@ impl Campaign<'_> {
         self.progress[at].findings.add(finding);
     }
 
+    /// Keeps the id that [`Self::report_case`] would give a case from being called stale.
+    pub(super) fn note_untested_case(
+        &mut self,
+        at: usize,
+        (outcome, heading): (Outcome, Heading),
+        case: &str,
+    ) {
+        let check = check(&title(self.operation(at)), outcome, heading.text().to_owned());
+        let has_succeeded = self.progress[at].reach.has_succeeded;
+        let kind = Cause::List(heading).kind();
+        let symptom = Symptom::difference(kind, check, Some(self.one_line(case)), has_succeeded);
+        self.untested.extend(symptom.id);
+    }
+
     fn finding(&self, cause: Cause, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
         Finding { cause, outcome, message: self.one_line(message), case: None, sent: sent.clone() }
     }
@@ -165,7 +179,8 @@ impl Campaign<'_> {
     pub(super) fn results(&mut self, selected: &[usize]) -> Results {
         let uncalled = self.progress.iter().filter(|progress| progress.sent == 0);
         let uncalled = uncalled.map(|progress| title(progress.operation)).collect();
-        let mut results = Results { uncalled, ..Results::default() };
+        let untested = std::mem::take(&mut self.untested);
+        let mut results = Results { uncalled, untested, ..Results::default() };
 
         for at in selected {
             self.add_results(*at, &mut results);
@@ -284,18 +299,27 @@ impl Progress<'_> {
                 &format!("{fact}; {advice}"),
             )
         };
+        let flag = self.missing_reference.as_deref().map(value_flag);
+        let failure = |advice: &str| match &flag {
+            Some(flag) => {
+                let hint =
+                    format!("it only refers to existing data that you name, as with `{flag}`");
+                warning("no request succeeded", &format!("{advice}; {hint}"))
+            }
+            None => warning("no request succeeded", advice),
+        };
 
         if let Some(reason) = reason_to_skip {
             skip(reason)
-        } else if self.reach.has_succeeded && self.left_out > 0 {
-            let message = format!(
-                "responses: {responses}; {} more requests exceed `--requests`",
-                self.left_out
-            );
-            note(Outcome::Pass, message, "further requests exceed `--requests`")
         } else if self.reach.has_succeeded {
-            note(Outcome::Pass, format!("responses: {responses}"), "")
-        } else if self.is_withheld {
+            let cause = if self.left_out > 0 { "further requests exceed `--requests`" } else { "" };
+            note(Outcome::Pass, format!("responses: {responses}{}", self.omissions()), cause)
+        } else if let Some(flag) = flag.as_ref().filter(|_| self.withheld.is_some()) {
+            skip(&format!(
+                "it would refer to data that this run has not created, and may change or delete \
+                 it; name a resource with `{flag}`"
+            ))
+        } else if self.withheld.is_some() {
             let reason = "it would change data that this run has not created; name a resource \
                           with `--value`, or allow it";
             let message = format!("{reason} with `--overwrite {}`", quoted(&id));
@@ -312,17 +336,28 @@ impl Progress<'_> {
                           query or the body";
             warning("every request was refused", advice)
         } else if self.reach.responses.contains_key(&404) && !self.operation.parameters.is_empty() {
-            warning(
-                "no request succeeded",
-                "if it needs an existing resource, pass a value for its parameter",
-            )
+            failure("if it needs an existing resource, pass a value for its parameter")
         } else {
-            warning(
-                "no request succeeded",
-                "it may be turned off, or need other values, which `--value` can pass",
-            )
+            failure("it may be turned off, or need other values, which `--value` can pass")
         }
     }
+
+    /// The clauses about the trials that were not sent.
+    fn omissions(&self) -> String {
+        let clauses = [
+            (self.left_out, "more requests exceed `--requests`"),
+            (self.withheld_trials, "withheld for a reference to existing data"),
+        ];
+        let clauses = clauses.iter().filter(|(count, _)| *count > 0);
+        clauses.map(|(count, text)| format!("; {count} {text}")).collect::<Vec<_>>().concat()
+    }
+}
+
+/// `--value noteId=ID`
+fn value_flag(name: &str) -> String {
+    let argument = format!("{name}=ID");
+    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
+    format!("--value {}", if is_plain { argument } else { quoted(&argument) })
 }
 
 /// `5 × 200, 1 × 404`

@@ -12,7 +12,7 @@ use super::path_keys::PathKey;
 use crate::http::draft::{Draft, Input, Spot};
 use crate::http::paths::{ItemPath, is_reading, template};
 use crate::http::provenance::Provenance;
-use crate::http::resources::{Address, Resources, State};
+use crate::http::resources::{Address, Resources, State, declares_created};
 use crate::http::values::{Leaf, collect_leaves};
 use crate::{Side, Validator};
 
@@ -117,6 +117,18 @@ impl<'c> Knowledge<'c> {
             _ => false,
         };
         self.creators.contains_key(&kind.template) || self.operations.iter().any(may_create)
+    }
+
+    /// Returns true if the run can create such a resource, or could if the user had selected the
+    /// operation for it. Leaving that out is no permission to use the existing ones.
+    pub(super) fn is_creatable(&self, kind: &ItemPath) -> bool {
+        let is_excluded_creation = |facts: &Facts<'_>| match facts.operation.method {
+            _ if self.plan.selection.contains(facts.operation) => false,
+            Method::Post => self.resources.added_by(facts.operation) == Some(kind),
+            Method::Put => facts.template == kind.template && declares_created(facts.operation),
+            _ => false,
+        };
+        self.can_create(kind) || self.operations.iter().any(is_excluded_creation)
     }
 
     /// Returns true if a resource is below one that the run has created, and so belongs to it.

@@ -17,7 +17,7 @@
 //! | `POST /folders {"name": 7, "notes": [4]}` | A trial, which must be refused. | `verdict` |
 //! | `POST /folders {"name": "text04711815", "notes": [1]}` | Not sent. | `guard` |
 //! | `DELETE /folders/9`, `DELETE /notes/4` | The test data is removed. | `clean_up` |
-//! | `GET /notes` | The notes 1 to 3 are as they were. | `existing_data` |
+//! | `GET /notes` | The notes 1 to 3 are as they were. | `damage` |
 //!
 //! # The files
 //!
@@ -31,7 +31,7 @@
 //! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
 //!   `combination` combines those that were accepted.
 //! - `life_cycle` takes new resources through their operations up to their removal.
-//! - `clean_up` removes the rest, and `existing_data` looks for damage.
+//! - `clean_up` removes the rest, and `damage` reads again what `existing_data` has recorded.
 //! - `findings` turns the differences into the report.
 //!
 //! Each request to an operation, a [`Probe`](exchange::Probe), then takes the same way:
@@ -55,6 +55,7 @@ mod addressing;
 mod baseline;
 mod clean_up;
 mod combination;
+mod damage;
 mod exchange;
 mod existing_data;
 mod fields;
@@ -82,7 +83,7 @@ use std::collections::HashSet;
 use std::rc::Rc;
 use std::time::Instant;
 
-use counterpart_model::{Contract, Method, Operation};
+use counterpart_model::{Contract, Method, Operation, Presence};
 
 use super::client::{Client, Request, SendError};
 use super::coverage::{Coverage, Reach};
@@ -98,6 +99,7 @@ use crate::{Sampler, Side, Validator};
 use baseline::Baseline;
 use existing_data::ExistingData;
 use findings::{Findings, check};
+use guard::Risk;
 use knowledge::Knowledge;
 pub use options::{Calls, Options, Plan, Topic};
 use ownership::Creations;
@@ -186,6 +188,8 @@ struct Campaign<'c> {
     nesting: usize,
     /// Findings for undeclared paths and methods.
     outside: Vec<Symptom>,
+    /// The ids of the differences that trials without a result could have shown.
+    untested: HashSet<String>,
     is_unreachable: bool,
     started: Instant,
 }
@@ -199,8 +203,12 @@ struct Progress<'c> {
     attempts: usize,
     sent: usize,
     unanswered: usize,
-    /// Whether a request was not sent, because it could have changed the data of others.
-    is_withheld: bool,
+    /// Set if a request was not sent, because it could have changed the data of others.
+    withheld: Option<Risk>,
+    /// The name of a reference to existing data without which the baseline has failed.
+    missing_reference: Option<String>,
+    /// The number of trials that were not sent, because their value may refer to existing data.
+    withheld_trials: usize,
     /// Whether the last search for a baseline needed a resource that the run has yet to create.
     lacks_own_reference: bool,
     /// The number of requests that exceeded the limit.
@@ -229,7 +237,9 @@ impl<'c> Progress<'c> {
             attempts: 0,
             sent: 0,
             unanswered: 0,
-            is_withheld: false,
+            withheld: None,
+            missing_reference: None,
+            withheld_trials: 0,
             lacks_own_reference: false,
             left_out: 0,
             has_reported_absence: false,
@@ -246,6 +256,13 @@ impl<'c> Progress<'c> {
     /// Whether the baseline has succeeded.
     fn is_established(&self) -> bool {
         self.baseline.as_ref().is_some_and(|baseline| baseline.has_succeeded)
+    }
+
+    /// The guard checks references last, so that risk is the one that keeps a request from passing.
+    fn note_withheld(&mut self, risk: Risk) {
+        if self.withheld != Some(Risk::Reference) {
+            self.withheld = Some(risk);
+        }
     }
 
     /// Whether there are responses, and all of them refuse the credentials.
@@ -270,6 +287,7 @@ impl<'c> Campaign<'c> {
             progress,
             nesting: 0,
             outside: Vec::new(),
+            untested: HashSet::new(),
             is_unreachable: false,
             started: Instant::now(),
         }
@@ -287,11 +305,15 @@ impl<'c> Campaign<'c> {
             .collect();
         order.sort_by_cached_key(|at| {
             let operation = self.operation(*at);
+            let needs_values =
+                operation.parameters.iter().any(|one| one.presence == Presence::Required);
             let stage = match operation.method {
                 Method::Get if self.known.resources.collected_by(operation).is_some() => 0,
-                _ if self.known.resources.is_creator(operation) => 1,
-                Method::Put => 2,
-                _ => 3,
+                // This may be a list whose items have no path.
+                Method::Get if !needs_values => 1,
+                _ if self.known.resources.is_creator(operation) => 2,
+                Method::Put => 3,
+                _ => 4,
             };
             let needs_id = operation.parameters.iter().any(|parameter| is_id(&parameter.name.wire));
             (item_paths(operation).len(), stage, needs_id)

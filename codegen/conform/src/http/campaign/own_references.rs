@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::exchange::{Exchange, Probe, Purpose};
-use super::guard::Decision;
+use super::guard::{Decision, Risk};
 use super::references::{Reference, Referent};
 use crate::http::draft::{Draft, Spot};
 use crate::http::paths::ItemPath;
@@ -49,6 +49,7 @@ impl<'c> Campaign<'c> {
         // The operation may need an existing resource of a kind that the run cannot create.
         let (needed, forbidden): (Vec<Reference>, Vec<Reference>) =
             forbidden.into_iter().partition(|reference| self.known.may_be_needed(reference));
+        self.note_missing_reference(at, &forbidden, exchange.as_ref());
         if needed.is_empty() {
             return exchange;
         }
@@ -60,6 +61,67 @@ impl<'c> Campaign<'c> {
             self.known.operations[at].needed_references = before;
         }
         second.or(exchange)
+    }
+
+    /// Remembers the name for the report, unless the guard has refused the request for its target.
+    fn note_missing_reference(
+        &mut self,
+        at: usize,
+        forbidden: &[Reference],
+        failure: Option<&Exchange>,
+    ) {
+        let progress = &mut self.progress[at];
+        let may_explain = failure.is_some() || progress.withheld == Some(Risk::Reference);
+        if may_explain && progress.missing_reference.is_none() {
+            let mut names = forbidden.iter().map(|reference| &reference.name);
+            progress.missing_reference = names.find(|name| !name.is_empty()).cloned();
+        }
+    }
+
+    /// The variants of a request in which a reference of the wrong type has an id of the run, in
+    /// that type: `"4"` for `"1"`. There is one for each kind that the reference may mean.
+    pub(super) fn with_own_id_in_wrong_type(
+        &mut self,
+        at: usize,
+        draft: &Draft<'c>,
+        reference: &Reference,
+    ) -> Vec<Draft<'c>> {
+        // No id of the run can be written as `true`.
+        if reference.value.is_boolean() || self.has_valid_value(reference) {
+            return Vec::new();
+        }
+
+        let kinds = match reference.referent {
+            Referent::Any => self.known.resources.paths.clone(),
+            _ => reference.kinds().to_vec(),
+        };
+        let own = kinds.iter().filter_map(|kind| self.look_up_remaining_own(kind));
+        let mut own: Vec<Address> = own.take(MAX_CANDIDATES).collect();
+        if own.is_empty() {
+            own.extend(reference.kinds().iter().find_map(|kind| self.create(kind)));
+        }
+
+        let mut drafts = Vec::new();
+        for address in &own {
+            let id = self.known.resources.id_for(&reference.name, address);
+            if let Some(value) = id.and_then(|id| in_type_of(&reference.value, id)) {
+                drafts.extend(self.with_value(at, draft, reference, value));
+            }
+        }
+        drafts
+    }
+
+    /// The newest resource of the run that the server has not deleted together with another one.
+    fn look_up_remaining_own(&mut self, kind: &ItemPath) -> Option<Address> {
+        let own: Vec<Address> = self.known.resources.at(kind, State::Own).cloned().collect();
+        own.into_iter().rev().take(MAX_CANDIDATES).find(|address| {
+            self.peek(address).is_none_or(|response| !matches!(response.status, 404 | 410))
+        })
+    }
+
+    fn has_valid_value(&self, reference: &Reference) -> bool {
+        let is_valid = |ty| self.known.validator.check(ty, &reference.value).is_ok();
+        reference.ty.as_ref().is_none_or(is_valid)
     }
 
     /// The reference at a spot, if the guard would refuse it.
@@ -138,10 +200,7 @@ impl<'c> Campaign<'c> {
         reference: &Reference,
     ) -> Option<Draft<'c>> {
         // A value of another type is the point of its request, so the guard has to refuse that.
-        let is_valid = |ty| self.known.validator.check(ty, &reference.value).is_ok();
-        if draft.at(&reference.spot) != Some(&reference.value)
-            || !reference.ty.as_ref().is_none_or(is_valid)
-        {
+        if draft.at(&reference.spot) != Some(&reference.value) || !self.has_valid_value(reference) {
             return None;
         }
 
@@ -268,6 +327,16 @@ impl<'c> Campaign<'c> {
             self.known.validator.check(ty, draft.value(input)?).err()
         };
         fault(before) == fault(after) && wire::request(after).is_some()
+    }
+}
+
+/// An id as a string, an integer or a fraction, whichever `model` is.
+fn in_type_of(model: &Value, id: &str) -> Option<Value> {
+    match model {
+        Value::String(_) => Some(id.into()),
+        Value::Number(number) if number.is_f64() => format!("{id}.5").parse().ok(),
+        Value::Number(_) => id.parse::<i64>().ok().map(Value::from),
+        _ => None,
     }
 }
 

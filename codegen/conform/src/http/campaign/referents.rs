@@ -1,8 +1,8 @@
 //! Decides whether a reference may mean a resource that the run has not created.
 //!
-//! Such a reference is only sent if the user has named the resource, or if the run cannot create
-//! one of that kind and the server has refused the operation without it, as for an order that
-//! needs a product of a fixed catalogue.
+//! Such a reference is only sent if the user has named the resource, or if the document and the
+//! server offer no way to create one of that kind and the operation fails without it, as for an
+//! order that needs a product of a fixed catalogue.
 
 use std::ops::ControlFlow::Continue;
 
@@ -64,13 +64,13 @@ impl<'c> Knowledge<'c> {
         Continue(false)
     }
 
-    /// Returns true if the run has no way to replace a reference by one to its own resource.
+    /// Returns true if no run could replace a reference by one to its own resource.
     pub(super) fn may_be_needed(&self, reference: &Reference) -> bool {
         match reference.kinds() {
             // `{"contents": [1]}` does not tell the kind, and deleting a folder often deletes its
             // contents. Deleting a task with `{"assigneeId": 1}` rarely deletes the user.
             [] => !reference.is_in_list,
-            kinds => !kinds.iter().any(|kind| self.can_create(kind)),
+            kinds => !kinds.iter().any(|kind| self.is_creatable(kind)),
         }
     }
 
@@ -88,7 +88,7 @@ impl<'c> Knowledge<'c> {
             let is_meant = kind.noun == path.noun || kind.is_referred_by(&path.key);
             is_meant && kind.depth < path.depth && !path.template.starts_with(&kind.template)
         });
-        kinds.any(|kind| self.can_create(kind) && self.is_found(kind, id))
+        kinds.any(|kind| self.is_creatable(kind) && self.is_found(kind, id))
     }
 
     /// Whether the user has given an id, for the reference or for the path of its kind.
@@ -189,7 +189,7 @@ impl<'c> Knowledge<'c> {
             let may_exist = match self.resources.state(&address) {
                 Some(state) => state == State::Found,
                 None if self.is_readable(kind) => !self.is_absent(Lookup::Reference(address))?,
-                None => !is_own && self.can_create(kind),
+                None => !is_own && self.is_creatable(kind),
             };
             if may_exist {
                 return Continue(true);

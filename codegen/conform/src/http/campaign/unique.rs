@@ -14,6 +14,7 @@ use serde_json::Value;
 use super::Campaign;
 use super::exchange::{Exchange, Probe, Purpose};
 use super::fields::{Field, Kind};
+use super::guard::Risk;
 use super::guard::stores_values;
 use crate::http::draft::{Draft, Spot};
 use crate::http::paths::{item_paths, template};
@@ -110,7 +111,7 @@ impl<'c> Campaign<'c> {
                 return Some(rewritten);
             }
         }
-        self.progress[at].is_withheld = true;
+        self.progress[at].note_withheld(Risk::Name);
         None
     }
 

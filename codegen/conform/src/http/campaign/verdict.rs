@@ -183,16 +183,9 @@ impl<'c> Campaign<'c> {
         full: Option<&Draft<'c>>,
         controls: &[Control<'_, 'c>],
     ) -> Reply {
-        // With another id in its place, the request would not be the one that the trial describes.
-        let changed = trial.spot.as_ref().filter(|_| !trial.is_addition);
-        if changed
-            .is_some_and(|spot| self.look_up_forbidden_at(at, &trial.probe.draft, spot).is_some())
-        {
-            return Reply::Other;
-        }
-
         let start = self.progress[at].findings.end();
-        let Some(exchange) = self.send_renewed(at, trial.probe.clone(), trial.spot.as_ref()) else {
+        let Some(exchange) = self.send_trial(at, trial) else {
+            self.note_untested(at, trial);
             return Reply::Other;
         };
         // A server error is not blamed on the trial if the request fails without its change too. A
@@ -207,12 +200,12 @@ impl<'c> Campaign<'c> {
         let description = &trial.probe.description;
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
-                let heading = if outcome == Outcome::Fail {
-                    Heading::InvalidAccepted
-                } else {
-                    Heading::InvalidConverted
-                };
-                self.report_case(at, (outcome, heading), description, &exchange.sent);
+                self.report_case(
+                    at,
+                    (outcome, acceptance_heading(outcome)),
+                    description,
+                    &exchange.sent,
+                );
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
@@ -233,6 +226,52 @@ impl<'c> Campaign<'c> {
             _ => {}
         }
         if exchange.is_success { Reply::Success } else { Reply::Other }
+    }
+
+    /// Returns `None` if no response tells whether the server accepts the value of the trial.
+    fn send_trial(&mut self, at: usize, trial: &Trial<'c>) -> Option<Exchange> {
+        let draft = &trial.probe.draft;
+        let spot = trial.spot.as_ref();
+        let changed = spot.filter(|_| !trial.is_addition);
+        let Some(reference) = changed.and_then(|spot| self.look_up_forbidden_at(at, draft, spot))
+        else {
+            return self.send_renewed(at, trial.probe.clone(), spot);
+        };
+
+        // A trial for the value 1 would test nothing with another id, but one for its type does.
+        let drafts = match trial.expectation {
+            Expectation::Refused(_) => self.with_own_id_in_wrong_type(at, draft, &reference),
+            _ => Vec::new(),
+        };
+        self.progress[at].withheld_trials += usize::from(drafts.is_empty());
+
+        // An id of the wrong kind is refused whatever its type is, so the others are tried too.
+        let mut refusal = None;
+        for draft in drafts {
+            let exchange = self.send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)?;
+            if exchange.is_success || exchange.response.status >= 500 {
+                return Some(exchange);
+            }
+            if exchange.is_refused {
+                refusal = Some(exchange);
+            }
+        }
+        refusal
+    }
+
+    /// The differences that a trial without a result could have shown may still exist.
+    fn note_untested(&mut self, at: usize, trial: &Trial<'c>) {
+        let possible = match trial.expectation {
+            Expectation::Refused(outcome) => vec![(outcome, acceptance_heading(outcome))],
+            Expectation::Accepted(_) => vec![
+                (Outcome::Fail, Heading::ValidRefused),
+                (Outcome::Warn, Heading::RefusedByHiddenRule),
+            ],
+            Expectation::Declared => Vec::new(),
+        };
+        for finding in possible {
+            self.note_untested_case(at, finding, &trial.probe.description);
+        }
     }
 
     pub(super) fn send_renewed(
@@ -322,6 +361,11 @@ impl<'c> Campaign<'c> {
         }
         Some(equalised)
     }
+}
+
+/// The heading for an invalid request that the server has accepted.
+fn acceptance_heading(outcome: Outcome) -> Heading {
+    if outcome == Outcome::Fail { Heading::InvalidAccepted } else { Heading::InvalidConverted }
 }
 
 /// The reply to the same request without the change of a trial. Within an optional part or another

@@ -138,7 +138,7 @@ impl Campaign<'_> {
     }
 
     /// Whether the clean-up explains a change. If the run has added task 4 to an existing project
-    /// before it first read that, `"taskIds": [1, 4]` becomes `[1]`, and `"taskCount": 2` becomes 1.
+    /// before it first read that, `"taskIds": [1, 4]` becomes `[1]`, and `taskCount` falls.
     fn has_only_lost_test_data(&self, part: &ChangedPart<'_>) -> bool {
         let is_own = |value: &Value| self.names_own_resource(part.name, value);
         match (part.before, part.now) {
@@ -203,7 +203,7 @@ impl Campaign<'_> {
         }
     }
 
-    /// Reads once more, and removes the parts that differ again, such as an age or a count of views.
+    /// Reads once more, and removes the parts that differ again, such as an age in seconds.
     fn remove_volatile_parts(
         &mut self,
         read: &Read,

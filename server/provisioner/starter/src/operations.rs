@@ -18,10 +18,10 @@ use crate::resource_type::Step;
 /// How long ended operations are kept.
 const KEPT: Duration = Duration::from_hours(7 * 24);
 
-const SCHEMA: Schema = Schema::new(
-    *b"CPO1",
-    &[include_str!("operations.sql"), include_str!("operations_fingerprints.sql")],
-);
+const SCHEMA: Schema = Schema::new(*b"CPO1", &[include_str!("operations.sql")]);
+
+/// It is no migration, since earlier releases would refuse the file, although they can ignore it.
+const FINGERPRINTS: &str = include_str!("operations_fingerprints.sql");
 
 /// The database of operations. Clones share it.
 #[derive(Debug, Clone)]
@@ -53,12 +53,17 @@ impl Operations {
         // is needed.
         let options = connect_options(path).locking_mode(SqliteLockingMode::Exclusive);
         let connection = SCHEMA.open(&options.busy_timeout(Duration::from_secs(2))).await?;
-        Ok(Self(Arc::new(Mutex::new(connection))))
+        Self::new(connection).await
     }
 
     /// A database that disappears with the process, for tests.
     pub async fn in_memory() -> Result<Self, Failure> {
-        Ok(Self(Arc::new(Mutex::new(SCHEMA.open_in_memory().await?))))
+        Self::new(SCHEMA.open_in_memory().await?).await
+    }
+
+    async fn new(mut connection: SqliteConnection) -> Result<Self, Failure> {
+        query(FINGERPRINTS).execute(&mut connection).await?;
+        Ok(Self(Arc::new(Mutex::new(connection))))
     }
 
     /// Saves a change set before it is accepted, with the results that it already has.
@@ -75,18 +80,17 @@ impl Operations {
         let mut transaction = connection.begin().await?;
         let expired = query("DELETE FROM operations WHERE outcome IS NOT NULL AND accepted < ?");
         expired.bind(seconds(now.saturating_sub(KEPT))).execute(&mut *transaction).await?;
-        let insert = query(
-            "INSERT INTO operations (id, accepted, is_plan, changes, fingerprints) \
-             VALUES (?, ?, ?, ?, ?)",
-        );
-        insert
+        query("INSERT INTO operations (id, accepted, is_plan, changes) VALUES (?, ?, ?, ?)")
             .bind(id.to_string())
             .bind(seconds(now))
             .bind(step == Step::Plan)
             .bind(encode_to_string(set))
-            .bind(fingerprints.0.as_deref())
             .execute(&mut *transaction)
             .await?;
+        if let Some(header) = &fingerprints.0 {
+            let insert = query("INSERT INTO fingerprints (operation, header) VALUES (?, ?)");
+            insert.bind(id.to_string()).bind(header).execute(&mut *transaction).await?;
+        }
         for (position, result) in
             results.iter().enumerate().filter_map(|(at, result)| Some((at, result.as_ref()?)))
         {
@@ -123,6 +127,12 @@ impl Operations {
             .bind(id.to_string())
             .execute(&mut *transaction)
             .await?;
+        // Also those of operations that an earlier release has ended.
+        let ended = query(
+            "DELETE FROM fingerprints WHERE NOT EXISTS \
+             (SELECT 1 FROM operations WHERE id = operation AND outcome IS NULL)",
+        );
+        ended.execute(&mut *transaction).await?;
         transaction.commit().await
     }
 
@@ -145,7 +155,8 @@ impl Operations {
     pub(crate) async fn unfinished(&self) -> Result<Vec<Unfinished>, Failure> {
         let mut connection = self.0.lock().await;
         let rows = query(
-            "SELECT id, accepted, is_plan, changes, fingerprints FROM operations \
+            "SELECT id, accepted, is_plan, changes, header FROM operations \
+             LEFT JOIN fingerprints ON operation = id \
              WHERE outcome IS NULL ORDER BY position",
         );
         let mut unfinished = Vec::new();

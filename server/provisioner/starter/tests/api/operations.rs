@@ -168,6 +168,15 @@ fn the_fingerprints_of_a_saved_plan_outlast_a_restart() {
         wait_for_b(&client(&memory, &database, 0).await, &accepted).await;
     });
     assert_eq!(take_received(), json!({ "b": "second" }));
+
+    // Earlier releases open the file only if its header still has the schema version 1.
+    process(async {
+        let options =
+            SqliteConnectOptions::new().filename(&database).busy_timeout(Duration::from_mins(2));
+        let mut connection = SqliteConnection::connect_with(&options).await.unwrap();
+        let version = sqlx::query_scalar("PRAGMA user_version").fetch_one(&mut connection).await;
+        assert_eq!(version.ok(), Some(1_i64));
+    });
 }
 
 #[test]

@@ -262,6 +262,7 @@ fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten()
     project.world.succeed(&["apply", "staging"]);
     let teardown = ["teardown", "staging", "--without-destroy", "--yes"];
     project.refuse(&teardown, &["still has resources"]);
+    project.refuse(&[&teardown[..3], &["--dry-run"]].concat(), &["still has resources"]);
     project.change_machine();
     project.refuse(&teardown, &["still has resources", "`state forget`"]);
 

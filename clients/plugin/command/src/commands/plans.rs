@@ -135,13 +135,24 @@ async fn save(
     let preview = review.preview(Purpose::Save).await?;
     let risks = review.risks(preview.as_ref()).await;
     // A plan that no flag of `apply` can make possible is not saved.
-    review.judge(&risks, RiskFlags { allow_unknown_effect: true, allow_missing: true })?;
+    let all = RiskFlags { allow_unknown_effect: true, allow_missing: true };
+    review.judge(&risks, all)?;
     let changes = preview.as_ref().map(|preview| &preview.changes);
     let fingerprint = preview.as_ref().and_then(|preview| preview.fingerprint.as_deref());
     let proposal = Proposal { stack: name, record, changes, fingerprint, risks: &risks, for_names };
     SavedPlan::new(project, session, &proposal)?.save(path)?;
+
+    let mut flags = String::new();
+    for (flag, without) in [
+        (" --allow-unknown-effect", RiskFlags { allow_unknown_effect: false, ..all }),
+        (" --allow-missing", RiskFlags { allow_missing: false, ..all }),
+    ] {
+        if review.judge(&risks, without).is_err() {
+            flags += flag;
+        }
+    }
     session.reporter.note(&format!(
-        "note: `apply {name} {}` applies this plan without a question",
+        "note: `apply {name} {}{flags}` applies this plan without a question",
         path.display()
     ));
     Ok(preview.map(|preview| preview.changes))

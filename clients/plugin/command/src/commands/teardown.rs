@@ -47,6 +47,9 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         let client = client(session, arguments.limit);
         project.offer_settings(session, &name).await;
         if arguments.dry_run {
+            if let Some(record) = record.as_ref().filter(|_| arguments.without_destroy) {
+                Box::pin(refuse_to_abandon(session, &client, record)).await?;
+            }
             let found = unrecorded(session, &client, &requests).await?;
             return report(session, "nothing was deleted, since this was a dry run", &found);
         }

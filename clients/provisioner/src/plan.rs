@@ -43,7 +43,7 @@ pub struct PlannedChange {
     /// their data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub creates_missing: bool,
-    /// The provisioner's fingerprint of its plan. After the proposal, only a saved plan keeps it.
+    /// The provisioner's fingerprint of its plan. Only a plan that was reviewed keeps it.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
     /// What the effect needs from the operator, or the absence of a resource that has vanished.

@@ -66,11 +66,9 @@ impl ControlPlane {
 
         let basis = Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
             .bound_to(&self.state_name, &resources)
-            .with_fingerprints(&changes);
-        if !scope.is_saved {
-            for change in &mut changes {
-                change.fingerprint = None;
-            }
+            .take_fingerprints(&mut changes);
+        if scope.is_saved {
+            basis.bind(&mut changes);
         }
 
         let protections = self.follow_file(&resources, &changes, &mut next_records);
@@ -92,6 +90,28 @@ impl ControlPlane {
         };
         hold_back_losses(&mut proposal);
         Ok(proposal)
+    }
+
+    /// Call it when a person has agreed to a proposal. It checks that what only the provisioners
+    /// read, such as a module, has not changed in the meantime, and has
+    /// [`execute`](Self::execute) insist on that.
+    ///
+    /// # Errors
+    ///
+    /// If it has changed, or for the reasons of [`propose`](Self::propose).
+    pub async fn confirm(&self, proposal: &mut Proposal) -> Result<(), ControlError> {
+        if !proposal.basis.has_fingerprints() {
+            return Ok(());
+        }
+
+        let present = self.propose(&proposal.scope).await?;
+        if let Some(cause) = proposal.basis.changed_fingerprint(&present.basis) {
+            return Err(ControlError::Refused(format!(
+                "the plan is stale: {cause}; nothing was changed, so plan again"
+            )));
+        }
+        proposal.basis.bind(&mut proposal.plan.changes);
+        Ok(())
     }
 
     /// Tells which resources are in a scope.

@@ -15,7 +15,7 @@ use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, LONGEST_TEXT, Outcome, Polling, Response};
 use crate::control_plane::Options;
 use crate::files::ResourceType;
-use crate::fingerprint;
+use crate::fingerprint::{self, FINGERPRINT};
 use crate::inspect::object;
 use crate::judge::judge;
 use crate::loss::{Updates, creates_missing};
@@ -85,7 +85,8 @@ impl Provisioner {
             let keys: Vec<&ResourceKey> = batch.iter().map(|change| &change.known_as).collect();
             let results = judge(self.redact(outcome), &keys).results;
             for (change, result) in batch.iter_mut().zip(results) {
-                change.objection = result.err();
+                let unusable = change.fingerprint.as_deref().and_then(fingerprint::objection);
+                change.objection = result.err().or(unusable);
             }
             rest = after;
         }
@@ -165,7 +166,7 @@ impl Provisioner {
             .unwrap_or_default();
         self.hide_sensitive(change, &outputs);
         change.creates_missing = creates_missing(&outputs);
-        change.fingerprint = fingerprint::stated_in(&outputs);
+        change.fingerprint = outputs[FINGERPRINT].as_str().map(str::to_owned);
         let stated = Updates::stated_in(&outputs);
         change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::error::ControlError;
+use crate::fingerprint::lasting_parts;
 use crate::inspect::Inspection;
 use crate::plan::{Knowledge, PlannedChange, drift};
 use crate::proposal::{Proposal, Scope};
@@ -86,21 +87,41 @@ impl Basis {
         }
     }
 
-    pub(crate) fn with_fingerprints(self, changes: &[PlannedChange]) -> Self {
-        // A resource that changes its type is removed and created under the same name.
-        let fingerprints =
-            changes.iter().filter_map(|PlannedChange { key, fingerprint, .. }| {
-                Some((format!("{key} ({})", key.pair), fingerprint.clone()?))
-            });
+    pub(crate) fn take_fingerprints(self, changes: &mut [PlannedChange]) -> Self {
+        let fingerprints = changes
+            .iter_mut()
+            .filter_map(|change| Some((label(change), change.fingerprint.take()?)));
         Self { fingerprints: fingerprints.collect(), ..self }
     }
 
-    /// The first resource whose provisioner no longer reports the saved fingerprint.
-    fn changed_fingerprint(&self, present: &Self) -> Option<&str> {
-        let mut saved = self.fingerprints.iter();
-        let changed = saved.find(|(key, saved)| present.fingerprints.get(*key) != Some(saved));
-        changed.map(|(key, _)| key.as_str())
+    pub(crate) fn has_fingerprints(&self) -> bool {
+        !self.fingerprints.is_empty()
     }
+
+    /// Gives the changes the fingerprints that their provisioners must find when they apply them.
+    pub(crate) fn bind(&self, changes: &mut [PlannedChange]) {
+        let is_alone = changes.len() == 1;
+        for change in changes {
+            let Some(whole) = self.fingerprints.get(&label(change)) else { continue };
+            change.fingerprint = if is_alone { Some(whole.clone()) } else { lasting_parts(whole) };
+        }
+    }
+
+    /// Describes the first resource whose provisioner no longer reports the same fingerprint.
+    pub(crate) fn changed_fingerprint(&self, present: &Self) -> Option<String> {
+        self.fingerprints.iter().find_map(|(label, saved)| {
+            let present = present.fingerprints.get(label).map(String::as_str);
+            (present != Some(saved)).then(|| {
+                let difference = plan_file::fingerprint_difference(saved, present);
+                format!("for `{}`, {difference}", printable(label, 500))
+            })
+        })
+    }
+}
+
+/// A resource that changes its type is removed and created under the same name.
+fn label(change: &PlannedChange) -> String {
+    format!("{} ({})", change.key, change.key.pair)
 }
 
 impl PlanFile for SavedPlan {
@@ -181,19 +202,11 @@ impl SavedPlan {
             (None, Some((key, objection))) => {
                 format!("the saved change of `{key}` is not possible: {objection}")
             }
-            (None, None) if !is_same => {
-                stale("the provisioners plan something else now, or the file was edited")
-            }
-            (None, None) => {
-                let Some(key) = self.basis.changed_fingerprint(&present.basis) else {
-                    return Ok(());
-                };
-                stale(&format!(
-                    "for `{}`, a value that would be set has changed, or something that its \
-                     provisioner reads, such as the files of a module",
-                    printable(key, 500)
-                ))
-            }
+            (None, None) => match self.basis.changed_fingerprint(&present.basis) {
+                Some(cause) => stale(&cause),
+                None if is_same => return Ok(()),
+                None => stale("the provisioners plan something else now, or the file was edited"),
+            },
         }))
     }
 }

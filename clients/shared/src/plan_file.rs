@@ -34,3 +34,15 @@ pub fn write<P: PlanFile>(plan: &P, path: &Path) -> Result<(), String> {
     };
     write().map_err(|error| format!("`{}` cannot be written: {error}", path.display()))
 }
+
+/// Why a plan is stale whose fingerprint differs from the present one. It names the parts that
+/// differ, if the fingerprints have a form like `template=9f3a.values=c41d`.
+pub fn fingerprint_difference(saved: &str, present: Option<&str>) -> String {
+    let Some(present) = present else { return "its inputs cannot be compared now".to_owned() };
+    let changed = saved.split('.').filter(|part| !present.split('.').any(|other| other == *part));
+    let names: Vec<&str> = changed.filter_map(|part| Some(part.split_once('=')?.0)).collect();
+    if names.is_empty() {
+        return "its inputs have changed".to_owned();
+    }
+    format!("its inputs have changed ({})", crate::console::printable(&names.join(", "), 200))
+}

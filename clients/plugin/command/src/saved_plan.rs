@@ -109,6 +109,9 @@ impl SavedPlan {
         proposal: &Proposal<'_>,
     ) -> Result<(), Failure> {
         let present = Self::new(project, session, proposal)?;
+        let changed = self.fingerprint().filter(|saved| Some(*saved) != present.fingerprint());
+        let difference =
+            changed.map(|saved| plan_file::fingerprint_difference(saved, present.fingerprint()));
         let causes = [
             (self.stack != present.stack, "it was made for another stack"),
             (self.basis.location != present.basis.location, "it was made for another state"),
@@ -118,14 +121,10 @@ impl SavedPlan {
                 "the configuration, or a value of `!env` or `!file`, has changed",
             ),
             (self.provider != present.provider, "it was made with another version of the provider"),
+            (difference.is_some(), difference.as_deref().unwrap_or_default()),
             (
                 self.preview != present.preview,
                 "the provider plans other changes now, or the file was edited",
-            ),
-            (
-                self.fingerprint().is_some() && self.fingerprint() != present.fingerprint(),
-                "a value that would be set has changed, or something that the provider reads, such \
-                 as the files of a module",
             ),
             (
                 self.effects != present.effects,

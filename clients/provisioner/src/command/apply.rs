@@ -50,12 +50,14 @@ pub(super) async fn apply(
     if !output.is_json() {
         print(&text::resumed(&resumed))?;
     }
-    let proposal = control.propose(&scope).await.map_err(failure)?;
+    let mut proposal = control.propose(&scope).await.map_err(failure)?;
     saved.iter().try_for_each(|saved| saved.check(&proposal)).map_err(failure)?;
     if !output.is_json() {
         print(&text::plan(&proposal))?;
     }
-    get_agreement(&proposal, flags, output)?;
+    if get_agreement(&proposal, flags, output)? {
+        Box::pin(control.confirm(&mut proposal)).await.map_err(failure)?;
+    }
     let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
@@ -87,8 +89,8 @@ async fn while_locked<T>(
     }
 }
 
-/// To apply a saved plan is to agree to it.
-fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
+/// To apply a saved plan is to agree to it. Returns whether it has waited for an answer.
+fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Result<bool, Failure> {
     if let Some(reason) = text::renames(&proposal.renames).filter(|_| !flags.allow_delete) {
         return Err(Failure::usage(format!("nothing was changed, because {reason}")));
     }
@@ -112,13 +114,13 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
     }
     warnings.iter().for_each(|warning| inform(&format!("warning: {warning}")));
     if !is_asked {
-        return Ok(());
+        return Ok(false);
     }
     if questions.is_empty() {
         questions.push("Make these changes?".to_owned());
     }
     if flags.yes.confirm(&questions.join("\n"))? {
-        Ok(())
+        Ok(!flags.yes.yes)
     } else {
         Err(Failure::work("nothing was changed"))
     }

@@ -8,6 +8,7 @@
 
 mod answers;
 mod files;
+mod fingerprints;
 mod inspection;
 mod order;
 mod polling;

@@ -48,6 +48,7 @@ pub(crate) const DATABASE: &str =
 pub(crate) struct Request {
     pub(crate) host: String,
     pub(crate) path: String,
+    pub(crate) headers: http::HeaderMap,
     pub(crate) body: Value,
     pub(crate) at: Instant,
 }
@@ -195,6 +196,7 @@ impl Transport for Provisioner {
             let request = Request {
                 host: self.host.clone(),
                 path: parts.uri.path().to_owned(),
+                headers: parts.headers,
                 body: serde_json::from_slice(&body).unwrap_or_default(),
                 at: Instant::now(),
             };

@@ -13,14 +13,13 @@ use std::path::{Component, Path, PathBuf};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use counterpart_tofu::{is_configuration, is_skipped};
 use serde::{Deserialize, Serialize};
 
 use crate::folder::create_private;
 
 /// Each checkpoint contains the module, and the host keeps earlier states.
 const MAX_BYTES: u64 = 8 << 20;
-
-const SKIPPED: [&str; 3] = [".counterpart", ".git", ".terraform"];
 
 /// The place of the root module when it is unpacked. It leaves room for sources that begin with
 /// `../`.
@@ -115,11 +114,7 @@ impl Module {
         for entry in fs::read_dir(folder.join(inner))? {
             let entry = entry?;
             let name = inner.join(entry.file_name());
-            let is_state = entry.file_name().to_string_lossy().contains(".tfstate");
-            if is_state
-                || SKIPPED.iter().any(|skipped| entry.file_name() == *skipped)
-                || self.files.contains_key(&name)
-            {
+            if is_skipped(&entry.file_name().to_string_lossy()) || self.files.contains_key(&name) {
                 continue;
             }
             let named =
@@ -155,13 +150,6 @@ impl File {
             Permissions::from_mode(if self.is_executable { 0o700 } else { 0o600 }),
         )
     }
-}
-
-fn is_configuration(name: &Path) -> bool {
-    let name = name.to_string_lossy();
-    Path::new(name.trim_end_matches(".json"))
-        .extension()
-        .is_some_and(|end| end == "tf" || end == "tofu")
 }
 
 /// Reads what follows the word `source`: ` = "../network"`, or `": "../network"` in JSON.

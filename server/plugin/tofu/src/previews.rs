@@ -31,7 +31,7 @@ struct Preview {
 
 impl Previews {
     /// Notes a preview, and returns the fingerprint if the host has asked for it.
-    pub(crate) async fn note(
+    pub(crate) fn note(
         &self,
         request: &StackRequest,
         asked: Option<FingerprintRequest>,
@@ -42,7 +42,7 @@ impl Previews {
         let mut answer = None;
         if let Some(asked) = asked {
             let fingerprint =
-                stack.workspace.fingerprint(plan).await.map_err(unchanged::<PreviewError>)?;
+                stack.workspace.fingerprint(plan).map_err(unchanged::<PreviewError>)?;
             let state = stack.state.tofu_state().map_err(unchanged::<PreviewError>)?;
             let state = state.filter(|state| !state.lineage().is_empty());
             answer = Some(if let Some(state) = state {
@@ -59,7 +59,7 @@ impl Previews {
     }
 
     /// A host that has not asked for a preview gets only changes that keep all data.
-    pub(crate) async fn require(
+    pub(crate) fn require(
         &self,
         request: &StackRequest,
         stack: &Stack,
@@ -68,16 +68,18 @@ impl Previews {
         let preview = self.lock().get(plan_id(request)).cloned();
         let is_protected = request.envelope.as_ref().is_some_and(|envelope| envelope.protected);
         let reason = match preview {
-            Some(preview) if preview.digest != plan.digest() => {
-                "the changes differ from their preview"
-            }
+            // The digest would also differ by the time of the plan.
             Some(Preview { fingerprint: Some(previewed), .. }) => {
-                let present =
-                    stack.workspace.fingerprint(plan).await.map_err(unchanged::<ApplyError>)?;
-                if present == previewed {
+                let present = stack.workspace.fingerprint(plan).map_err(unchanged::<ApplyError>)?;
+                let previewed = previewed.with_key(b"");
+                let parts = Fingerprint::changed_parts(&previewed, &present.with_key(b""));
+                if parts.is_empty() {
                     return Ok(());
                 }
-                "the saved plan is stale: an input of its changes has just changed"
+                &format!("the saved plan is stale: its inputs have changed ({})", parts.join(", "))
+            }
+            Some(preview) if preview.digest != plan.digest() => {
+                "the changes differ from their preview"
             }
             None if plan.effect() == Effect::DeletesData => {
                 "changes that delete data need a preview"
@@ -96,18 +98,22 @@ impl Previews {
     }
 }
 
-/// Returns `PUBLIC.MACHINE.KEYED`, or the saved fingerprint if it has the same public part and is
-/// from another machine.
+/// Adds the part `secrets`, which begins with a mark of this machine. The saved one is repeated if
+/// it is from another machine, or if it would differ only because another part does.
 fn before_first_apply(fingerprint: &Fingerprint, key: &str, saved: Option<&str>) -> String {
-    let public = format!("{}.", fingerprint.without_secrets());
+    const SECRETS: &str = ".secrets=";
+    let public = fingerprint.without_secrets();
     // The rest of the UUID has 90 random bits.
-    let machine = format!("{public}{}.", key.get(..8).unwrap_or_default());
-    match saved {
-        Some(saved) if saved.starts_with(&public) && !saved.starts_with(&machine) => {
-            saved.to_owned()
-        }
-        _ => machine + &fingerprint.with_key(key.as_bytes()),
+    let machine = key.get(..8).unwrap_or_default();
+    if let Some((saved_public, secrets)) = saved.and_then(|saved| saved.split_once(SECRETS))
+        && (saved_public != public || !secrets.starts_with(machine))
+    {
+        return format!("{public}{SECRETS}{secrets}");
     }
+
+    let keyed = fingerprint.with_key(key.as_bytes());
+    let values = keyed.rsplit('=').next().unwrap_or_default();
+    format!("{public}{SECRETS}{machine}{values}")
 }
 
 fn plan_id(request: &StackRequest) -> &str {

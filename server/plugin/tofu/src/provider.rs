@@ -100,7 +100,7 @@ impl Provider for TofuProvider {
             steps.log(preview::missing(address)).await?;
         }
         let asked = FingerprintRequest::from_call(&call);
-        if let Some(fingerprint) = self.previews.note(&request, asked, &stack, &plan).await? {
+        if let Some(fingerprint) = self.previews.note(&request, asked, &stack, &plan)? {
             steps.log(preview::fingerprint(&fingerprint)).await?;
         }
         Ok(reports::preview(&plan))
@@ -121,7 +121,7 @@ impl Provider for TofuProvider {
             .plan(&stack.state.settings.variables)
             .await
             .map_err(unchanged::<ApplyError>)?;
-        self.previews.require(&request, &stack, &plan).await?;
+        self.previews.require(&request, &stack, &plan)?;
         let counts = reports::counts(&plan, plan.changes());
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;

@@ -16,9 +16,6 @@ const FINGERPRINT: &str = "x-fingerprint";
 
 const NONE: &str = "-";
 
-/// In bytes, so that those of 100 changes fit into a header.
-const MAX_LENGTH: usize = 64;
-
 /// The header of an apply. It is saved with an operation, so it also holds after a restart.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SavedFingerprints(pub(crate) Option<String>);
@@ -48,12 +45,5 @@ impl SavedFingerprints {
 /// Adds the fingerprint that a resource has reported to the outputs of its plan.
 pub(crate) fn add_reported(planned: Success, target: &Target) -> Result<Success, Failure> {
     let Some(fingerprint) = target.reported_fingerprint.get() else { return Ok(planned) };
-    let is_valid = (1..=MAX_LENGTH).contains(&fingerprint.len())
-        && fingerprint.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.');
-    if !is_valid {
-        return Err(Failure::new(format!(
-            "the fingerprint of a plan must be 1 to {MAX_LENGTH} ASCII letters, digits and dots"
-        )));
-    }
     planned.with_output(FINGERPRINT, fingerprint.as_str().into())
 }

@@ -92,8 +92,8 @@ impl Target {
     }
 
     /// Binds a saved plan to inputs that the control plane cannot see, such as a template on this
-    /// machine. Call it once while you plan, with 1 to 64 ASCII letters, digits and dots that
-    /// change whenever the apply would do something else.
+    /// machine. Call it once while you plan, with a text that changes whenever the apply would do
+    /// something else. The control plane accepts 1 to 80 ASCII letters, digits, `.` and `=`.
     ///
     /// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random
     /// key.
@@ -102,7 +102,8 @@ impl Target {
     }
 
     /// While a saved plan is applied, the fingerprint that was reported for it. Fail without a
-    /// change if the present one differs.
+    /// change if the present one differs. If the plan has several changes, it lacks a part such as
+    /// `.values=c41d`, since they may alter each other's values.
     pub fn saved_fingerprint(&self) -> Option<&str> {
         self.saved_fingerprint.as_deref()
     }

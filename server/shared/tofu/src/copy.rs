@@ -22,7 +22,7 @@ const MANIFEST: &str = "copied.json";
 const SKIPPED: &[&str] = &[".git", ".terraform", ".counterpart"];
 
 /// The digests of the module's files, by their relative paths.
-pub(crate) type Manifest = BTreeMap<PathBuf, String>;
+type Manifest = BTreeMap<PathBuf, String>;
 
 /// Updates the copy. If it differs from the module, the files `derived` are deleted from the
 /// instance's folder first.
@@ -62,17 +62,14 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
 }
 
 /// The files that were copied into the folder of an instance.
-pub(crate) fn manifest(folder: &Path) -> Result<Manifest, Error> {
+fn manifest(folder: &Path) -> Result<Manifest, Error> {
     let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
     Ok(serde_json::from_slice(&bytes).unwrap_or_default())
 }
 
-/// Whether an entry of a module's folder is no part of the module.
-pub(crate) fn is_skipped(path: &Path) -> bool {
-    let name = path.file_name().and_then(OsStr::to_str);
-    // The folders of instances can be inside the module.
-    let is_instance = path.join(LOCK).exists();
-    is_instance || name.is_none_or(|name| SKIPPED.contains(&name) || name.contains(".tfstate"))
+/// Whether a file or folder with this name is no part of a module, such as `.git` or a state.
+pub fn is_skipped(name: &str) -> bool {
+    SKIPPED.contains(&name) || name.contains(".tfstate")
 }
 
 /// Whether OpenTofu reads values of variables from a file of the module.
@@ -100,7 +97,9 @@ impl Scan<'_> {
             let entry = entry.at(&parent)?;
             let path = entry.path();
             let name = entry.file_name();
-            if path == self.folder || is_skipped(&path) {
+            // The folders of instances can be inside the module.
+            let is_instance = path == self.folder || path.join(LOCK).exists();
+            if is_instance || name.to_str().is_none_or(is_skipped) {
                 continue;
             }
             if path.is_file() {
@@ -135,7 +134,8 @@ pub(crate) fn digest(content: &[u8]) -> String {
     text
 }
 
-pub(crate) fn is_configuration(path: &Path) -> bool {
+/// Whether a file is a `.tf` or `.tofu` file, or the JSON form of one.
+pub fn is_configuration(path: &Path) -> bool {
     let name = path.to_string_lossy();
     matches!(
         Path::new(name.trim_end_matches(".json")).extension().and_then(OsStr::to_str),

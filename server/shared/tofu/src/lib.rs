@@ -34,6 +34,7 @@ mod variables;
 mod workspace;
 
 pub use commands::{BACKUP_FILE, Commands};
+pub use copy::{is_configuration, is_skipped};
 pub use error::{Error, Problem};
 pub use fingerprint::Fingerprint;
 pub use messages::Event;

@@ -40,16 +40,11 @@ impl Secrets {
         state.sensitive_attributes.iter().for_each(|value| self.add(value));
     }
 
-    /// Whether the whole text is a secret, apart from white space around it, as in a file.
-    pub(crate) fn contains(&self, text: &str) -> bool {
-        self.0.contains(text) || self.0.contains(text.trim())
-    }
-
     /// Replaces each string and number that is a secret by `null`.
     pub(crate) fn mask(&self, value: &Value) -> Value {
         match value {
-            Value::String(text) if self.contains(text) => Value::Null,
-            Value::Number(number) if self.contains(&number.to_string()) => Value::Null,
+            Value::String(text) if self.0.contains(text) => Value::Null,
+            Value::Number(number) if self.0.contains(&number.to_string()) => Value::Null,
             Value::Array(items) => items.iter().map(|item| self.mask(item)).collect(),
             Value::Object(properties) => {
                 properties.iter().map(|(name, item)| (name.clone(), self.mask(item))).collect()

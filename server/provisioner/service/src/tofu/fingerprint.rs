@@ -1,21 +1,17 @@
 //! The fingerprints with which a saved plan is bound to the module and to OpenTofu's plan.
 
 use counterpart_provisioner_starter::{Failure, Target};
-use counterpart_tofu::{Plan, Variables, Workspace};
-use serde_json::json;
+use counterpart_tofu::{Fingerprint, Plan, Variables, Workspace};
 
 use super::Module;
 
-/// Begins the fingerprint of a change that OpenTofu could not plan, since a setting was not known.
-const MODULE_ONLY: &str = "module.";
-
 impl Module {
-    pub(super) async fn plan_fingerprint(
+    pub(super) fn plan_fingerprint(
         &self,
         workspace: &Workspace,
         plan: &Plan,
     ) -> Result<String, Failure> {
-        Ok(workspace.fingerprint(plan).await?.with_key(self.instances.key()))
+        Ok(workspace.fingerprint(plan)?.with_key(self.instances.key()))
     }
 
     /// Covers the module and the operator's values. The control plane knows the user's settings.
@@ -25,11 +21,8 @@ impl Module {
         target: &Target,
         known: &Variables,
     ) -> Result<String, Failure> {
-        let mut fixed = json!(self.declaration.fixed(&target.safe_name()));
-        fixed.sort_all_objects();
-        let key = [self.instances.key(), fixed.to_string().as_bytes()].concat();
-        let digest = workspace.module_fingerprint(known).await?.with_key(&key);
-        Ok(format!("{MODULE_ONLY}{digest}"))
+        let fixed = self.declaration.fixed(&target.safe_name());
+        Ok(workspace.module_fingerprint(known, &fixed).await?.with_key(self.instances.key()))
     }
 
     /// If the request is for a saved plan, fails unless `plan` is still that one.
@@ -41,17 +34,20 @@ impl Module {
         variables: &Variables,
     ) -> Result<(), Failure> {
         let Some(saved) = target.saved_fingerprint() else { return Ok(()) };
-        let present = if saved.starts_with(MODULE_ONLY) {
+        let present = if Fingerprint::is_of_module(saved) {
             self.module_fingerprint(workspace, target, variables).await?
         } else {
-            self.plan_fingerprint(workspace, plan).await?
+            self.plan_fingerprint(workspace, plan)?
         };
-        if present == saved {
+
+        // The control plane does not send the values if its other changes could alter them.
+        let parts = Fingerprint::changed_parts(saved, &present);
+        if parts.is_empty() {
             return Ok(());
         }
-        Err(Failure::new(
-            "the saved plan is stale: the module, its variables, its resources or the data that it \
-             reads have changed; plan again",
-        ))
+        Err(Failure::new(format!(
+            "the plan is stale: its inputs have changed ({}); plan again",
+            parts.join(", ")
+        )))
     }
 }

@@ -53,7 +53,7 @@ impl DynamicResource for Module {
         let instance = self.instances.find_for(target, action).await?;
         let mut workspace = self.open_for_plan(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
-        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan).await?);
+        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
 
         let review = Review::new(&plan, action);
         if instance.state.is_some() {
@@ -90,7 +90,7 @@ impl DynamicResource for Module {
         let mut workspace = self.open(&instance, target).await?;
         let variables = self.last_variables(&mut workspace, target).await?;
         let plan = workspace.plan_destroy(&variables).await?;
-        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan).await?);
+        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
         Ok(Some(format!("{}; all their data is deleted", plan.summary())))
     }
 

@@ -2,60 +2,81 @@
 //!
 //! OpenTofu's own file of a plan contains secrets and paths of one machine, so it cannot be handed
 //! to a reviewer. A caller keeps a fingerprint instead, plans again later, and applies the new plan
-//! only if it has the same one. It has two parts:
+//! only if it has the same one. It covers what that file holds: the configuration files and the
+//! providers' versions ([`sources`]), and the changes with their [`values`].
 //!
-//! - [`sources`]: the files of the module and of those that it calls, and the providers' versions.
-//!   They decide the values that are only known during the apply, and what provisioners run.
-//! - [`values`]: the variables, the data that was read, and the changes with their values.
+//! Some values differ between any two plans. [`flow`] finds them, in the [`outline`] of the files.
 
+mod flow;
+mod outline;
 mod sources;
+mod tokens;
 mod values;
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde_json::{Value, json};
 
-use self::sources::Sources;
-use crate::copy::digest;
+use self::flow::Flow;
+use self::sources::Module;
+use crate::copy::{COPY, digest};
 use crate::error::Error;
 use crate::plan::Plan;
-use crate::secrets::Secrets;
+use crate::state::text;
 use crate::variables::Variables;
 use crate::workspace::Workspace;
 
-/// The hexadecimal digits of a digest that leaves this crate: 128 bits.
-const DIGITS: usize = 32;
+/// The name of the last part, for a plan and for a module that cannot be planned yet.
+const VALUES: &str = "values";
+const VARIABLES: &str = "variables";
 
-/// Digests of everything that decides what an apply does. They are the same on every machine.
+/// Digests of what decides an apply. They are the same on every machine.
+///
+/// As text, it has three named parts and at most 80 characters:
+/// `configuration=9f3a….providers=c41d….values=07be…`.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Fingerprint {
-    complete: String,
-    public: String,
+    configuration: String,
+    providers: String,
+    last_part: &'static str,
+    values: String,
+    public_values: String,
 }
 
 impl Fingerprint {
-    /// A digest that also covers secrets, in 32 hexadecimal digits. Whoever has the key can test
-    /// guesses of a secret against it, so the key must be random, and as private as the state.
+    /// The text that also covers secrets. Whoever has the key can test guesses of a secret against
+    /// it, so the key must be random, and as private as the state.
     pub fn with_key(&self, key: &[u8]) -> String {
-        let keyed = digest(key) + &self.complete;
-        digest(keyed.as_bytes())[..DIGITS].to_owned()
+        self.text(key, &self.values)
     }
 
-    /// A digest that needs no key, in 32 hexadecimal digits. It stays the same if only a sensitive
-    /// value changes.
-    pub fn without_secrets(&self) -> &str {
-        &self.public[..DIGITS]
+    /// A text that needs no key. It stays the same if only a sensitive value changes.
+    pub fn without_secrets(&self) -> String {
+        self.text(b"", &self.public_values)
     }
 
-    fn new(sources: &Sources, values: &Value, secrets: &Secrets) -> Self {
-        let digest_of = |mut parts: Value| {
-            parts.sort_all_objects();
-            digest(sources.without_local_paths(parts.to_string()).as_bytes())
-        };
-        Self {
-            complete: digest_of(json!([sources.describe(), values])),
-            public: digest_of(json!([sources.describe_public(), secrets.mask(values)])),
-        }
+    /// Whether a text is from [`Workspace::module_fingerprint`].
+    pub fn is_of_module(text: &str) -> bool {
+        text.split('.').any(|part| name_of(part) == VARIABLES)
+    }
+
+    /// The names of the parts of an earlier text that the present one does not have.
+    pub fn changed_parts<'t>(earlier: &'t str, present: &str) -> Vec<&'t str> {
+        let is_changed = |part: &&str| !present.split('.').any(|other| other == *part);
+        earlier.split('.').filter(is_changed).map(name_of).collect()
+    }
+
+    fn text(&self, key: &[u8], values: &str) -> String {
+        let keyed = |part: &str| digest((digest(key) + part).as_bytes());
+        format!(
+            "configuration={:.18}.providers={:.8}.{}={:.18}",
+            keyed(&self.configuration),
+            keyed(&self.providers),
+            self.last_part,
+            keyed(values)
+        )
     }
 }
 
@@ -66,33 +87,95 @@ impl fmt::Debug for Fingerprint {
 }
 
 impl Workspace {
-    /// The fingerprint of the latest plan of this workspace. It reads all files of the module.
-    pub async fn fingerprint(&self, plan: &Plan) -> Result<Fingerprint, Error> {
-        let secrets = values::secrets(&plan.shown);
-        let sources = Sources::read(self, &plan.shown["configuration"], &secrets).await?;
-        let values = values::describe(&plan.shown, sources.code());
-        Ok(Fingerprint::new(&sources, &values, &secrets))
+    /// The fingerprint of the latest plan of this workspace.
+    pub fn fingerprint(&self, plan: &Plan) -> Result<Fingerprint, Error> {
+        let plan = &*plan.shown;
+        let copy = self.folder.path(COPY);
+        let modules = sources::modules(&copy, &plan["configuration"])?;
+        let flow = Flow::new(&modules);
+
+        let mut replacements = self.local_paths(&modules);
+        let time = text(&plan["timestamp"]);
+        if flow.uses_plan_time() && !time.is_empty() {
+            replacements.push((time.to_owned(), "<time>".to_owned()));
+        }
+        let values = values::describe(plan, &flow);
+        let public_values = values::without_secrets(&values, plan, &flow);
+
+        Ok(Fingerprint {
+            configuration: digest_of_files(&modules),
+            providers: digest_of(json!(sources::providers(&copy, &plan["configuration"])?), &[]),
+            last_part: VALUES,
+            values: digest_of(values, &replacements),
+            public_values: digest_of(public_values, &replacements),
+        })
     }
 
-    /// The fingerprint of a module that cannot be planned yet, because variables are missing. It
-    /// covers the sources and `TF_VAR_…`. The known variables only serve to find called modules.
-    pub async fn module_fingerprint(&mut self, known: &Variables) -> Result<Fingerprint, Error> {
-        let mut secrets = Secrets::default();
-        let mut presets = Variables::new();
-        for variable in self.variables().await? {
-            let Some(preset) = self.tofu.preset(&variable.name).map(Value::from) else { continue };
-            if variable.sensitive {
-                secrets.add(&preset);
-            }
-            presets.insert(variable.name, preset);
-        }
-
+    /// The fingerprint of a module that cannot be planned yet, because variables are missing. In
+    /// place of values, it covers `TF_VAR_…` and the variables in `fixed`. Those in `known` only
+    /// serve to find called modules.
+    pub async fn module_fingerprint(
+        &mut self,
+        known: &Variables,
+        fixed: &Variables,
+    ) -> Result<Fingerprint, Error> {
         let configuration = match self.configuration(known).await {
             // A plan reports that later. If it succeeds, the fingerprint is another one.
             Err(Error::Failed(_) | Error::Settings(_)) => Value::Null,
             result => result?,
         };
-        let sources = Sources::read(self, &configuration, &secrets).await?;
-        Ok(Fingerprint::new(&sources, &presets.into(), &secrets))
+        let copy = self.folder.path(COPY);
+        let modules = sources::modules(&copy, &configuration)?;
+        let flow = Flow::new(&modules);
+
+        let mut values = Variables::new();
+        let mut public_values = Variables::new();
+        for name in flow.variables_of(&flow.blocks()) {
+            let declared = &configuration["root_module"]["variables"][name];
+            let value =
+                fixed.get(name).cloned().or_else(|| self.tofu.preset(name).map(Value::from));
+            let Some(value) = value.filter(|_| declared["ephemeral"] != true) else { continue };
+            if declared["sensitive"] != true {
+                public_values.insert(name.to_owned(), value.clone());
+            }
+            values.insert(name.to_owned(), value);
+        }
+
+        Ok(Fingerprint {
+            configuration: digest_of_files(&modules),
+            providers: digest_of(json!(sources::providers(&copy, &configuration)?), &[]),
+            last_part: VARIABLES,
+            values: digest_of(values.into(), &[]),
+            public_values: digest_of(public_values.into(), &[]),
+        })
     }
+
+    /// The folders of this machine that `path.module` and `path.cwd` can put into values, with
+    /// names that are the same everywhere. The longest is first.
+    fn local_paths(&self, modules: &[Module]) -> Vec<(String, String)> {
+        let mut paths = vec![(self.folder.root.display().to_string(), "<instance>".to_owned())];
+        for module in modules.iter().filter(|module| module.folder.is_absolute()) {
+            paths.push((module.folder.display().to_string(), format!("<{}>", module.address)));
+        }
+        paths.sort_by_key(|(path, _)| Reverse(path.len()));
+        paths
+    }
+}
+
+fn name_of(part: &str) -> &str {
+    part.split_once('=').map_or(part, |(name, _)| name)
+}
+
+fn digest_of_files(modules: &[Module]) -> String {
+    let files: BTreeMap<_, _> = modules.iter().map(|it| (&it.address, &it.files)).collect();
+    digest_of(json!(files), &[])
+}
+
+fn digest_of(mut value: Value, replacements: &[(String, String)]) -> String {
+    value.sort_all_objects();
+    let mut text = value.to_string();
+    for (local, portable) in replacements {
+        text = text.replace(local, portable);
+    }
+    digest(text.as_bytes())
 }

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
+use std::time::Duration;
 
 use counterpart_tofu::Fingerprint;
 use serde_json::json;
@@ -13,18 +14,63 @@ use crate::{Fixture, variables};
 const MODULE: &str = r#"
 variable "size" {}
 variable "password" { sensitive = true }
-module "near" { source = "../near" }
+variable "token" { sensitive = true }
+locals {
+  token = var.token # not var.size }
+  quote = "\"{ $${var.token}"
+}
+module "near" {
+  source = "../near"
+  for_each = { "a[\"]" = var.password }
+  word = each.value
+  token = local.token
+}
 module "download" { source = "SCRATCH/download" }
 data "local_file" "note" { filename = "SCRATCH/note" }
 data "local_file" "clock" { filename = "SCRATCH/clock" }
-locals { note = data.local_file.note.content }
 resource "terraform_data" "early" {
-  input = [abspath(path.module), file("SCRATCH/outside"), data.local_file.clock.filename]
+  input = [abspath(path.module), data.local_file.note.content, data.local_file.clock.filename]
 }
 resource "terraform_data" "late" {
-  input = upper("${terraform_data.early.id} ${local.note} ${var.size}")
-  provisioner "local-exec" { command = "sh migrate.sh ${var.password}" }
+  /* var.token */
+  input = upper(<<-TEXT
+    } ${terraform_data.early.id} %{ if true }${var.size}%{ endif } ${local.quote}
+    TEXT
+  )
 }
+"#;
+
+const NEAR: &str = r#"{
+  "variable": { "word": {}, "token": {} },
+  "resource": { "terraform_data": { "migration": {
+    "input": "${md5(file(\"${path.module}/data\"))} ${path.module}",
+    "provisioner": [{ "local-exec": { "command": "sh migrate.sh ${var.word}" } }]
+  } } }
+}"#;
+
+/// Only `kept` has an input that can be compared in spite of the time and the path.
+const VARYING: &str = r#"
+variable "size" {}
+locals {
+  now    = plantimestamp()
+  folder = path.cwd
+}
+module "clock" {
+  source = "./clock"
+  time   = local.now
+}
+resource "terraform_data" "kept" {
+  input            = { at = local.now, in = "${local.folder}/a", text = file("text") }
+  triggers_replace = sha1(local.folder)
+}
+resource "terraform_data" "derived" { input = module.clock.second }
+output "place" { value = md5(abspath(path.module)) }
+output "at" { value = plantimestamp() }
+"#;
+
+const CLOCK: &str = r#"
+variable "time" {}
+output "second" { value = formatdate("hh:mm:ss", var.time) }
 "#;
 
 impl Fixture {
@@ -32,64 +78,122 @@ impl Fixture {
         let mut workspace =
             self.tofu.open(&self.path("module"), &self.path(instance)).await.unwrap();
         let plan = workspace.plan(&variables(json!({ "size": size }))).await.unwrap();
-        workspace.fingerprint(&plan).await.unwrap()
+        workspace.fingerprint(&plan).unwrap()
     }
+}
+
+/// The names of the parts that differ.
+fn difference(earlier: &Fingerprint, later: &Fingerprint) -> String {
+    Fingerprint::changed_parts(&earlier.with_key(b"key"), &later.with_key(b"key")).join(" ")
 }
 
 #[tokio::test]
 async fn a_fingerprint_changes_with_each_input_and_with_nothing_else() {
     let Some(fixture) = Fixture::new("") else { return };
     let module = MODULE.replace("SCRATCH", fixture.scratch.path().to_str().unwrap());
+    let write_secrets = |password: &str, token: &str| {
+        let text = format!("password = \"{password}\"\ntoken = \"{token}\"");
+        fixture.write("module/terraform.tfvars", &text);
+    };
     fixture.write("module/main.tf", &module);
-    fixture.write("module/terraform.tfvars", "password = \"first\"");
-    for name in ["near/main.tf", "download/main.tf", "note", "clock", "outside"] {
+    fixture.write("near/main.tf.json", NEAR);
+    write_secrets("first", "early");
+    for name in ["near/data", "download/main.tf", "note", "clock"] {
         fixture.write(name, "");
     }
 
     // Only one of the two folders has seen a call that is gone.
-    fixture.write("module/old.tf", "module \"old\" { source = \"../near\" }");
+    fixture.write("module/old.tf", "module \"old\" { source = \"../download\" }");
     fixture.fingerprint("instance", 1).await;
     fs::remove_file(fixture.path("module/old.tf")).unwrap();
     let mut last = fixture.fingerprint("instance", 1).await;
-    fixture.write("clock", "later");
-    fixture.write("module/next.plan", "{\n  \"format\": \"counterpart-plugins plan 1\"\n}");
+    for name in [
+        "clock",
+        "module/plan.log",
+        "module/.env",
+        "module/.main.tf.swp",
+        "module/.#main.tf",
+        "module/examples/main.tf",
+        "near/built.txt",
+    ] {
+        fixture.write(name, "later");
+    }
+    write_secrets("first", "late");
     assert_eq!(fixture.fingerprint("elsewhere/instance", 1).await, last);
     assert_ne!(last.with_key(b"one"), last.with_key(b"another"));
 
-    for (name, content) in [
-        ("module/main.tf", module.replace("upper", "lower").as_str()),
-        ("module/migrate.sh", "true"),
-        ("module/.terraform.lock.hcl", "# locked"),
-        ("near/main.tf", "# edited"),
-        ("download/script.sh", "true"),
-        ("note", "edited"),
-        ("outside", "edited"),
+    for (name, content, parts) in [
+        ("module/main.tf", module.replace("upper", "lower").as_str(), "configuration"),
+        ("near/more.tofu", "# added", "configuration"),
+        ("download/main.tf", "# edited", "configuration"),
+        ("note", "edited", "values"),
+        ("near/data", "edited", "values"),
     ] {
         fixture.write(name, content);
         let next = fixture.fingerprint("instance", 1).await;
-        assert_ne!(next.with_key(b"key"), last.with_key(b"key"), "{name}");
+        assert_eq!(difference(&last, &next), parts, "{name}");
         assert_ne!(next.without_secrets(), last.without_secrets(), "{name}");
         last = next;
     }
     let resized = fixture.fingerprint("instance", 2).await;
     assert_ne!(resized.without_secrets(), last.without_secrets());
 
-    fixture.write("module/terraform.tfvars", "password = \"second\"");
+    write_secrets("second", "late");
     let renewed = fixture.fingerprint("instance", 2).await;
-    assert_ne!(renewed.with_key(b"key"), resized.with_key(b"key"));
+    assert_eq!(difference(&resized, &renewed), "values");
     assert_eq!(renewed.without_secrets(), resized.without_secrets());
 }
 
 #[tokio::test]
-async fn a_module_has_a_fingerprint_while_a_variable_is_missing() {
-    let module = "variable \"unknown\" {}\nmodule \"near\" { source = \"../near\" }";
+async fn the_time_of_the_plan_and_its_folder_make_no_difference() {
+    let Some(fixture) = Fixture::new(VARYING) else { return };
+    fixture.write("module/clock/main.tf", CLOCK);
+    fixture.write("module/text", "reviewed");
+    let first = fixture.fingerprint("instance", 1).await;
+
+    // The time of a plan is in whole seconds.
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    assert_eq!(fixture.fingerprint("elsewhere/instance", 1).await, first);
+
+    fixture.write("module/text", "edited");
+    assert_eq!(difference(&first, &fixture.fingerprint("instance", 1).await), "values");
+}
+
+#[tokio::test]
+async fn another_version_of_a_provider_is_named() {
+    let module = "variable \"size\" {}\ndata \"local_file\" \"own\" { filename = \"main.tf\" }";
     let Some(fixture) = Fixture::new(module) else { return };
-    let fingerprint =
-        async |known| fixture.open().await.module_fingerprint(&variables(known)).await.unwrap();
+    let mut workspace = fixture.open().await;
+    let plan = workspace.plan(&variables(json!({ "size": 1 }))).await.unwrap();
+    let first = workspace.fingerprint(&plan).unwrap();
+
+    // The tests have only one version of each provider.
+    let lock_file = "instance/copy/_/_/_/_/_/_/.terraform.lock.hcl";
+    let locked = fs::read_to_string(fixture.path(lock_file)).unwrap();
+    fixture.write(lock_file, &locked.replace("version = \"", "version = \"1"));
+    assert_eq!(difference(&first, &workspace.fingerprint(&plan).unwrap()), "providers");
+}
+
+#[tokio::test]
+async fn a_module_has_a_fingerprint_while_a_variable_is_missing() {
+    let module = r#"
+        variable "unknown" {}
+        variable "host" {}
+        variable "token" {}
+        module "near" { source = "../near" }
+        provider "local" { token = var.token }
+        resource "terraform_data" "a" { input = [var.unknown, var.host] }
+    "#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    let fingerprint = async |known, host: &str, token: &str| {
+        let fixed = variables(json!({ "host": host, "token": token }));
+        fixture.open().await.module_fingerprint(&variables(known), &fixed).await.unwrap()
+    };
     fixture.write("near/main.tf", "");
-    let first = fingerprint(json!({})).await;
-    assert_eq!(fingerprint(json!({ "unknown": 1 })).await, first);
+    let first = fingerprint(json!({}), "a", "early").await;
+    assert_eq!(fingerprint(json!({ "unknown": 1 }), "a", "late").await, first);
 
     fixture.write("near/main.tf", "# edited");
-    assert_ne!(fingerprint(json!({})).await, first);
+    let edited = fingerprint(json!({}), "b", "late").await;
+    assert_eq!(difference(&first, &edited), "configuration variables");
 }

@@ -26,9 +26,9 @@ impl Project {
     }
 
     #[track_caller]
-    fn assert_stale(&self) {
+    fn assert_stale(&self, parts: &str) {
         let refused = self.world.run(APPLY_SAVED);
-        let is_explained = refused.stderr.contains("is stale: a value that would be set");
+        let is_explained = refused.stderr.contains(&format!("its inputs have changed ({parts});"));
         assert!(refused.code == Some(2) && is_explained, "{}", refused.text());
     }
 }
@@ -42,7 +42,7 @@ fn a_plan_holds_on_another_machine_until_the_module_is_edited() {
         project.world.succeed(SAVE);
         project.change_machine();
         project.write_size(0);
-        project.assert_stale();
+        project.assert_stale("configuration, values");
 
         project.write_size(size);
         project.world.succeed(APPLY_SAVED);
@@ -61,21 +61,53 @@ fn a_plan_holds_on_another_machine_until_the_module_is_edited() {
 }
 
 #[test]
+fn a_plan_holds_in_spite_of_what_differs_in_each_job() {
+    let Some(mut project) = Project::new() else { return };
+    let module = r#"
+        variable "token" { sensitive = true }
+        module "builder" { source = "../builder" }
+        output "at" { value = plantimestamp() }
+    "#;
+    let builder = r#"
+        resource "terraform_data" "build" {
+          provisioner "local-exec" { command = "echo built >${path.module}/built.txt" }
+        }
+    "#;
+    fs::create_dir(project.world.path("builder")).unwrap();
+    project.write("../builder/main.tf", builder);
+    project.write("first.tf", module);
+    // No two plans have the same time.
+    project.run_before_tofu("case \"$1\" in plan) sleep 1;; esac");
+
+    for size in [10, 20] {
+        project.write_size(size);
+        project.world.set("TF_VAR_token", "of the first job");
+        project.world.succeed(SAVE);
+        project.write("plan.log", &size.to_string());
+
+        project.change_machine();
+        project.world.set("TF_VAR_token", "of the second job");
+        project.world.succeed(APPLY_SAVED);
+        assert_eq!(project.applied_size(), size);
+    }
+}
+
+#[test]
 fn a_changed_secret_is_noticed_but_cannot_be_guessed() {
     let Some(mut project) = Project::new() else { return };
     project.write("main.tf", SECRET_MODULE);
     project.world.set("TF_VAR_word", "first");
     project.world.succeed(SAVE);
     project.world.set("TF_VAR_word", "second");
-    project.assert_stale();
+    project.assert_stale("secrets");
 
     // Someone who has the module and the right guess, but not the machine, gets the same as with a
     // wrong one: the public part.
     let saved = |project: &Project| {
         let plan: Value =
             serde_json::from_slice(&fs::read(project.world.path("next.plan")).unwrap()).unwrap();
-        let (public, keyed) = plan["basis"]["fingerprint"].as_str()?.split_once('.')?;
-        Some((public.to_owned(), keyed.rsplit('.').next()?.to_owned()))
+        let (public, keyed) = plan["basis"]["fingerprint"].as_str()?.split_once(".secrets=")?;
+        Some((public.to_owned(), keyed.get(8..)?.to_owned()))
     };
     let (public, keyed) = saved(&project).unwrap();
     for guess in ["first", "second"] {
@@ -91,7 +123,7 @@ fn a_changed_secret_is_noticed_but_cannot_be_guessed() {
     project.world.succeed(SAVE);
     project.change_machine();
     project.world.set("TF_VAR_word", "fourth");
-    project.assert_stale();
+    project.assert_stale("values");
 }
 
 #[test]
@@ -112,6 +144,6 @@ fn an_edit_between_the_check_and_the_apply_is_refused() {
         "case \"$*\" in show*tfplan) echo edited >'{}';; esac",
         input.display()
     ));
-    project.refuse(APPLY_SAVED, &["(CONFLICT)", "the saved plan is stale"]);
+    project.refuse(APPLY_SAVED, &["(CONFLICT)", "its inputs have changed (values)"]);
     project.refuse(&["status", "staging"], &["does not exist yet"]);
 }

@@ -1,6 +1,11 @@
 //! A saved plan applies what was reviewed, or is refused.
 
-use serde_json::{Value, json};
+use std::fs::File;
+use std::io::{Read, Write};
+use std::path::Path;
+
+use nix::pty::openpty;
+use serde_json::{Map, Value, json};
 
 use super::scene::{NOTE, Scene, assert_contains};
 
@@ -14,6 +19,12 @@ fn note(id: &str, text: &str) -> Value {
 fn edit(scene: &Scene, suffix: &str) {
     let module = NOTE.replace("= var.note", &format!("= \"${{var.note}} {suffix}\""));
     scene.world.write("module/main.tf", &module);
+}
+
+fn declare_output_name(scene: &Scene) {
+    let catalogue = scene.world.read("catalogue.yaml");
+    let with_name = catalogue.replace(r#""password":"#, r#""name":{"type":"string"},"password":"#);
+    scene.world.write("catalogue.yaml", &with_name);
 }
 
 #[track_caller]
@@ -30,7 +41,7 @@ fn a_plan_holds_until_the_module_is_edited() {
         edit(&scene, size);
         expect(&scene, SAVE, 0, change);
         edit(&scene, "0");
-        expect(&scene, APPLY_SAVED, 2, "the saved plan is stale: for `test/one");
+        expect(&scene, APPLY_SAVED, 2, "module)`, its inputs have changed (configuration, values)");
         edit(&scene, size);
         expect(&scene, APPLY_SAVED, 0, change);
     }
@@ -48,24 +59,85 @@ fn a_plan_holds_until_the_module_is_edited() {
 #[test]
 fn an_edit_while_the_plan_is_applied_stops_the_changes_that_wait() {
     let Some(scene) = Scene::with_note() else { return };
-    let catalogue = scene.world.read("catalogue.yaml");
-    let with_name = catalogue.replace(r#""password":"#, r#""name":{"type":"string"},"password":"#);
-    scene.world.write("catalogue.yaml", &with_name);
+    declare_output_name(&scene);
     let editor = format!(
         "resource \"terraform_data\" \"editor\" {{\n\
-         provisioner \"local-exec\" {{ command = \"echo ${{var.name}} >'{}'\" }}\n}}\n",
-        scene.world.file("module/template").display()
+         provisioner \"local-exec\" {{ command = \"echo '#' ${{var.name}} >'{}'\" }}\n}}\n",
+        scene.world.file("module/edited.tf").display()
     );
     scene.world.write("module/editor.tf", &editor);
     scene.declare(&[note("one", "a"), note("two", "${{ one.name }}")]);
     expect(&scene, SAVE, 0, "not known yet");
-    expect(&scene, APPLY_SAVED, 1, "the saved plan is stale: the module");
+    expect(&scene, APPLY_SAVED, 1, "stale: its inputs have changed (configuration)");
 
     // Without an edit, a change that waits is made.
     scene.world.write("module/editor.tf", "");
     scene.declare(&[note("one", "b"), note("two", "${{ one.name }}")]);
     expect(&scene, SAVE, 0, "not known yet");
     expect(&scene, APPLY_SAVED, 0, "");
+}
+
+#[test]
+fn a_plan_does_not_become_stale_by_its_own_changes() {
+    let Some(mut scene) = Scene::with_note() else { return };
+    // The called module writes into its own folder, and the provisioner into that of the root.
+    let builder = r#"
+        resource "terraform_data" "build" {
+          provisioner "local-exec" { command = "echo built >>${path.module}/built.txt" }
+        }
+    "#;
+    let outside = tempfile::tempdir().unwrap();
+    std::fs::write(outside.path().join("main.tf"), builder).unwrap();
+    let call = format!("module \"builder\" {{ source = \"{}\" }}", outside.path().display());
+    scene.world.write("main.tf", &(call + NOTE));
+    scene.configure(Path::new("."), "name_variable = 'name'", &Map::new());
+    declare_output_name(&scene);
+
+    scene.declare(&[note("one", "a"), note("two", "${{ one.name }}")]);
+    expect(&scene, SAVE, 0, "2 to create");
+    expect(&scene, APPLY_SAVED, 0, "");
+    let built = std::fs::read_to_string(outside.path().join("built.txt")).unwrap();
+    assert_eq!(built, "built\nbuilt\n");
+}
+
+#[test]
+fn an_edit_while_the_question_waits_is_refused() {
+    let Some(scene) = Scene::with_note() else { return };
+    let declare = |disk: &str| {
+        let mut resource = note("one", "a");
+        resource["settings"]["disk"] = json!(disk);
+        scene.declare(&[resource]);
+    };
+    edit(&scene, "10");
+    declare("small");
+    expect(&scene, &["apply"], 0, "");
+    declare("large");
+
+    let refusal = "its inputs have changed (configuration, values); nothing was changed";
+    for (size, code, part) in [("0", 2, refusal), ("10", 0, "succeeded")] {
+        edit(&scene, "10");
+        let terminal = openpty(None, None).unwrap();
+        let mut command = scene.world.control(&["apply", "--poll-interval=20ms"]);
+        command.stdin(terminal.slave.try_clone().unwrap());
+        command.stdout(terminal.slave.try_clone().unwrap());
+        let mut control = command.stderr(terminal.slave).spawn().unwrap();
+        drop(command);
+
+        let mut screen = File::from(terminal.master);
+        let mut shown = Vec::new();
+        while !shown.ends_with(b"[y/N] ") {
+            let mut byte = [0];
+            screen.read_exact(&mut byte).unwrap();
+            shown.extend(byte);
+        }
+        edit(&scene, size);
+        screen.write_all(b"yes\n").unwrap();
+
+        // Reading fails when the program has ended.
+        _ = screen.read_to_end(&mut shown);
+        assert_contains(&String::from_utf8_lossy(&shown), part);
+        assert_eq!(control.wait().unwrap().code(), Some(code));
+    }
 }
 
 #[test]
@@ -80,7 +152,7 @@ fn each_action_is_bound_to_its_fingerprint() {
         scene.fingerprint = planned["outputs"]["x-fingerprint"].as_str().map(str::to_owned);
         edit(&scene, "unreviewed");
         let refusal = scene.change("/apply", action, settings).unwrap_err();
-        assert_contains(&refusal, "the saved plan is stale");
+        assert_contains(&refusal, "stale: its inputs have changed (configuration");
 
         edit(&scene, action);
         scene.restart();

@@ -1,0 +1,176 @@
+//! Lists the arguments in a configuration file, with what they refer to.
+//!
+//! The JSON form of a plan cannot tell that, since it lacks `locals` and the calls of functions.
+
+use serde_json::Value;
+
+use super::tokens::{self, Token};
+
+/// Functions whose result still has the text of their arguments.
+const COPYING: &[&str] = &[
+    "abspath",
+    "coalesce",
+    "concat",
+    "flatten",
+    "format",
+    "join",
+    "jsonencode",
+    "lookup",
+    "merge",
+    "sensitive",
+    "templatefile",
+    "tolist",
+    "tomap",
+    "toset",
+    "tostring",
+    "try",
+    "yamlencode",
+];
+
+/// An argument or a nested block, directly in a block of the top level.
+pub(super) struct Argument {
+    /// The type and the labels of that block, such as `["resource", "local_file", "page"]`.
+    pub(super) block: Vec<String>,
+    pub(super) name: String,
+    pub(super) references: Vec<Reference>,
+}
+
+pub(super) struct Reference {
+    /// Such as `var.size`, or `plantimestamp()` for a call.
+    pub(super) target: String,
+    pub(super) usage: Usage,
+}
+
+/// What an expression does with a value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Usage {
+    /// Its text can be found in the result.
+    Copied,
+    /// It names a file that is read.
+    FileName,
+    /// Something is computed from it, such as a digest.
+    Transformed,
+}
+
+pub(super) fn arguments(file_name: &str, text: &str) -> Vec<Argument> {
+    if file_name.rsplit('.').next() != Some("json") {
+        return native_arguments(&tokens::of_code(text));
+    }
+    let mut arguments = Vec::new();
+    add_json(&[], &serde_json::from_str(text).unwrap_or_default(), &mut arguments);
+    arguments
+}
+
+fn native_arguments(tokens: &[Token<'_>]) -> Vec<Argument> {
+    let mut arguments = Vec::new();
+    for block in lines(tokens) {
+        let header: Vec<String> = block.iter().map_while(word).map(str::to_owned).collect();
+        let body = block.get(header.len() + 1..block.len().saturating_sub(1)).unwrap_or_default();
+        for line in lines(body) {
+            // `dynamic "rule"` makes blocks with the name `rule`.
+            let mut words = line.iter().map_while(word);
+            let Some(name) = words.find(|name| *name != "dynamic") else { continue };
+            let references = references(line);
+            arguments.push(Argument { block: header.clone(), name: name.to_owned(), references });
+        }
+    }
+    arguments
+}
+
+/// Splits at the newlines that are not in brackets.
+fn lines<'s, 't>(tokens: &'s [Token<'t>]) -> impl Iterator<Item = &'s [Token<'t>]> {
+    let mut depth = 0_usize;
+    tokens.split(move |token| {
+        match token {
+            Token::Open(_) => depth += 1,
+            Token::Close => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        depth == 0 && matches!(token, Token::Newline)
+    })
+}
+
+fn word<'t>(token: &Token<'t>) -> Option<&'t str> {
+    match *token {
+        Token::Name(word) | Token::Quoted(word) => Some(word),
+        _ => None,
+    }
+}
+
+/// `header` has the keys that lead to the value. Each level can also be an array of objects.
+fn add_json(header: &[String], value: &Value, arguments: &mut Vec<Argument>) {
+    let header_length = match header.first().map(String::as_str) {
+        Some("resource" | "data" | "ephemeral") => 3,
+        Some("module" | "output" | "provider" | "variable" | "check") => 2,
+        _ => 1,
+    };
+    for item in value.as_array().into_iter().flatten() {
+        add_json(header, item, arguments);
+    }
+
+    for (name, inner) in value.as_object().into_iter().flatten().filter(|(name, _)| *name != "//") {
+        if header.len() < header_length {
+            add_json(&[header, std::slice::from_ref(name)].concat(), inner, arguments);
+        } else if name == "dynamic" {
+            add_json(header, inner, arguments);
+        } else {
+            let references = json_references(inner);
+            arguments.push(Argument { block: header.to_vec(), name: name.clone(), references });
+        }
+    }
+}
+
+fn json_references(value: &Value) -> Vec<Reference> {
+    let in_text = |text: &str| references(&tokens::of_template(text));
+    match value {
+        Value::String(text) => in_text(text),
+        Value::Array(items) => items.iter().flat_map(json_references).collect(),
+        Value::Object(properties) => properties
+            .iter()
+            .flat_map(|(name, inner)| in_text(name).into_iter().chain(json_references(inner)))
+            .collect(),
+        _ => Vec::new(),
+    }
+}
+
+fn references(tokens: &[Token<'_>]) -> Vec<Reference> {
+    // For each open bracket, its function and the number of the present argument.
+    let mut open: Vec<(Option<&str>, usize)> = Vec::new();
+    let mut references = Vec::new();
+    for token in tokens {
+        match *token {
+            Token::Name(name) if name.trim_end_matches('.').contains('.') => {
+                let target = name.trim_end_matches('.').to_owned();
+                references.push(Reference { target, usage: usage(&open) });
+            }
+            Token::Open(function) => {
+                if let Some(name) = function {
+                    references.push(Reference { target: format!("{name}()"), usage: usage(&open) });
+                }
+                open.push((function, 0));
+            }
+            Token::Close => _ = open.pop(),
+            Token::Comma => {
+                if let Some((_, position)) = open.last_mut() {
+                    *position += 1;
+                }
+            }
+            _ => {}
+        }
+    }
+    references
+}
+
+/// The innermost call that does not copy its argument decides.
+fn usage(open: &[(Option<&str>, usize)]) -> Usage {
+    for (function, position) in open.iter().rev() {
+        let Some(function) = function else { continue };
+        if *position == 0 && (function.starts_with("file") || *function == "templatefile") {
+            return Usage::FileName;
+        }
+        if !COPYING.contains(function) {
+            return Usage::Transformed;
+        }
+    }
+    Usage::Copied
+}

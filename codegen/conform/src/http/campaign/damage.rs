@@ -98,7 +98,8 @@ impl Campaign<'_> {
 
         match response {
             Ok(response) if response.status == 200 => {
-                Repetition::Body(response.json().unwrap_or_default())
+                // A page of maintenance would otherwise look like a list without any item.
+                response.json().map_or(Repetition::Failed, Repetition::Body)
             }
             Ok(response) if matches!(response.status, 404 | 410) => Repetition::Absent,
             _ => Repetition::Failed,

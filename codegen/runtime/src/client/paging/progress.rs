@@ -230,6 +230,18 @@ impl Progress {
         Ok(())
     }
 
+    /// Returns true if a call that has failed, with this status, leaves the list complete.
+    ///
+    /// Many servers refuse a position outside of their list. Beyond the total there may still be an
+    /// item, so only such a refusal counts there, and no temporary failure.
+    pub(super) fn ends_despite(&self, status: Option<StatusCode>) -> bool {
+        let is_refusal =
+            status.is_some_and(|status| matches!(status.as_u16(), 400 | 404 | 416 | 422));
+        self.numbering
+            .as_ref()
+            .is_some_and(|it| it.is_checking_start() || it.is_optional() && is_refusal)
+    }
+
     /// Returns true if the list seems complete, and the current request only makes sure of that.
     pub(super) fn is_optional(&self) -> bool {
         self.numbering.as_ref().is_some_and(Numbering::is_optional)

@@ -174,12 +174,12 @@ impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, 
             let outcome = ready!(Pin::new(call).poll(context));
             this.pending = None;
 
-            // Many servers refuse a position outside of their list, which shows that it is
-            // complete.
-            let is_check = this.progress.is_optional();
+            let is_optional = this.progress.is_optional();
             let page = match outcome.map(|reply| this.page(reply)) {
-                Ok(Err(error)) if is_check && error.kind() != PageErrorKind::Miscounted => Ok(None),
-                Err(_) if is_check => Ok(None),
+                Ok(Err(error)) if is_optional && error.kind() != PageErrorKind::Miscounted => {
+                    Ok(None)
+                }
+                Err(error) if this.progress.ends_despite(error.status()) => Ok(None),
                 Ok(page) => page.map_err(PagingError::Page),
                 Err(error) => Err(PagingError::Call(error)),
             };

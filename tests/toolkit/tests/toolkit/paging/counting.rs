@@ -62,9 +62,13 @@ async fn equal_neighbors_differ_from_offsets_that_count_from_one() {
 }
 
 #[tokio::test]
-async fn a_request_beyond_the_total_may_fail_or_repeat_the_last_item() {
+async fn a_request_beyond_the_total_may_be_refused_or_repeat_the_last_item() {
     let all = ok(r#"{"items":[2,3],"total":3}"#);
-    for beyond in [Prepared { status: 416, ..ok("") }, ok(r#"{"items":[3],"total":3}"#)] {
+    for (beyond, is_complete) in [
+        (Prepared { status: 416, ..ok("") }, true),
+        (ok(r#"{"items":[3],"total":3}"#), true),
+        (Prepared { status: 503, ..ok("") }, false),
+    ] {
         let script = Script::serve(&[all, beyond]).await;
         let client = Client::new(script.transport());
         let pager = client.pager::<_, ModelResponse, ModelError, i64>(
@@ -72,7 +76,7 @@ async fn a_request_beyond_the_total_may_fail_or_repeat_the_last_item() {
             Paging::offset(PageInput::Query("position")).items(&["items"]).total(&["total"]),
             counterpart::Decode::decode,
         );
-        assert_eq!(pager.collect_all().await.unwrap(), [2, 3]);
+        assert_eq!(pager.collect_all().await.ok(), is_complete.then(|| vec![2, 3]));
     }
 }
 

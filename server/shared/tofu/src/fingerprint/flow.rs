@@ -1,14 +1,20 @@
-//! Follows values through a configuration: which variables reach a resource, and which arguments
-//! are computed from the time of the plan or the path of the working folder.
+//! Follows values through a configuration: which variables and files reach a resource, and which
+//! arguments are computed from the time of the plan or the path of the working folder.
 //!
 //! Everything has an address without instance keys that ends with a dot, so that a prefix is a
 //! whole: `var.size.`, `module.db.local.name.`, `module.db.local_file.page.content.`.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::ops::Bound;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
 
 use super::outline::{self, Argument, Reference, Usage};
 use super::sources::Module;
+use super::tokens::{MAX_NESTING, TooDeep};
+use crate::error::Error;
 
 const PLAN_TIME: &str = "plantimestamp()";
 
@@ -17,7 +23,6 @@ pub(super) struct Flow {
     definitions: BTreeMap<String, Definition>,
     /// Whether a `provider` block has a derived value, which can reach any computed attribute.
     has_derived_provider: bool,
-    uses_plan_time: bool,
 }
 
 struct Definition {
@@ -26,6 +31,8 @@ struct Definition {
     kind: Kind,
     /// Their targets are addresses.
     references: Vec<Reference>,
+    /// The files that it reads by a fixed name.
+    files: Vec<PathBuf>,
     variation: Variation,
 }
 
@@ -49,12 +56,19 @@ enum Variation {
 }
 
 impl Flow {
-    pub(super) fn new(modules: &[Module]) -> Self {
+    /// `copy` is the working folder.
+    pub(super) fn new(copy: &Path, modules: &[Module]) -> Result<Self, Error> {
         let mut flow = Self::default();
         for module in modules {
             for (name, text) in &module.files {
-                for argument in outline::arguments(name, text) {
-                    flow.add(module, argument);
+                let arguments = outline::arguments(name, text).map_err(|TooDeep| {
+                    Error::Module(format!(
+                        "{} has more than {MAX_NESTING} levels of interpolations",
+                        module.folder.join(name).display()
+                    ))
+                })?;
+                for argument in arguments {
+                    flow.add(copy, module, argument);
                 }
             }
         }
@@ -64,11 +78,13 @@ impl Flow {
             .definitions
             .values()
             .any(|it| it.kind == Kind::Provider && it.variation == Variation::Derived);
-        flow
+        Ok(flow)
     }
 
-    pub(super) fn uses_plan_time(&self) -> bool {
-        self.uses_plan_time
+    /// The addresses of the arguments of all `provider` blocks.
+    pub(super) fn provider_arguments(&self) -> Vec<String> {
+        let of_providers = self.definitions.iter().filter(|(_, it)| it.kind == Kind::Provider);
+        of_providers.map(|(address, _)| address.clone()).collect()
     }
 
     /// The addresses of all resources and data sources.
@@ -78,23 +94,26 @@ impl Flow {
         of_blocks.map(|definition| definition.block.clone()).collect()
     }
 
-    /// The variables of the root module that reach these blocks, or an output of the root module.
-    pub(super) fn variables_of<'f>(&'f self, blocks: &'f [String]) -> BTreeSet<&'f str> {
-        let starts = blocks.iter().map(String::as_str).chain(["output."]);
-        let mut pending: Vec<_> = starts.flat_map(|start| self.overlapping(start)).collect();
-        let mut seen = BTreeSet::new();
-        let mut variables = BTreeSet::new();
-        while let Some((address, definition)) = pending.pop() {
-            if !seen.insert(address) {
-                continue;
-            }
-            for Reference { target, .. } in &definition.references {
-                let variable = target.strip_prefix("var.").and_then(|rest| rest.split('.').next());
-                variables.extend(variable);
-                pending.extend(self.overlapping(target).filter(|(_, it)| it.kind == Kind::Value));
-            }
-        }
+    /// The variables of the root module that decide what these blocks do, where they do it, or an
+    /// output of the root module. `declared` has the declarations from a plan.
+    pub(super) fn deciding_variables(
+        &self,
+        mut blocks: Vec<String>,
+        declared: &Value,
+    ) -> BTreeSet<String> {
+        blocks.push("output.".to_owned());
+        let mut variables = self.variables_of(&blocks);
+
+        // A provider's secret is a token, of which each job can have its own.
+        let of_providers = self.variables_of(&self.provider_arguments());
+        variables.extend(of_providers.into_iter().filter(|it| declared[it]["sensitive"] != true));
+        variables.retain(|name| declared[name]["ephemeral"] != true);
         variables
+    }
+
+    /// The files with a fixed name that reach these arguments, in the same order on every machine.
+    pub(super) fn files_of(&self, arguments: &[String]) -> Vec<PathBuf> {
+        self.sources_of(arguments).into_iter().flat_map(|it| it.files.clone()).collect()
     }
 
     /// Whether an attribute of a resource, or the `value` of an output, is the same in two plans
@@ -107,7 +126,33 @@ impl Flow {
         !self.has_derived_provider && self.variation_of(block) != Variation::Derived
     }
 
-    fn add(&mut self, module: &Module, argument: Argument) {
+    /// Whether an argument is set, and is computed from the time or the path.
+    pub(super) fn is_derived(&self, argument: &str) -> bool {
+        self.definitions.get(argument).is_some_and(|it| it.variation == Variation::Derived)
+    }
+
+    fn variables_of(&self, addresses: &[String]) -> BTreeSet<String> {
+        let references = self.sources_of(addresses).into_iter().flat_map(|it| &it.references);
+        let names = references.filter_map(|it| it.target.strip_prefix("var.")?.split('.').next());
+        names.map(str::to_owned).collect()
+    }
+
+    /// The definitions at these addresses, and the values that they use.
+    fn sources_of<'f>(&'f self, addresses: &'f [String]) -> Vec<&'f Definition> {
+        let mut pending: Vec<_> = addresses.iter().flat_map(|it| self.overlapping(it)).collect();
+        let mut seen = BTreeMap::new();
+        while let Some((address, definition)) = pending.pop() {
+            if seen.insert(address, definition).is_some() {
+                continue;
+            }
+            for Reference { target, .. } in &definition.references {
+                pending.extend(self.overlapping(target).filter(|(_, it)| it.kind == Kind::Value));
+            }
+        }
+        seen.into_values().collect()
+    }
+
+    fn add(&mut self, copy: &Path, module: &Module, argument: Argument) {
         let Argument { block, name, mut references } = argument;
         let header: Vec<&str> = block.iter().map(String::as_str).collect();
         let (kind, block) = match header[..] {
@@ -121,9 +166,23 @@ impl Flow {
         };
         let block = format!("{}{block}", module.address);
 
+        let mut files = Vec::new();
+        let mut templates = Vec::new();
+        for Reference { target, usage, file } in &references {
+            let Some(path) = file.as_ref().and_then(|it| module.find_file(copy, it)) else {
+                continue;
+            };
+            if target == "templatefile()" {
+                templates.push((path.clone(), *usage));
+            }
+            files.push(path);
+        }
+        for (path, usage) in templates {
+            add_template(&path, usage, &mut references);
+        }
+
         let mut variation = Variation::None;
-        for Reference { target, usage } in &mut references {
-            self.uses_plan_time |= target == PLAN_TIME;
+        for Reference { target, usage, .. } in &mut references {
             let is_path = ["path.cwd", "abspath()"].contains(&target.as_str())
                 || target == "path.module" && module.folder.is_absolute();
             if is_path || target == PLAN_TIME {
@@ -134,9 +193,11 @@ impl Flow {
 
         // Nested blocks and override files repeat a name.
         let address = format!("{block}{name}.");
-        let empty = Definition { block, kind, references: Vec::new(), variation };
+        let empty =
+            Definition { block, kind, references: Vec::new(), files: Vec::new(), variation };
         let definition = self.definitions.entry(address).or_insert(empty);
         definition.references.extend(references);
+        definition.files.extend(files);
         definition.variation = definition.variation.max(variation);
     }
 
@@ -215,6 +276,24 @@ pub(super) fn block_of(instance: &str) -> String {
         }
     }
     block + "."
+}
+
+/// Adds what a template file does to the references of an argument that uses it with `usage`.
+fn add_template(path: &Path, usage: Usage, references: &mut Vec<Reference>) {
+    // If it cannot be read, it counts as copying. At worst, that makes a plan stale.
+    let text = fs::read_to_string(path).unwrap_or_default();
+    let template = outline::template(&text).unwrap_or_default();
+    if template.transforms_variables {
+        for reference in references.iter_mut().filter(|it| it.usage == Usage::Copied) {
+            reference.usage = Usage::Transformed;
+        }
+    }
+    for mut call in template.calls {
+        if call.usage == Usage::Copied {
+            call.usage = usage;
+        }
+        references.push(call);
+    }
 }
 
 /// The address of what a reference in a block of a module names.

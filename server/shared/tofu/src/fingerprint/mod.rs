@@ -2,10 +2,12 @@
 //!
 //! OpenTofu's own file of a plan contains secrets and paths of one machine, so it cannot be handed
 //! to a reviewer. A caller keeps a fingerprint instead, plans again later, and applies the new plan
-//! only if it has the same one. It covers what that file holds: the configuration files and the
-//! providers' versions ([`sources`]), and the changes with their [`values`].
+//! only if it has the same one. It covers the configuration files and the providers' versions
+//! ([`sources`]), and the changes with their [`values`]. Unlike that file, it has only the
+//! variables that reach a change, an output or a provider, and no secrets that only providers use.
 //!
 //! Some values differ between any two plans. [`flow`] finds them, in the [`outline`] of the files.
+//! The variables and the files from which they are computed are compared in their place.
 
 mod flow;
 mod outline;
@@ -15,14 +17,14 @@ mod values;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt;
+use std::{fmt, fs};
 
 use serde_json::{Value, json};
 
 use self::flow::Flow;
 use self::sources::Module;
 use crate::copy::{COPY, digest};
-use crate::error::Error;
+use crate::error::{AtPath, Error};
 use crate::plan::Plan;
 use crate::state::text;
 use crate::variables::Variables;
@@ -43,6 +45,7 @@ pub struct Fingerprint {
     last_part: &'static str,
     values: String,
     public_values: String,
+    uncompared: Vec<String>,
 }
 
 impl Fingerprint {
@@ -55,6 +58,12 @@ impl Fingerprint {
     /// A text that needs no key. It stays the same if only a sensitive value changes.
     pub fn without_secrets(&self) -> String {
         self.text(b"", &self.public_values)
+    }
+
+    /// The arguments that are computed from the time of the plan or the path of its folder, such as
+    /// `local_file.page.content`. Their values are not covered, so tell the reviewer.
+    pub fn uncompared(&self) -> &[String] {
+        &self.uncompared
     }
 
     /// Whether a text is from [`Workspace::module_fingerprint`].
@@ -92,22 +101,36 @@ impl Workspace {
         let plan = &*plan.shown;
         let copy = self.folder.path(COPY);
         let modules = sources::modules(&copy, &plan["configuration"])?;
-        let flow = Flow::new(&modules);
+        let flow = Flow::new(&copy, &modules)?;
 
         let mut replacements = self.local_paths(&modules);
         let time = text(&plan["timestamp"]);
-        if flow.uses_plan_time() && !time.is_empty() {
+        if !time.is_empty() {
             replacements.push((time.to_owned(), "<time>".to_owned()));
         }
         let values = values::describe(plan, &flow);
         let public_values = values::without_secrets(&values, plan, &flow);
 
+        let mut derived = values::derived_arguments(plan, &flow);
+        let secret_files = flow.files_of(&values::secret_arguments(plan, &flow));
+        let mut files = Vec::new();
+        let mut public_files = Vec::new();
+        for path in flow.files_of(&derived) {
+            let content = digest(&fs::read(&path).at(&path)?);
+            if !secret_files.contains(&path) {
+                public_files.push(content.clone());
+            }
+            files.push(content);
+        }
+        derived.extend(flow.provider_arguments().into_iter().filter(|it| flow.is_derived(it)));
+
         Ok(Fingerprint {
             configuration: digest_of_files(&modules),
             providers: digest_of(json!(sources::providers(&copy, &plan["configuration"])?), &[]),
             last_part: VALUES,
-            values: digest_of(values, &replacements),
-            public_values: digest_of(public_values, &replacements),
+            values: digest_of(json!([values, files]), &replacements),
+            public_values: digest_of(json!([public_values, public_files]), &replacements),
+            uncompared: derived.iter().map(|it| it.trim_end_matches('.').to_owned()).collect(),
         })
     }
 
@@ -126,19 +149,19 @@ impl Workspace {
         };
         let copy = self.folder.path(COPY);
         let modules = sources::modules(&copy, &configuration)?;
-        let flow = Flow::new(&modules);
+        let flow = Flow::new(&copy, &modules)?;
 
         let mut values = Variables::new();
         let mut public_values = Variables::new();
-        for name in flow.variables_of(&flow.blocks()) {
-            let declared = &configuration["root_module"]["variables"][name];
+        let declared = &configuration["root_module"]["variables"];
+        for name in &flow.deciding_variables(flow.blocks(), declared) {
             let value =
                 fixed.get(name).cloned().or_else(|| self.tofu.preset(name).map(Value::from));
-            let Some(value) = value.filter(|_| declared["ephemeral"] != true) else { continue };
-            if declared["sensitive"] != true {
-                public_values.insert(name.to_owned(), value.clone());
+            let Some(value) = value else { continue };
+            if declared[name]["sensitive"] != true {
+                public_values.insert(name.clone(), value.clone());
             }
-            values.insert(name.to_owned(), value);
+            values.insert(name.clone(), value);
         }
 
         Ok(Fingerprint {
@@ -147,6 +170,7 @@ impl Workspace {
             last_part: VARIABLES,
             values: digest_of(values.into(), &[]),
             public_values: digest_of(public_values.into(), &[]),
+            uncompared: Vec::new(),
         })
     }
 

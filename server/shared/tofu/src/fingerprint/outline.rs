@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use super::tokens::{self, Token};
+use super::tokens::{self, Token, TooDeep};
 
 /// Functions whose result still has the text of their arguments.
 const COPYING: &[&str] = &[
@@ -39,6 +39,15 @@ pub(super) struct Reference {
     /// Such as `var.size`, or `plantimestamp()` for a call.
     pub(super) target: String,
     pub(super) usage: Usage,
+    /// For a call that reads a file, the name as it is between the quotes.
+    pub(super) file: Option<String>,
+}
+
+/// What a template file does besides copying its variables.
+#[derive(Default)]
+pub(super) struct Template {
+    pub(super) calls: Vec<Reference>,
+    pub(super) transforms_variables: bool,
 }
 
 /// What an expression does with a value.
@@ -52,13 +61,20 @@ pub(super) enum Usage {
     Transformed,
 }
 
-pub(super) fn arguments(file_name: &str, text: &str) -> Vec<Argument> {
+pub(super) fn arguments(file_name: &str, text: &str) -> Result<Vec<Argument>, TooDeep> {
     if file_name.rsplit('.').next() != Some("json") {
-        return native_arguments(&tokens::of_code(text));
+        return Ok(native_arguments(&tokens::of_code(text)?));
     }
     let mut arguments = Vec::new();
-    add_json(&[], &serde_json::from_str(text).unwrap_or_default(), &mut arguments);
-    arguments
+    add_json(&[], &serde_json::from_str(text).unwrap_or_default(), &mut arguments)?;
+    Ok(arguments)
+}
+
+pub(super) fn template(text: &str) -> Result<Template, TooDeep> {
+    let (calls, variables): (Vec<_>, Vec<_>) =
+        names(&tokens::of_template(text)?).into_iter().partition(|it| it.target.ends_with("()"));
+    let transforms_variables = variables.iter().any(|it| it.usage == Usage::Transformed);
+    Ok(Template { calls, transforms_variables })
 }
 
 fn native_arguments(tokens: &[Token<'_>]) -> Vec<Argument> {
@@ -98,54 +114,86 @@ fn word<'t>(token: &Token<'t>) -> Option<&'t str> {
 }
 
 /// `header` has the keys that lead to the value. Each level can also be an array of objects.
-fn add_json(header: &[String], value: &Value, arguments: &mut Vec<Argument>) {
+fn add_json(
+    header: &[String],
+    value: &Value,
+    arguments: &mut Vec<Argument>,
+) -> Result<(), TooDeep> {
     let header_length = match header.first().map(String::as_str) {
         Some("resource" | "data" | "ephemeral") => 3,
         Some("module" | "output" | "provider" | "variable" | "check") => 2,
         _ => 1,
     };
     for item in value.as_array().into_iter().flatten() {
-        add_json(header, item, arguments);
+        add_json(header, item, arguments)?;
     }
 
     for (name, inner) in value.as_object().into_iter().flatten().filter(|(name, _)| *name != "//") {
         if header.len() < header_length {
-            add_json(&[header, std::slice::from_ref(name)].concat(), inner, arguments);
+            add_json(&[header, std::slice::from_ref(name)].concat(), inner, arguments)?;
         } else if name == "dynamic" {
-            add_json(header, inner, arguments);
+            add_json(header, inner, arguments)?;
         } else {
-            let references = json_references(inner);
+            let references = references(&json_tokens(inner)?);
             arguments.push(Argument { block: header.to_vec(), name: name.clone(), references });
         }
     }
+    Ok(())
 }
 
-fn json_references(value: &Value) -> Vec<Reference> {
-    let in_text = |text: &str| references(&tokens::of_template(text));
-    match value {
-        Value::String(text) => in_text(text),
-        Value::Array(items) => items.iter().flat_map(json_references).collect(),
-        Value::Object(properties) => properties
-            .iter()
-            .flat_map(|(name, inner)| in_text(name).into_iter().chain(json_references(inner)))
-            .collect(),
-        _ => Vec::new(),
+/// The tokens of all keys and strings. Each value is in brackets, which limit a `for_each`.
+fn json_tokens(value: &Value) -> Result<Vec<Token<'_>>, TooDeep> {
+    let mut tokens = vec![Token::Open(None)];
+    tokens.extend(tokens::of_template(value.as_str().unwrap_or_default())?);
+    for item in value.as_array().into_iter().flatten() {
+        tokens.extend(json_tokens(item)?);
     }
+    if value.get("for_each").is_some() {
+        tokens.push(Token::Name("for_each"));
+    }
+    for (name, inner) in value.as_object().into_iter().flatten() {
+        tokens.extend(tokens::of_template(name)?);
+        tokens.extend(json_tokens(inner)?);
+    }
+    tokens.push(Token::Close);
+    Ok(tokens)
 }
 
+/// A name without a dot is a keyword, a key or the variable of a loop.
 fn references(tokens: &[Token<'_>]) -> Vec<Reference> {
+    names(tokens).into_iter().filter(|it| it.target.contains(['.', '('])).collect()
+}
+
+fn names(tokens: &[Token<'_>]) -> Vec<Reference> {
     // For each open bracket, its function and the number of the present argument.
     let mut open: Vec<(Option<&str>, usize)> = Vec::new();
-    let mut references = Vec::new();
+    let mut names = Vec::new();
     for token in tokens {
         match *token {
-            Token::Name(name) if name.trim_end_matches('.').contains('.') => {
+            // The variable of a loop is not followed, so the loop counts as a computation.
+            Token::Name("for" | "for_each") => {
+                if let Some((function, _)) = open.last_mut() {
+                    *function = Some("for");
+                }
+            }
+            Token::Name(name) => {
                 let target = name.trim_end_matches('.').to_owned();
-                references.push(Reference { target, usage: usage(&open) });
+                names.push(Reference { target, usage: usage(&open), file: None });
+            }
+            Token::Quoted(name) => {
+                if let [outer @ .., (Some(function), 0)] = open.as_slice()
+                    && takes_file(function)
+                    && *function != "fileexists"
+                {
+                    let target = format!("{function}()");
+                    let file = Some(name.to_owned());
+                    names.push(Reference { target, usage: usage(outer), file });
+                }
             }
             Token::Open(function) => {
                 if let Some(name) = function {
-                    references.push(Reference { target: format!("{name}()"), usage: usage(&open) });
+                    let target = format!("{name}()");
+                    names.push(Reference { target, usage: usage(&open), file: None });
                 }
                 open.push((function, 0));
             }
@@ -155,17 +203,21 @@ fn references(tokens: &[Token<'_>]) -> Vec<Reference> {
                     *position += 1;
                 }
             }
-            _ => {}
+            Token::Newline => {}
         }
     }
-    references
+    names
+}
+
+fn takes_file(function: &str) -> bool {
+    function.starts_with("file") || function == "templatefile"
 }
 
 /// The innermost call that does not copy its argument decides.
 fn usage(open: &[(Option<&str>, usize)]) -> Usage {
     for (function, position) in open.iter().rev() {
         let Some(function) = function else { continue };
-        if *position == 0 && (function.starts_with("file") || *function == "templatefile") {
+        if *position == 0 && takes_file(function) {
             return Usage::FileName;
         }
         if !COPYING.contains(function) {

@@ -24,6 +24,18 @@ pub(super) struct Module {
     pub(super) files: BTreeMap<String, String>,
 }
 
+impl Module {
+    /// The file that a quoted name means, if that exists. `copy` is the working folder.
+    pub(super) fn find_file(&self, copy: &Path, name: &str) -> Option<PathBuf> {
+        let path = match name.split_once('/') {
+            Some(("${path.module}" | "${abspath(path.module)}", rest)) => self.folder.join(rest),
+            Some(("${path.root}" | "${abspath(path.root)}" | "${path.cwd}", rest)) => rest.into(),
+            _ => name.into(),
+        };
+        Some(copy.join(path)).filter(|path| path.is_file())
+    }
+}
+
 /// Reads the modules that `configuration`, a part of a plan, lists. `copy` is the working folder.
 pub(super) fn modules(copy: &Path, configuration: &Value) -> Result<Vec<Module>, Error> {
     let installed = read_if_present(&copy.join(INSTALLED_MODULES))?.unwrap_or_default();

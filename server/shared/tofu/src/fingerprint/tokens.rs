@@ -1,6 +1,14 @@
 //! Splits OpenTofu's syntax into the few tokens that tell blocks and references apart.
 //!
-//! OpenTofu has already accepted the text, so nothing is checked.
+//! The text may be invalid, which is left to OpenTofu to report. This is not a parser such as
+//! `hcl-edit`, since that fails on any syntax that a later OpenTofu adds, and a saved plan must
+//! work for every module that OpenTofu accepts.
+
+/// How deep interpolations can be nested. Each level takes space on the stack.
+pub(super) const MAX_NESTING: usize = 100;
+
+/// A text exceeds [`MAX_NESTING`].
+pub(super) struct TooDeep;
 
 #[derive(Clone, Copy)]
 pub(super) enum Token<'t> {
@@ -16,25 +24,37 @@ pub(super) enum Token<'t> {
 }
 
 /// The tokens of a `.tf` file.
-pub(super) fn of_code(text: &str) -> Vec<Token<'_>> {
-    let mut lexer = Lexer { rest: text, tokens: Vec::new() };
+pub(super) fn of_code(text: &str) -> Result<Vec<Token<'_>>, TooDeep> {
+    let mut lexer = Lexer { rest: text, ..Lexer::default() };
     lexer.read_code();
-    lexer.tokens
+    lexer.finish()
 }
 
-/// The tokens of the interpolations in a heredoc, or in a string of a `.tf.json` file.
-pub(super) fn of_template(text: &str) -> Vec<Token<'_>> {
-    let mut lexer = Lexer { rest: text, tokens: Vec::new() };
-    while lexer.next_literal().is_some() {}
-    lexer.tokens
+/// The tokens of the interpolations in a template file, or in a string of a `.tf.json` file.
+pub(super) fn of_template(text: &str) -> Result<Vec<Token<'_>>, TooDeep> {
+    let mut lexer = Lexer::default();
+    lexer.read_template(text);
+    lexer.finish()
 }
 
+#[derive(Default)]
 struct Lexer<'t> {
     rest: &'t str,
     tokens: Vec<Token<'t>>,
+    nesting: usize,
+    is_too_deep: bool,
 }
 
 impl<'t> Lexer<'t> {
+    fn finish(self) -> Result<Vec<Token<'t>>, TooDeep> {
+        if self.is_too_deep { Err(TooDeep) } else { Ok(self.tokens) }
+    }
+
+    fn read_template(&mut self, text: &'t str) {
+        self.rest = text;
+        while self.next_literal().is_some() {}
+    }
+
     /// Stops at the end of the text, or after the bracket that ends an interpolation.
     fn read_code(&mut self) {
         let mut depth = 0_usize;
@@ -91,7 +111,7 @@ impl<'t> Lexer<'t> {
         let marker = self.take_while(|character| character != '\n').trim();
         let lines = self.rest.split_inclusive('\n').take_while(|line| line.trim() != marker);
         let (body, rest) = self.rest.split_at(lines.map(str::len).sum());
-        self.tokens.extend(of_template(body));
+        self.read_template(body);
 
         self.rest = rest;
         self.take_while(|character| character != '\n');
@@ -106,8 +126,16 @@ impl<'t> Lexer<'t> {
             if !self.skip("${") && !self.skip("%{") {
                 return self.next_character();
             }
+            if self.nesting == MAX_NESTING {
+                self.is_too_deep = true;
+                self.rest = "";
+                return None;
+            }
+
             self.tokens.push(Token::Open(None));
+            self.nesting += 1;
             self.read_code();
+            self.nesting -= 1;
         }
     }
 

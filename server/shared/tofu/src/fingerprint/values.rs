@@ -53,6 +53,45 @@ pub(super) fn without_secrets(description: &Value, plan: &Value, flow: &Flow) ->
     secrets.mask(description)
 }
 
+/// The addresses of the arguments that the apply sets, and that [`describe`] has to skip.
+pub(super) fn derived_arguments(plan: &Value, flow: &Flow) -> Vec<String> {
+    let mut arguments = BTreeSet::new();
+    for entry in items(&plan["resource_changes"]) {
+        if entry["change"]["actions"][0] != "no-op" {
+            let block = block_of(text(&entry["address"]));
+            let attributes = properties(&entry["change"]["after"]);
+            arguments.extend(attributes.map(|(name, _)| format!("{block}{name}.")));
+        }
+    }
+    for (name, change) in properties(&plan["output_changes"]) {
+        if change["actions"][0] != "no-op" {
+            arguments.insert(format!("output.{name}.value."));
+        }
+    }
+    arguments.into_iter().filter(|argument| flow.is_derived(argument)).collect()
+}
+
+/// The addresses of the arguments that have a sensitive part, and of those of providers.
+pub(super) fn secret_arguments(plan: &Value, flow: &Flow) -> Vec<String> {
+    let mut arguments = flow.provider_arguments();
+    for entry in items(&plan["resource_changes"]) {
+        let block = block_of(text(&entry["address"]));
+        let marked = properties(&entry["change"]["after_sensitive"]).filter(|it| has_mark(it.1));
+        arguments.extend(marked.map(|(name, _)| format!("{block}{name}.")));
+    }
+    for (name, change) in properties(&plan["output_changes"]) {
+        if has_mark(&change["after_sensitive"]) {
+            arguments.push(format!("output.{name}."));
+        }
+    }
+    arguments
+}
+
+fn has_mark(marks: &Value) -> bool {
+    let mut parts = items(marks).iter().chain(properties(marks).map(|(_, part)| part));
+    *marks == true || parts.any(has_mark)
+}
+
 /// The action, its object, and the attributes that it sets.
 fn describe_change(entry: &Value, flow: &Flow) -> Value {
     let block = block_of(text(&entry["address"]));
@@ -78,9 +117,8 @@ fn used_variables(plan: &Value, flow: &Flow) -> Variables {
     let blocks: Vec<String> = evaluated.map(|entry| block_of(text(&entry["address"]))).collect();
 
     let declared = &plan["configuration"]["root_module"]["variables"];
-    flow.variables_of(&blocks)
+    flow.deciding_variables(blocks, declared)
         .into_iter()
-        .filter(|name| declared[*name]["ephemeral"] != true)
-        .map(|name| (name.to_owned(), plan["variables"][name]["value"].clone()))
+        .map(|name| (name.clone(), plan["variables"][&name]["value"].clone()))
         .collect()
 }

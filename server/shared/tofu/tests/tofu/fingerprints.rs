@@ -160,6 +160,84 @@ async fn the_time_of_the_plan_and_its_folder_make_no_difference() {
 }
 
 #[tokio::test]
+async fn an_argument_that_cannot_be_compared_is_named_and_its_files_are_compared() {
+    let module = r#"
+        variable "size" {}
+        locals { both = { folder = abspath(path.module), size = file("${path.module}/c") } }
+        resource "terraform_data" "a" { input = templatefile("a", { n = basename(path.cwd) }) }
+        resource "terraform_data" "b" { input = [file("b"), formatdate("ss", plantimestamp())] }
+        resource "terraform_data" "c" { input = trimspace(local.both.size) }
+        resource "terraform_data" "d" { input = [for t in [plantimestamp()] : md5(t)] }
+        resource "terraform_data" "e" { input = templatefile("e", {}) }
+        resource "terraform_data" "f" { input = templatefile("f", { t = plantimestamp() }) }
+        resource "terraform_data" "g" { input = [sensitive(file("g")), md5(path.cwd)] }
+        resource "terraform_data" "kept" { input = templatefile("kept", {}) }
+    "#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    let files = [
+        ("a", "${n}"),
+        ("b", ""),
+        ("c", ""),
+        ("e", "${md5(plantimestamp())}"),
+        ("f", "${md5(t)}"),
+        ("g", ""),
+        ("kept", "${plantimestamp()}"),
+    ];
+    for (name, text) in files {
+        fixture.write(&format!("module/{name}"), text);
+    }
+    let mut last = fixture.fingerprint("instance", 1).await;
+    let named = ["a", "b", "c", "d", "e", "f", "g"].map(|it| format!("terraform_data.{it}.input"));
+    assert_eq!(last.uncompared(), named);
+
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    assert_eq!(difference(&last, &fixture.fingerprint("elsewhere/instance", 1).await), "");
+
+    for (name, text) in files {
+        fixture.write(&format!("module/{name}"), &format!("{text} edited"));
+        let next = fixture.fingerprint("instance", 1).await;
+        assert_eq!(difference(&last, &next), "values", "{name}");
+        assert_eq!(next.without_secrets() == last.without_secrets(), name == "g", "{name}");
+        last = next;
+    }
+}
+
+#[tokio::test]
+async fn the_variables_of_a_provider_count_unless_they_are_secret() {
+    let module = r#"
+        variable "size" {}
+        variable "host" { default = "a.invalid" }
+        variable "token" {
+          default   = "early"
+          sensitive = true
+        }
+        variable "session" {
+          default   = "early"
+          ephemeral = true
+        }
+        locals { host = var.host }
+        provider "local" { login = [local.host, var.token, var.session] }
+    "#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    let first = fixture.fingerprint("instance", 1).await;
+    for (name, parts) in [("token", ""), ("session", ""), ("host", "values")] {
+        fixture.write("module/terraform.tfvars", &format!("{name} = \"b.invalid\""));
+        assert_eq!(difference(&first, &fixture.fingerprint("instance", 1).await), parts, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn interpolations_that_are_nested_too_deeply_are_refused() {
+    let Some(fixture) = Fixture::new("") else { return };
+    for level in ["\"${", "\"%{", "<<A\n${"] {
+        fixture.write("module/main.tf", &format!("=\n{}", level.repeat(5000)));
+        let none = variables(json!({}));
+        let error = fixture.open().await.module_fingerprint(&none, &none).await.unwrap_err();
+        assert!(error.to_string().contains("main.tf has more than 100 levels"), "{error}");
+    }
+}
+
+#[tokio::test]
 async fn another_version_of_a_provider_is_named() {
     let module = "variable \"size\" {}\ndata \"local_file\" \"own\" { filename = \"main.tf\" }";
     let Some(fixture) = Fixture::new(module) else { return };
@@ -179,10 +257,10 @@ async fn a_module_has_a_fingerprint_while_a_variable_is_missing() {
     let module = r#"
         variable "unknown" {}
         variable "host" {}
-        variable "token" {}
+        variable "token" { sensitive = true }
         module "near" { source = "../near" }
-        provider "local" { token = var.token }
-        resource "terraform_data" "a" { input = [var.unknown, var.host] }
+        provider "local" { login = [var.host, var.token] }
+        resource "terraform_data" "a" { input = var.unknown }
     "#;
     let Some(fixture) = Fixture::new(module) else { return };
     let fingerprint = async |known, host: &str, token: &str| {

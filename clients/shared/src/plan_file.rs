@@ -44,5 +44,13 @@ pub fn fingerprint_difference(saved: &str, present: Option<&str>) -> String {
     if names.is_empty() {
         return "its inputs have changed".to_owned();
     }
-    format!("its inputs have changed ({})", crate::console::printable(&names.join(", "), 200))
+
+    // Planning again cannot help if a data source, for example, never returns the same.
+    let way_out = if matches!(names[..], ["values" | "secrets"]) {
+        "; values that differ in every plan need `apply --yes` without a saved plan"
+    } else {
+        ""
+    };
+    let names = crate::console::printable(&names.join(", "), 200);
+    format!("its inputs have changed ({names}){way_out}")
 }

@@ -9,10 +9,12 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_plugin_sdk::Outcome;
+use counterpart_plugin_sdk::event::log;
 use counterpart_plugin_sdk::operations::{ApplyError, PreviewError};
-use counterpart_plugin_sdk::preview::FingerprintRequest;
+use counterpart_plugin_sdk::preview::{self, FingerprintRequest};
 use counterpart_plugin_sdk::problem::Conflict;
-use counterpart_plugin_sdk::types::StackRequest;
+use counterpart_plugin_sdk::types::log_line::Level;
+use counterpart_plugin_sdk::types::{LogLine, StackRequest};
 use counterpart_tofu::{Effect, Fingerprint, Plan};
 
 use crate::failure::{machine, unchanged};
@@ -30,32 +32,34 @@ struct Preview {
 }
 
 impl Previews {
-    /// Notes a preview, and returns the fingerprint if the host has asked for it.
+    /// Notes a preview, and returns the lines about its fingerprint if the host has asked for that.
     pub(crate) fn note(
         &self,
         request: &StackRequest,
         asked: Option<FingerprintRequest>,
         stack: &Stack,
         plan: &Plan,
-    ) -> Result<Option<String>, PreviewError> {
+    ) -> Result<Vec<LogLine>, PreviewError> {
         let mut preview = Preview { digest: plan.digest().to_owned(), fingerprint: None };
-        let mut answer = None;
+        let mut lines = Vec::new();
         if let Some(asked) = asked {
             let fingerprint =
                 stack.workspace.fingerprint(plan).map_err(unchanged::<PreviewError>)?;
             let state = stack.state.tofu_state().map_err(unchanged::<PreviewError>)?;
             let state = state.filter(|state| !state.lineage().is_empty());
-            answer = Some(if let Some(state) = state {
+            let text = if let Some(state) = state {
                 fingerprint.with_key(state.lineage().as_bytes())
             } else {
                 let key = stack.folder.key().map_err(machine("store the key for plans"))?;
                 before_first_apply(&fingerprint, &key, asked.saved())
-            });
+            };
+            lines.push(preview::fingerprint(&text));
+            lines.extend(fingerprint.uncompared().iter().map(|argument| warning(argument)));
             preview.fingerprint = Some(fingerprint);
         }
 
         self.lock().insert(plan_id(request).to_owned(), preview);
-        Ok(answer)
+        Ok(lines)
     }
 
     /// A host that has not asked for a preview gets only changes that keep all data.
@@ -67,6 +71,7 @@ impl Previews {
     ) -> Result<(), ApplyError> {
         let preview = self.lock().get(plan_id(request)).cloned();
         let is_protected = request.envelope.as_ref().is_some_and(|envelope| envelope.protected);
+        let mut way_out = "";
         let reason = match preview {
             // The digest would also differ by the time of the plan.
             Some(Preview { fingerprint: Some(previewed), .. }) => {
@@ -79,6 +84,7 @@ impl Previews {
                 &format!("the saved plan is stale: its inputs have changed ({})", parts.join(", "))
             }
             Some(preview) if preview.digest != plan.digest() => {
+                way_out = "; a value that differs in every plan must be in `sensitive(…)`";
                 "the changes differ from their preview"
             }
             None if plan.effect() == Effect::DeletesData => {
@@ -89,7 +95,7 @@ impl Previews {
             }
             _ => return Ok(()),
         };
-        let message = format!("{reason}, so review them again: {}", plan.summary());
+        let message = format!("{reason}, so review them again: {}{way_out}", plan.summary());
         Err(Conflict::new(Outcome::NothingChanged, message).into())
     }
 
@@ -114,6 +120,14 @@ fn before_first_apply(fingerprint: &Fingerprint, key: &str, saved: Option<&str>)
     let keyed = fingerprint.with_key(key.as_bytes());
     let values = keyed.rsplit('=').next().unwrap_or_default();
     format!("{public}{SECRETS}{machine}{values}")
+}
+
+fn warning(argument: &str) -> LogLine {
+    let text = format!(
+        "a saved plan cannot compare `{argument}`, since it is computed from the time or the \
+         folder of the plan; another value than the reviewed one may be applied"
+    );
+    log(Level::Warn, "tofu", &text)
 }
 
 fn plan_id(request: &StackRequest) -> &str {

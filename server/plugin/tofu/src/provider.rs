@@ -100,8 +100,8 @@ impl Provider for TofuProvider {
             steps.log(preview::missing(address)).await?;
         }
         let asked = FingerprintRequest::from_call(&call);
-        if let Some(fingerprint) = self.previews.note(&request, asked, &stack, &plan)? {
-            steps.log(preview::fingerprint(&fingerprint)).await?;
+        for line in self.previews.note(&request, asked, &stack, &plan)? {
+            steps.log(line).await?;
         }
         Ok(reports::preview(&plan))
     }

@@ -133,6 +133,9 @@ async fn save(
 ) -> Result<Option<ChangeReport>, Failure> {
     let Review { project, session, stack: Subject { name, record }, .. } = review;
     let preview = review.preview(Purpose::Save).await?;
+    for warning in preview.iter().flat_map(|preview| &preview.warnings) {
+        session.reporter.note(&format!("warning: {warning}"));
+    }
     let risks = review.risks(preview.as_ref()).await;
     // A plan that no flag of `apply` can make possible is not saved.
     let all = RiskFlags { allow_unknown_effect: true, allow_missing: true };

@@ -5,6 +5,7 @@ use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
 use counterpart_plugin_launcher::preview::{FINGERPRINT, MISSING, NAMES_MISSING};
 use plugin::client::Client;
+use plugin::types::log_line::Level;
 use plugin::types::preview_event::Event;
 use plugin::types::{ChangeReport, LogLine};
 use uuid::Uuid;
@@ -23,6 +24,8 @@ pub(super) struct Preview {
     pub(super) missing: Vec<String>,
     /// Only if the client asks for one, and the provider has one.
     pub(super) fingerprint: Option<String>,
+    /// The provider's other lines with the level `warn`.
+    pub(super) warnings: Vec<String>,
 }
 
 impl Preview {
@@ -49,15 +52,18 @@ impl Preview {
 
             let mut missing = Vec::new();
             let mut fingerprint = None;
+            let mut warnings = Vec::new();
             let changes = events.done_after(|next| {
-                let Event::Log(LogLine { source, message, .. }) = next.event else { return };
+                let Event::Log(LogLine { source, message, level, .. }) = next.event else { return };
                 match source.as_str() {
                     MISSING if names_missing => missing.push(message),
                     FINGERPRINT => fingerprint = Some(message),
+                    MISSING => {}
+                    _ if level == i32::from(Level::Warn) => warnings.push(message),
                     _ => {}
                 }
             });
-            changes.await.map(|changes| Self { changes, missing, fingerprint })
+            changes.await.map(|changes| Self { changes, missing, fingerprint, warnings })
         };
         Box::pin(session.try_read(call)).await
     }

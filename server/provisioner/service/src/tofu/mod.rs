@@ -53,7 +53,8 @@ impl DynamicResource for Module {
         let instance = self.instances.find_for(target, action).await?;
         let mut workspace = self.open_for_plan(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
-        target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
+        let fingerprint = workspace.fingerprint(&plan)?;
+        target.report_fingerprint(&fingerprint.with_key(self.instances.key()));
 
         let review = Review::new(&plan, action);
         if instance.state.is_some() {
@@ -61,7 +62,7 @@ impl DynamicResource for Module {
             record.show(&variables, review.risks());
             record.write(&instance).await?;
         }
-        Ok(review.planned())
+        Ok(review.planned(fingerprint.uncompared()))
     }
 
     async fn plan_unresolved(&self, target: &Target, known: Variables) -> Result<(), Failure> {

@@ -32,9 +32,18 @@ impl<'p> Review<'p> {
         losses.chain(vanished).collect()
     }
 
-    pub(super) fn planned(&self) -> Planned {
+    /// `uncompared` has the arguments that the fingerprint does not cover.
+    pub(super) fn planned(&self, uncompared: &[String]) -> Planned {
+        let caveat = if uncompared.is_empty() {
+            String::new()
+        } else {
+            format!(" (warning: a saved plan cannot compare {})", uncompared.join(", "))
+        };
         if self.plan.changes().is_empty() && self.vanished().is_empty() && !self.is_creation {
-            return Planned::new("needs no change of its resources", Effect::KeepsData);
+            return Planned::new(
+                format!("needs no change of its resources{caveat}"),
+                Effect::KeepsData,
+            );
         }
         let verb = if self.is_creation { "will be created" } else { "will change" };
         let summary = self.plan.summary();
@@ -50,8 +59,13 @@ impl<'p> Review<'p> {
         } else {
             (String::new(), Effect::KeepsData)
         };
-        // The warning comes first, since a long text is cut off.
-        Planned::new(format!("{verb}: {warning}{summary}"), effect)
+        // The warnings come first, since a long text is cut off. That of a loss must not be.
+        let text = if warning.is_empty() {
+            format!("{verb}{caveat}: {summary}")
+        } else {
+            format!("{verb}: {}{caveat}; {summary}", warning.trim_end_matches("; "))
+        };
+        Planned::new(text, effect)
     }
 
     fn vanished(&self) -> Vec<&'p str> {

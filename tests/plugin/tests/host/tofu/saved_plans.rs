@@ -147,3 +147,25 @@ fn an_edit_between_the_check_and_the_apply_is_refused() {
     project.refuse(APPLY_SAVED, &["(CONFLICT)", "its inputs have changed (values)"]);
     project.refuse(&["status", "staging"], &["does not exist yet"]);
 }
+
+#[test]
+fn the_limits_of_a_saved_plan_are_explained() {
+    let Some(project) = Project::new() else { return };
+    let module = r#"
+        data "local_file" "random" { filename = "/proc/sys/kernel/random/uuid" }
+        resource "terraform_data" "a" { input = data.local_file.random.content }
+        resource "terraform_data" "b" { input = md5(path.cwd) }
+    "#;
+    project.write("main.tf", module);
+    let saved = project.world.run(SAVE);
+    assert!(saved.stderr.contains("cannot compare `terraform_data.b.input`"), "{}", saved.text());
+
+    project.refuse(APPLY_SAVED, &["(values)", "`apply --yes` without a saved plan"]);
+
+    // Even that compares the changes with its own preview, except for sensitive values.
+    let apply = &["apply", "staging", "--yes"];
+    project.refuse(apply, &["must be in `sensitive(…)`"]);
+    let content = "data.local_file.random.content";
+    project.write("main.tf", &module.replace(content, &format!("sensitive({content})")));
+    project.world.succeed(apply);
+}

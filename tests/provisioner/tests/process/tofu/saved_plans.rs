@@ -160,3 +160,18 @@ fn each_action_is_bound_to_its_fingerprint() {
     }
     assert_eq!(scene.inspect(&settings)["state"], "absent");
 }
+
+#[test]
+fn the_limits_of_a_saved_plan_are_explained() {
+    let Some(scene) = Scene::with_note() else { return };
+    let module = r#"
+        data "local_file" "random" { filename = "/proc/sys/kernel/random/uuid" }
+        resource "terraform_data" "a" { input = data.local_file.random.content }
+        resource "terraform_data" "b" { input = md5(path.cwd) }
+    "#;
+    scene.world.write("module/more.tf", module);
+    scene.declare(&[note("one", "a")]);
+    expect(&scene, SAVE, 0, "warning: a saved plan cannot compare terraform_data.b.input");
+    expect(&scene, APPLY_SAVED, 2, "`apply --yes` without a saved plan");
+    expect(&scene, &["apply", "--yes"], 0, "");
+}

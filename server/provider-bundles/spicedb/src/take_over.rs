@@ -2,7 +2,8 @@
 //!
 //! A take-over deletes with markers that it does not announce. So until its last write every
 //! database is behind: no server decides or writes, and a take-over that is interrupted can be run
-//! again.
+//! again. If it has found SpiceDB emptied or restored, its markers record that. Otherwise the next
+//! run would take them for a sign of a restored database, and all that SpiceDB lacks for revoked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,17 +27,23 @@ pub struct Comparison {
     /// Sorted. After a restore, these include what was revoked since the backup.
     pub only_in_database: Vec<String>,
     /// Those of `only_in_database` that SpiceDB has had, so a later state of the database has
-    /// revoked them or deleted their objects. A take-over puts them in force again.
+    /// revoked them or deleted their objects. A take-over puts them in force again. Sorted.
     pub probably_revoked: Vec<String>,
     /// The objects of `probably_revoked` that have no relationship left in SpiceDB, such as
     /// `cloud:1`. Sorted.
     pub vanished_objects: Vec<String>,
     marker: Marker,
+    /// Whether SpiceDB was emptied or restored, so that what it lacks is no sign of a revocation.
+    is_partial: bool,
 }
 
 impl Comparison {
     pub fn has_differences(&self) -> bool {
         self.is_behind || !self.only_in_spicedb.is_empty() || !self.only_in_database.is_empty()
+    }
+
+    fn marker_after(&self, marker: &Marker) -> Marker {
+        if self.is_partial { marker.next_partial() } else { marker.next() }
     }
 }
 
@@ -65,7 +72,7 @@ impl SpiceDb<Database> {
             added: &plan.missing,
         };
         self.log.change_access(change, actor).await?;
-        self.complete_take_over(plan).await
+        self.complete_take_over(plan, agreed).await
     }
 }
 
@@ -86,12 +93,12 @@ impl<R: RelationshipLog> SpiceDb<R> {
         let only_in_database: Vec<_> =
             stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
 
-        // With another marker of this database, SpiceDB was emptied or restored, and what it lacks
-        // is no sign of a revocation.
-        let probably_revoked = if is_behind || marker.0 == progress.marker {
-            self.copied_up_to(progress.position, &only_in_database).await?
-        } else {
+        let has_other_own_marker = !is_behind && marker.0 != progress.marker;
+        let is_partial = has_other_own_marker || marker.is_partial() || copied.is_empty();
+        let probably_revoked = if is_partial {
             Vec::new()
+        } else {
+            self.copied_up_to(progress.position, &only_in_database).await?
         };
         let vanished_objects = vanished_objects(&probably_revoked, &copied);
 
@@ -102,6 +109,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
             probably_revoked,
             vanished_objects,
             marker,
+            is_partial,
         })
     }
 
@@ -129,12 +137,12 @@ impl<R: RelationshipLog> SpiceDb<R> {
         let mut surplus = self.read_all().await?;
         let mut missing = self.log.load().await?;
         missing.retain(|text| surplus.remove(text).is_none());
-        let last = current.next();
+        let last = agreed.marker_after(&current);
         Ok(Plan { current, last, surplus, missing })
     }
 
     /// The last marker of the plan has to be announced.
-    async fn complete_take_over(&self, plan: Plan) -> Result<(), Error> {
+    async fn complete_take_over(&self, plan: Plan, agreed: &Comparison) -> Result<(), Error> {
         let Plan { current: mut marker, last, surplus, .. } = plan;
         let delete = |relationship| api::Update {
             action: api::Action::Delete.into(),
@@ -142,7 +150,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
         };
         let deletions: Vec<_> = surplus.into_values().map(delete).collect();
         for batch in deletions.chunks(BATCH as usize) {
-            let next = marker.next();
+            let next = agreed.marker_after(&marker);
             self.client.write(marker.replace(&next, batch.to_vec())).await?;
             marker = next;
         }
@@ -160,7 +168,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
                      stop its servers, or give this database its own SpiceDB",
                 ));
             }
-            let unknown = found.next();
+            let unknown = agreed.marker_after(&found);
             match self.client.write(found.replace(&unknown, Vec::new())).await {
                 Err(error) if error.kind == ErrorKind::Conflict => {}
                 result => return result.map(|_| unknown),

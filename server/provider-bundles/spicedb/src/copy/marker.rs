@@ -8,6 +8,7 @@ use crate::{messages, owner};
 pub(crate) const TYPE: &str = "counterpart_copy";
 pub(crate) const ID: &str = "relationships";
 const RELATION: &str = "last_write";
+const PARTIAL: &str = "partial_";
 
 pub(crate) fn definition() -> String {
     format!(
@@ -34,6 +35,16 @@ impl Marker {
 
     pub(crate) fn next(&self) -> Self {
         Self(format!("{:016x}-{}", fastrand::u64(..), self.name()))
+    }
+
+    /// The next marker of a take-over that has found SpiceDB emptied or restored.
+    pub(crate) fn next_partial(&self) -> Self {
+        Self(format!("{PARTIAL}{}", self.next().0))
+    }
+
+    /// Whether SpiceDB can lack relationships that were never revoked.
+    pub(crate) fn is_partial(&self) -> bool {
+        self.0.starts_with(PARTIAL)
     }
 
     pub(crate) fn follows(&self, other: &Self) -> bool {

@@ -219,3 +219,58 @@ async fn the_spicedb_of_another_installation_is_not_taken_over() {
     }
     assert!(is_stored(&mut backends.server, 1).await);
 }
+
+/// Stops a take-over after its first write to SpiceDB, since a reader cannot commit audit rows.
+async fn interrupt_take_over(backends: &Backends, store: &Sqlite) -> Comparison {
+    let reader = Sqlite::open_to_read(store.path()).await.unwrap();
+    let client = SpiceDb::new(&backends.options(), store.clone(), schema()).unwrap();
+    take_over(&backends.options(), &reader, &client.compare().await.unwrap()).await.unwrap_err();
+
+    let comparison = client.compare().await.unwrap();
+    assert!(comparison.is_behind);
+    comparison
+}
+
+#[tokio::test]
+async fn an_interrupted_take_over_is_no_sign_of_revocations() {
+    let Some(mut backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
+    replica.touch(parsed([viewer(1)])).await.unwrap();
+    let earlier = backends.store.log_state().await.unwrap().copy.marker;
+    replica.touch(parsed([viewer(2)])).await.unwrap();
+
+    // SpiceDB is restored to the state with one relationship.
+    backends.server.clear(&["cloud"]).await;
+    backends.server.touch(&[stored("cloud:1", "viewer", "user:ada")]).await.unwrap();
+    set_marker(&mut backends, &earlier).await;
+    for _ in 0..2 {
+        let comparison = interrupt_take_over(&backends, &backends.store).await;
+        assert_eq!(comparison.only_in_database, [viewer(2)]);
+        assert!(comparison.probably_revoked.is_empty(), "{comparison:?}");
+    }
+
+    let agreed = replica.compare().await.unwrap();
+    take_over(&backends.options(), &backends.store, &agreed).await.unwrap();
+    assert!(observes(&replica, 1).await && observes(&replica, 2).await);
+
+    // What a real restore of the database shows outlasts an interruption.
+    let restored = backup(&backends, "restored.db").await;
+    replica.delete(parsed([viewer(2)])).await.unwrap();
+    assert_eq!(interrupt_take_over(&backends, &restored).await.probably_revoked, [viewer(2)]);
+}
+
+#[tokio::test]
+async fn a_spicedb_without_relationships_is_no_sign_of_revocations() {
+    let Some(mut backends) = Backends::start().await else { return };
+    let replica = backends.replica().await;
+    replica.touch(parsed([viewer(1)])).await.unwrap();
+    let recorded = backends.store.log_state().await.unwrap().copy.marker;
+    backends.server.clear(&["cloud"]).await;
+
+    for marker in [recorded.as_str(), "0123456789abcdef-"] {
+        set_marker(&mut backends, marker).await;
+        let comparison = replica.compare().await.unwrap();
+        assert_eq!(comparison.only_in_database, [viewer(1)]);
+        assert!(comparison.probably_revoked.is_empty(), "{comparison:?}");
+    }
+}

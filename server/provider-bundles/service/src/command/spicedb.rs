@@ -111,6 +111,9 @@ fn describe(comparison: &Comparison, revocations: Revocations) -> String {
     lines.extend(only_in_database.iter().map(|text| format!("only in the database: {text}")));
     lines.extend(probably_revoked.iter().map(|text| format!("probably revoked: {text}")));
     if comparison.is_behind {
+        let uncopied =
+            only_in_database.iter().filter(|text| probably_revoked.binary_search(text).is_err());
+        lines.extend(uncopied.map(|text| format!("not copied yet, will be in force: {text}")));
         lines.push("the database is behind SpiceDB, so its servers do not serve".to_owned());
     }
 
@@ -152,15 +155,18 @@ fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<S
 }
 
 /// A restore brings back the bundles and Clouds that were deleted since the backup. In SpiceDB,
-/// such a deletion looks like the revocation of all of their relationships.
+/// such a deletion looks like the revocation of all of their relationships. So the hint must not
+/// advise granting the same ones again.
 fn orphan_hint(object: &str) -> Option<String> {
-    let is_stored = object.starts_with("provider_bundle:") || object.starts_with("cloud:");
-    is_stored.then(|| {
-        format!(
-            "`{object}` was probably deleted, and will have no administrator; `relationships \
-             touch` grants its relationships again"
-        )
-    })
+    let relation = match object.split_once(':')?.0 {
+        "provider_bundle" => "bundle_admin",
+        "cloud" => "cloud_admin",
+        _ => return None,
+    };
+    Some(format!(
+        "`{object}` will have no administrator: it was deleted, or its last one was revoked; to \
+         name one, give `relationships touch` the line `{object}#{relation}@user:NAME`"
+    ))
 }
 
 /// Repeats the effects, since a long list of differences can precede it.

@@ -141,6 +141,11 @@ async fn revocations_outlast_a_restore_and_new_grants_are_not_among_them() {
     {
         assert!(text.contains(part), "{part}: {text}");
     }
+    let uncopied: Vec<_> = text.lines().filter(|line| line.starts_with("not copied")).collect();
+    assert_eq!(
+        uncopied,
+        ["not copied yet, will be in force: platform:plexsphere#admin@user:grace"]
+    );
     for (user, expected) in [("trudy", 403), ("grace", 200), ("ada", 200)] {
         recovers_to(&world.caller(&server, user), &id, expected).await;
     }
@@ -180,8 +185,12 @@ async fn a_dump_of_postgres_keeps_revocations_and_names_what_was_deleted() {
     world.postgres().restore(&restored, &world.file("dump"));
     let (code, text) = relationships(&world, &restored, &["take-over", "-y", "--keep-revocations"]);
     assert!(code == Some(0) && text.contains("(2) stay revoked"), "{text}");
-    assert!(text.contains(&format!("`cloud:{cloud}` was probably deleted")), "{text}");
-    assert_eq!(text.matches("was probably deleted").count(), 1, "{text}");
+    let hint = format!(
+        "`cloud:{cloud}` will have no administrator: it was deleted, or its last one was revoked; \
+         to name one, give `relationships touch` the line `cloud:{cloud}#cloud_admin@user:NAME`\n"
+    );
+    assert!(text.contains(&hint), "{text}");
+    assert_eq!(text.matches("will have no administrator").count(), 1, "{text}");
 
     let server = world.serve_with(&[("DATABASE_URL", &restored)]);
     recovers_to(&world.caller(&server, "trudy"), &id, 403).await;

@@ -25,7 +25,8 @@ pub(super) enum Command {
     },
     /// Check archives without a database; the exit status is that of `verify`
     VerifyArchives {
-        /// Oldest first; each has to continue the one before it
+        /// Oldest first; each has to continue the one before it. `-` is not standard input; pass a
+        /// compressed file as `<(zcat FILE)`
         #[arg(required = true)]
         archives: Vec<PathBuf>,
     },

@@ -4,7 +4,7 @@ use super::{new_file, read_database};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_store::Database;
+use counterpart_store::{Database, StoreError};
 use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
@@ -24,7 +24,11 @@ pub(super) fn run(Flags { database, file }: Flags) -> CommandResult {
             )
             .into());
         };
-        store.backup(&file).await?;
+        match store.backup(&file).await {
+            // The reason is usually about the new file, so the message must not blame the database.
+            Err(StoreError::Unavailable(reason)) => return Err(Failure::new(reason).into()),
+            result => result?,
+        }
         print(&format!("backup written to `{}`\n", file.display()))
     })
 }

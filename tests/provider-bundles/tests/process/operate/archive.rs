@@ -186,3 +186,17 @@ fn the_name_of_a_backup_is_no_uri() {
         world.done(&["audit", "verify"])
     );
 }
+
+#[test]
+fn a_bad_place_for_a_backup_is_no_fault_of_the_database() {
+    let world = World::new();
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    fs::create_dir(world.file("folder")).unwrap();
+
+    for file in ["folder", "missing/copy"] {
+        let (code, text) = world.run(&["backup", file]);
+        assert_eq!(code, Some(1), "{text}");
+        assert!(text.contains(&format!("cannot write the backup `{file}`")), "{text}");
+        assert!(!text.contains("unavailable"), "{text}");
+    }
+}

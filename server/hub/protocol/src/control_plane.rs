@@ -139,9 +139,31 @@ impl ControlPlane {
         workspace: &str,
         path: &str,
     ) -> Result<String, kube::Error> {
+        self.send_as(token, workspace, http::Request::get(path), Vec::new()).await
+    }
+
+    /// Posts JSON to a path in a workspace with the token of another account.
+    pub async fn post_as(
+        &self,
+        token: &str,
+        workspace: &str,
+        path: &str,
+        json: &str,
+    ) -> Result<String, kube::Error> {
         let request =
-            http::Request::get(path).header(http::header::AUTHORIZATION, format!("Bearer {token}"));
-        let request = request.body(Vec::new()).map_err(kube::Error::HttpError)?;
+            http::Request::post(path).header(http::header::CONTENT_TYPE, "application/json");
+        self.send_as(token, workspace, request, json.into()).await
+    }
+
+    async fn send_as(
+        &self,
+        token: &str,
+        workspace: &str,
+        request: http::request::Builder,
+        body: Vec<u8>,
+    ) -> Result<String, kube::Error> {
+        let request = request.header(http::header::AUTHORIZATION, format!("Bearer {token}"));
+        let request = request.body(body).map_err(kube::Error::HttpError)?;
         self.connection
             .client(Target::Anonymous, format!("/clusters/{workspace}"))
             .request_text(request)

@@ -1,7 +1,7 @@
 //! The tokens of providers' accounts, which the control plane has issued and can verify.
 
 use crate::recent::Recent;
-use crate::tenants::TokenGate;
+use crate::tenants::{Objection, TokenGate};
 use counterpart_hub_protocol::ControlPlane;
 use hub_crds::CatalogEntry;
 use kube::Resource;
@@ -43,13 +43,16 @@ impl ProviderTokens {
         token: &str,
         cluster: &str,
         provider: &str,
+        request_id: &str,
     ) -> Result<Access, kube::Error> {
         let key = (digest(token), cluster.to_owned());
         if self.granted.get(&key).is_some() {
             return Ok(Access::Granted);
         }
-        if self.gate.check(token).is_err() {
-            return Ok(Access::Denied);
+        match self.gate.objection(token, Some(request_id)).await? {
+            Some(Objection::InvalidToken) => return Ok(Access::Invalid),
+            Some(_) => return Ok(Access::Denied),
+            None => {}
         }
 
         let path = format!("{}/{provider}", CatalogEntry::url_path(&(), None));

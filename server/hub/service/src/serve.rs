@@ -9,7 +9,7 @@ use crate::platform::{connect, install};
 use crate::provision::Provisioner;
 use crate::proxy::{Front, PassThrough, Permit};
 use crate::settings::{Options, Settings};
-use crate::tenants::allows_reserved_names;
+use crate::tenants::{UserNameRule, allows_reserved_names};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer};
@@ -129,6 +129,15 @@ fn warn_of_unsafe_settings(settings: &Settings, options: &Options) {
         tracing::warn!(
             "backends that list no public paths can be called without a token; --closed-backends \
              closes them"
+        );
+    }
+
+    if allows_reserved_names(UserNameRule::new(&settings.expected.issuer, options).prefix()) {
+        tracing::warn!(
+            "the issuer can name a user `kcp-admin`, or like the account of the hub; the hub \
+             refuses such a token, but at kcp's own address it administers the workspaces of that \
+             account; set --username-prefix and kcp's --oidc-username-prefix to the same text, \
+             such as `oidc:`"
         );
     }
 

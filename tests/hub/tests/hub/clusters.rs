@@ -171,7 +171,13 @@ async fn only_the_api_of_kubernetes_is_passed_on() {
         }
     }
 
+    for path in [".well-known/openid-configuration", "openid/v1/jwks"] {
+        assert_eq!(status(&format!("/clusters/root:a/{path}")).await, 200, "{path}");
+    }
+
     for path in [
+        "/clusters/root:a/.well-known/other",
+        "/clusters/root:a/openid/v1/jwks/more",
         "/clusters/",
         "/clusters/api",
         "/services/apiexport/root/widgets/api",

@@ -61,6 +61,37 @@ async fn a_hub_warns_unless_its_groups_have_a_prefix_of_their_own() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_hub_warns_unless_its_users_have_a_prefix() {
+    let mut world = World::without_hub().await;
+    for (flags, expected) in [
+        (&[][..], true),
+        (&["--username-claim", "login", "--username-prefix=-"], true),
+        (&["--username-claim", "login"], false),
+        (&["--username-prefix", "oidc:"], false),
+    ] {
+        let (_hub, log) = serve(&mut world, flags);
+        let has_warning =
+            log.lines().any(|line| line.contains("WARN") && line.contains("--username-prefix"));
+        assert_eq!(has_warning, expected, "{flags:?}: {log}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_log_has_the_id_of_a_request_whose_token_is_refused() {
+    let mut world = World::without_hub().await;
+    let (_hub, _) = serve(&mut world, &[]);
+    let reply = world.get(PROVIDERS, Some(&token("kcp-admin"))).await;
+    assert_eq!(reply.status, 403, "{reply:?}");
+
+    let id = reply.headers["x-request-id"].to_str().unwrap();
+    counterpart_hub_tests::eventually("the line is written", async || {
+        let log = std::fs::read_to_string(world.folder.path().join("log")).unwrap();
+        log.lines().any(|line| line.contains("a token is not sent") && line.contains(id))
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_hub_without_tls_warns_about_tokens_in_addresses() {
     let mut world = World::without_hub().await;
     for (url, has_warning) in [("http://127.0.0.1:1", true), ("https://127.0.0.1:1", false)] {

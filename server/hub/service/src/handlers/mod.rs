@@ -66,11 +66,12 @@ impl Handlers {
     ) -> Result<Self, counterpart_process::Failure> {
         let keys = SigningKeys::new(plane.clone());
         let forwarder = Forwarder::new(settings, options)?;
+        let gate = TokenGate::new(plane.clone(), settings, options);
         let tenants = Tenants::new(plane.clone(), &options.groups_prefix);
         Ok(Self {
             directory: Directory::new(tenants.clone()),
             recent_bindings: RecentBindings::new(plane.clone()),
-            provider_tokens: ProviderTokens::new(plane.clone(), TokenGate::new(settings, options)),
+            provider_tokens: ProviderTokens::new(plane.clone(), gate),
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
             sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),

@@ -46,8 +46,10 @@ impl Providers for Handlers {
         let listing = listing.ok_or_else(provider_not_found)?;
         let ProviderToken(token) =
             call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
-        let access =
-            self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await;
+        let access = self
+            .provider_tokens
+            .access(token.reveal(), &listing.cluster, &listing.name, call.request_id())
+            .await;
         match access.map_err(heartbeat_failure)? {
             Access::Granted => {}
             Access::Denied => {

@@ -3,6 +3,7 @@
 //! The hub has no list of members and reads no roles. It asks the control plane with a
 //! SubjectAccessReview, so a user has the same rights here as with `kubectl`.
 
+mod accounts;
 mod directory;
 mod reserved;
 mod right;
@@ -10,11 +11,13 @@ mod user;
 mod user_name;
 
 pub(crate) use self::directory::Directory;
-pub(crate) use self::reserved::{TokenGate, allows_reserved_names};
+pub(crate) use self::reserved::{Objection, TokenGate, allows_reserved_names};
 pub(crate) use self::right::Right;
 pub(crate) use self::user::Groups;
 pub(crate) use self::user_name::UserNameRule;
 
+use self::accounts::Accounts;
+use self::reserved::is_reserved_user;
 use self::user::User;
 use crate::platform::TENANTS;
 use crate::recent::Recent;
@@ -78,13 +81,19 @@ struct Usage {
 #[derive(Clone)]
 pub(crate) struct Tenants {
     plane: ControlPlane,
+    accounts: Accounts,
     groups_prefix: Arc<str>,
     usages: Recent<Usage, Verdict>,
 }
 
 impl Tenants {
     pub(crate) fn new(plane: ControlPlane, groups_prefix: &str) -> Self {
-        Self { plane, groups_prefix: groups_prefix.into(), usages: Recent::new(MEMORY, 10_000) }
+        Self {
+            accounts: Accounts::new(plane.clone()),
+            plane,
+            groups_prefix: groups_prefix.into(),
+            usages: Recent::new(MEMORY, 10_000),
+        }
     }
 
     /// The groups by which role bindings can refer to a caller.
@@ -159,6 +168,10 @@ impl Tenants {
         right: Right<'_>,
     ) -> Result<bool, kube::Error> {
         let Some(user) = User::from_caller(caller) else { return Ok(false) };
+        if is_reserved_user(&user.name, self.accounts.own_name().await?.as_deref()) {
+            return Ok(false);
+        }
+
         let reviews = self.plane.objects::<SubjectAccessReview>(&tenant.cluster);
         for spec in right.reviews() {
             let groups = user.groups.on_control_plane(&self.groups_prefix);

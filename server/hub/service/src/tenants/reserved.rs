@@ -2,31 +2,42 @@
 //!
 //! kcp takes users and groups from an issuer's token as they are, so whoever can name a group at
 //! the issuer could administer every workspace. The hub's own operations ignore such names. A token
-//! cannot be changed, so one that has such a name is not sent to the control plane at all.
+//! cannot be changed, so no request whose token has such a name is passed on.
 //!
 //! The check does not verify the token. kcp can accept one that the hub would not: with another
 //! audience, type or algorithm, with a key that the hub has not loaded yet, or of another issuer.
+//!
+//! Nor does it rely on kcp having the prefixes of the hub. If only a prefix makes a name harmless,
+//! the hub asks kcp how it names the caller.
 
 use super::UserNameRule;
+use super::accounts::Accounts;
+use super::user::AUTHENTICATED;
 use crate::settings::{Options, Settings};
+use counterpart_hub_protocol::ControlPlane;
 use counterpart_identity::unverified_claims;
 use serde_json::{Map, Value};
 
 const RESERVED: [&str; 2] = ["system:", "apis.kcp.io:binding:"];
+/// The users in kcp's `admin.kubeconfig`. Each administers the workspaces that it has created.
+const ADMINISTRATORS: [&str; 2] = ["kcp-admin", "shard-admin"];
 const SERVICE_ACCOUNT: &str = "system:serviceaccount:";
 /// The issuer of the tokens in Secrets, and kcp's default for those with a lifetime.
 const ACCOUNT_ISSUERS: [&str; 2] = ["kubernetes/serviceaccount", "https://kcp.default.svc"];
 
-/// Decides which tokens of callers the control plane may see.
-#[derive(Debug, Clone)]
+type Claims = Map<String, Value>;
+
+/// Decides with which tokens of callers a request may reach the control plane.
+#[derive(Clone)]
 pub(crate) struct TokenGate {
     /// All spellings of the hub's issuer.
     issuers: Vec<String>,
     user: NameSource,
     groups: NameSource,
+    accounts: Accounts,
 }
 
-/// Why a token is not sent to the control plane.
+/// Why a request is not sent to the control plane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Objection {
     ReservedUser,
@@ -34,6 +45,12 @@ pub(crate) enum Objection {
     /// kcp would fetch the groups from an address in the token.
     DistributedGroups,
     AmbiguousClaims,
+    /// The hub has asked kcp, which lacks the prefix that would make a name harmless.
+    MissingPrefix,
+    /// The hub has asked kcp, which does not accept the token.
+    InvalidToken,
+    /// The hub has asked kcp, which does not tell.
+    UnknownNames,
 }
 
 /// kcp makes a name from the value of a claim, with a prefix in front.
@@ -44,7 +61,7 @@ struct NameSource {
 }
 
 impl TokenGate {
-    pub(crate) fn new(settings: &Settings, options: &Options) -> Self {
+    pub(crate) fn new(plane: ControlPlane, settings: &Settings, options: &Options) -> Self {
         let issuer = &settings.expected.issuer;
         let mut issuers = options.token_rules.issuer_aliases.clone();
         issuers.push(issuer.clone());
@@ -54,42 +71,76 @@ impl TokenGate {
             claim: options.groups_claim.clone(),
             prefix: options.groups_prefix.clone(),
         };
-        Self { issuers, user: NameSource { claim, prefix }, groups }
+        Self { issuers, user: NameSource { claim, prefix }, groups, accounts: Accounts::new(plane) }
     }
 
     /// Logs an objection, since it tells the operator of an attack or of a missing prefix.
-    pub(crate) fn check(&self, token: &str) -> Result<(), Objection> {
+    pub(crate) async fn objection(
+        &self,
+        token: &str,
+        request_id: Option<&str>,
+    ) -> Result<Option<Objection>, kube::Error> {
         // kcp ignores what follows a space.
-        let result = token.split_whitespace().try_for_each(|word| self.check_word(word));
-        result.inspect_err(|objection| {
-            tracing::info!(
-                reason = objection.message(),
-                "a token is not sent to the control plane"
-            );
-        })
-    }
-
-    fn check_word(&self, token: &str) -> Result<(), Objection> {
-        let claims = unverified_claims(token).map_err(|_| Objection::AmbiguousClaims)?;
-        // The operator of kcp has chosen the names that belong to a token without claims.
-        let Some(claims) = claims else { return Ok(()) };
-
-        let issuer = claims.get("iss").and_then(Value::as_str).unwrap_or_default();
-        if self.issuers.iter().any(|own| own == issuer) {
-            self.user.check_user(&claims)?;
-            return self.groups.check_groups(&claims);
-        }
-
-        // The hub does not know how kcp reads the tokens of another issuer, and assumes the worst.
-        if !is_of_service_account(issuer, &claims) {
-            for source in self.user.alternatives("sub") {
-                source.check_user(&claims)?;
+        for word in token.split_whitespace() {
+            if let Some(objection) = Box::pin(self.objection_to_word(word)).await? {
+                let reason = objection.message();
+                tracing::info!(reason, request_id, "a token is not sent to the control plane");
+                return Ok(Some(objection));
             }
         }
-        self.groups
-            .alternatives("groups")
-            .iter()
-            .try_for_each(|source| source.check_groups(&claims))
+        Ok(None)
+    }
+
+    async fn objection_to_word(&self, token: &str) -> Result<Option<Objection>, kube::Error> {
+        let Ok(claims) = unverified_claims(token) else {
+            return Ok(Some(Objection::AmbiguousClaims));
+        };
+        // The operator of kcp has chosen the names that belong to a token without claims.
+        let Some(claims) = claims else { return Ok(None) };
+
+        let issuer = claims.get("iss").and_then(Value::as_str).unwrap_or_default();
+        let is_own_issuer = self.issuers.iter().any(|own| own == issuer);
+        let any_groups = self.groups.alternatives("groups");
+        if !is_own_issuer && is_of_service_account(issuer, &claims) {
+            return Ok(group_objection(&any_groups, &claims));
+        }
+
+        let hub = self.accounts.own_name().await?;
+        let hub = hub.as_deref();
+        let worst_case = user_objection(&self.user.alternatives("sub"), &claims, hub)
+            .or_else(|| group_objection(&any_groups, &claims));
+        // The hub does not know how kcp reads the tokens of another issuer, and assumes the worst.
+        if worst_case.is_none() || !is_own_issuer {
+            return Ok(worst_case);
+        }
+
+        let with_prefixes = user_objection(std::slice::from_ref(&self.user), &claims, hub)
+            .or_else(|| group_objection(std::slice::from_ref(&self.groups), &claims));
+        if with_prefixes.is_some() {
+            return Ok(with_prefixes);
+        }
+        self.ask_control_plane(token, hub).await
+    }
+
+    async fn ask_control_plane(
+        &self,
+        token: &str,
+        hub: Option<&str>,
+    ) -> Result<Option<Objection>, kube::Error> {
+        let owner = match self.accounts.owner_of(token).await {
+            Err(kube::Error::Api(status)) if status.code == 401 => {
+                return Ok(Some(Objection::InvalidToken));
+            }
+            Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => {
+                return Ok(Some(Objection::UnknownNames));
+            }
+            owner => owner?,
+        };
+        let Some(user) = owner.username else { return Ok(Some(Objection::UnknownNames)) };
+
+        let has_reserved_group = owner.groups.iter().flatten().any(|name| is_reserved_group(name));
+        let has_reserved_name = has_reserved_group || is_reserved_user(&user, hub);
+        Ok(has_reserved_name.then_some(Objection::MissingPrefix))
     }
 }
 
@@ -97,8 +148,8 @@ impl Objection {
     pub(crate) fn message(self) -> &'static str {
         match self {
             Self::ReservedUser => {
-                "the user in the token would begin with `system:` or `apis.kcp.io:binding:`, which \
-                 the control plane reserves"
+                "the user in the token would be an administrator of the control plane, or begin \
+                 with `system:` or `apis.kcp.io:binding:`, which the control plane reserves"
             }
             Self::ReservedGroup => {
                 "a group in the token would begin with `system:` or `apis.kcp.io:binding:`, which \
@@ -109,6 +160,16 @@ impl Objection {
                  a prefix for groups"
             }
             Self::AmbiguousClaims => "the claims of the token are not JSON with unique names",
+            Self::MissingPrefix => {
+                "the control plane reads a reserved user or group from the token; its \
+                 `--oidc-username-prefix`, `--oidc-groups-prefix` or claims differ from those of \
+                 the hub"
+            }
+            Self::InvalidToken => "the control plane does not accept the token",
+            Self::UnknownNames => {
+                "the token has a reserved name, and the control plane does not confirm that it \
+                 adds a prefix"
+            }
         }
     }
 }
@@ -120,36 +181,49 @@ impl NameSource {
         [self.clone(), plain(&self.claim), plain(usual_claim)]
     }
 
-    fn check_user(&self, claims: &Map<String, Value>) -> Result<(), Objection> {
-        if self.has_reserved_name(claims) { Err(Objection::ReservedUser) } else { Ok(()) }
-    }
-
-    fn check_groups(&self, claims: &Map<String, Value>) -> Result<(), Objection> {
-        if self.has_reserved_name(claims) {
-            return Err(Objection::ReservedGroup);
-        }
-
-        // See "distributed claims" in OpenID Connect Core, section 5.6.2.
-        let is_distributed = !claims.contains_key(&self.claim)
-            && claims.get("_claim_names").is_some_and(|names| names.get(&self.claim).is_some());
-        if is_distributed && allows_reserved_names(&self.prefix) {
-            return Err(Objection::DistributedGroups);
-        }
-        Ok(())
-    }
-
-    /// Looks at each string of a list, since kcp also accepts one that contains `null`.
-    fn has_reserved_name(&self, claims: &Map<String, Value>) -> bool {
-        let Some(value) = claims.get(&self.claim) else { return false };
+    /// Takes each string of a list, since kcp also accepts one that contains `null`.
+    fn names(&self, claims: &Claims) -> Vec<String> {
+        let Some(value) = claims.get(&self.claim) else { return Vec::new() };
         let items = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
-        let mut names = items.iter().filter_map(Value::as_str);
-        names.any(|name| is_reserved(&format!("{}{name}", self.prefix)))
+        let names = items.iter().filter_map(Value::as_str);
+        names.map(|name| format!("{}{name}", self.prefix)).collect()
     }
+
+    /// See "distributed claims" in OpenID Connect Core, section 5.6.2.
+    fn is_distributed(&self, claims: &Claims) -> bool {
+        !claims.contains_key(&self.claim)
+            && claims.get("_claim_names").is_some_and(|names| names.get(&self.claim).is_some())
+    }
+}
+
+fn user_objection(sources: &[NameSource], claims: &Claims, hub: Option<&str>) -> Option<Objection> {
+    let mut names = sources.iter().flat_map(|source| source.names(claims));
+    names.any(|name| is_reserved_user(&name, hub)).then_some(Objection::ReservedUser)
+}
+
+fn group_objection(sources: &[NameSource], claims: &Claims) -> Option<Objection> {
+    let mut names = sources.iter().flat_map(|source| source.names(claims));
+    if names.any(|name| is_reserved_group(&name)) {
+        return Some(Objection::ReservedGroup);
+    }
+
+    let mut unprotected = sources.iter().filter(|source| allows_reserved_names(&source.prefix));
+    unprotected.any(|source| source.is_distributed(claims)).then_some(Objection::DistributedGroups)
 }
 
 /// Whether an issuer can make a name with this prefix a reserved one.
 pub(crate) fn allows_reserved_names(prefix: &str) -> bool {
     is_reserved(prefix) || RESERVED.iter().any(|name| name.starts_with(prefix.trim_start()))
+}
+
+/// `hub` is the name of the hub's own account.
+pub(super) fn is_reserved_user(name: &str, hub: Option<&str>) -> bool {
+    is_reserved(name) || ADMINISTRATORS.contains(&name.trim()) || hub == Some(name.trim())
+}
+
+/// A token gains nothing by naming the group that every user has.
+fn is_reserved_group(name: &str) -> bool {
+    is_reserved(name) && name != AUTHENTICATED
 }
 
 /// kcp's front proxy sends names to a shard in header fields, which lose their leading spaces.
@@ -158,7 +232,7 @@ pub(super) fn is_reserved(name: &str) -> bool {
 }
 
 /// Providers have such tokens. kcp verifies them with a key of its own.
-fn is_of_service_account(issuer: &str, claims: &Map<String, Value>) -> bool {
+fn is_of_service_account(issuer: &str, claims: &Claims) -> bool {
     let subject = claims.get("sub").and_then(Value::as_str).unwrap_or_default();
     let is_of_kubernetes = ACCOUNT_ISSUERS.contains(&issuer)
         || claims.get("kubernetes.io").is_some_and(Value::is_object);

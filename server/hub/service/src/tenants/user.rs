@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::sync::Arc;
 
 /// The group to which kcp adds every user with a valid token.
-const AUTHENTICATED: &str = "system:authenticated";
+pub(super) const AUTHENTICATED: &str = "system:authenticated";
 
 /// The groups in the token of a caller, without the prefix of the control plane.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]

@@ -26,6 +26,10 @@ impl UserNameRule {
         Self { claim: claim.unwrap_or("sub").to_owned(), prefix }
     }
 
+    pub(crate) fn prefix(&self) -> &str {
+        &self.prefix
+    }
+
     /// Takes verified claims. The error is a sentence for the user, without any value of the token.
     pub(crate) fn name(&self, claims: &Map<String, Value>) -> Result<String, String> {
         let Self { claim, prefix } = self;

@@ -2,14 +2,17 @@
 //! depend on being able to verify what kcp can.
 
 use super::{CONFIG_MAPS, restart_with};
+use axum::routing::post;
+use axum::{Json, Router};
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use counterpart_hub_tests::{Backend, World, catalogue_entry};
-use http::Request;
+use http::{HeaderMap, Request, StatusCode};
 use serde_json::{Value, json};
 
 /// The issuer of the hub.
 const OWN: &str = "tests";
+const HUB_ACCOUNT: &str = "platform-robot";
 const ADMIN: &str = "system:kcp:admin";
 const ACCOUNT: &str = "system:serviceaccount:default:provider";
 
@@ -25,11 +28,51 @@ fn administrator() -> String {
     token(&json!({ "iss": OWN, "sub": "eve", "groups": [ADMIN] }))
 }
 
-/// Restarts the hub in front of a server that accepts any token.
 async fn accept_all(world: &mut World) -> Backend {
-    let plane = Backend::start().await;
+    accept_with_prefixes(world, "oidc:", "oidc:").await
+}
+
+/// Restarts the hub in front of a server that accepts any token.
+async fn accept_with_prefixes(
+    world: &mut World,
+    user_prefix: &'static str,
+    groups_prefix: &'static str,
+) -> Backend {
+    let review = move |headers: HeaderMap| {
+        let token = headers["authorization"].to_str().unwrap();
+        std::future::ready(review(token, user_prefix, groups_prefix))
+    };
+    let echo = async |headers: HeaderMap| {
+        let values = headers.get_all("authorization").iter().map(|value| value.to_str().unwrap());
+        Json(json!({ "headers": { "authorization": values.collect::<String>() } }))
+    };
+    let routes = Router::new()
+        .route("/clusters/root/apis/authentication.k8s.io/v1/selfsubjectreviews", post(review))
+        .fallback(echo);
+
+    let plane = Backend::serve(routes).await;
     restart_with(world, json!({ "server": plane.url }), json!({ "token": "of-the-hub" })).await;
     plane
+}
+
+/// Names the owner of a token as kcp does. The claim `review` selects an empty response instead.
+fn review(token: &str, user_prefix: &str, groups_prefix: &str) -> (StatusCode, Json<Value>) {
+    let found =
+        |user: Value| (StatusCode::CREATED, Json(json!({ "status": { "userInfo": user } })));
+    let Some(claims) = token.split('.').nth(1) else {
+        return found(json!({ "username": HUB_ACCOUNT }));
+    };
+    let claims: Value = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(claims).unwrap()).unwrap();
+    if let Some(code) = claims["review"].as_u64() {
+        let status = StatusCode::from_u16(code.try_into().unwrap()).unwrap();
+        return (status, Json(json!({ "code": code })));
+    }
+
+    let user = format!("{user_prefix}{}", claims["sub"].as_str().unwrap_or_default());
+    let groups = claims["groups"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let mut groups: Vec<_> = groups.map(|name| format!("{groups_prefix}{name}")).collect();
+    groups.push("system:authenticated".to_owned());
+    found(json!({ "username": user, "groups": groups }))
 }
 
 async fn is_passed_on(world: &World, token: &str) -> bool {
@@ -62,6 +105,12 @@ async fn only_service_accounts_have_reserved_names() {
         json!({ "iss": OWN, "sub": "eve", "groups": ["apis.kcp.io:binding:system:kcp:admin"] }),
         json!({ "iss": OWN, "sub": "eve", "_claim_names": { "groups": "elsewhere" } }),
         json!({ "iss": OWN, "sub": "system:admin" }),
+        json!({ "iss": OWN, "sub": "kcp-admin" }),
+        json!({ "iss": OWN, "sub": "shard-admin " }),
+        json!({ "iss": OWN, "sub": HUB_ACCOUNT }),
+        json!({ "iss": OWN, "sub": "eve", "groups": ["system:authenticated", ADMIN] }),
+        json!({ "iss": "other", "sub": "kcp-admin" }),
+        json!({ "iss": "other", "sub": HUB_ACCOUNT }),
         json!({ "iss": OWN, "sub": ACCOUNT, "kubernetes.io": bound }),
         json!({ "iss": "other", "sub": "eve", "groups": [ADMIN] }),
         json!({ "iss": "other", "sub": ACCOUNT }),
@@ -72,6 +121,8 @@ async fn only_service_accounts_have_reserved_names() {
     check(&world, false, &refused).await;
 
     let passed = [
+        json!({ "iss": OWN, "sub": "ada", "groups": ["system:authenticated"] }),
+        json!({ "iss": "other", "sub": "kcp-admin2", "groups": "system:authenticated" }),
         json!({ "iss": OWN, "sub": "ada", "groups": ["staff", "my-system:a", "System:a"] }),
         json!({ "iss": OWN, "sub": "ada", "groups": [], "_claim_names": { "groups": "a" } }),
         json!({ "iss": OWN, "sub": "ada", "name": "system:ada" }),
@@ -120,6 +171,43 @@ async fn names_are_read_with_the_claims_and_prefixes_of_the_settings() {
         json!({ "iss": OWN, "login": "eve", "_claim_names": { "teams": "elsewhere" } }),
     ];
     check(&world, false, &completed).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_prefix_only_counts_if_the_control_plane_has_it() {
+    let mut world = World::without_hub().await;
+    world.options.username_prefix = Some("oidc:".to_owned());
+    world.options.groups_prefix = "oidc:".to_owned();
+    let ordinary = [json!({ "iss": OWN, "sub": "ada", "groups": ["staff"] })];
+    let groups = [ADMIN, "system:masters"]
+        .map(|group| json!({ "iss": OWN, "sub": "eve", "groups": ["staff", group] }));
+    let users = ["kcp-admin", "shard-admin", HUB_ACCOUNT, ACCOUNT]
+        .map(|user| json!({ "iss": OWN, "sub": user }));
+
+    for (user_prefix, groups_prefix) in [("oidc:", "oidc:"), ("oidc:", ""), ("", "oidc:")] {
+        let _plane = accept_with_prefixes(&mut world, user_prefix, groups_prefix).await;
+        check(&world, true, &ordinary).await;
+        check(&world, !user_prefix.is_empty(), &users).await;
+        check(&world, !groups_prefix.is_empty(), &groups).await;
+    }
+
+    let _plane = accept_all(&mut world).await;
+    for (review, expected) in [(401, 401), (403, 403), (404, 403), (200, 403), (500, 503)] {
+        let token = token(&json!({ "iss": OWN, "sub": "kcp-admin", "review": review }));
+        let reply = world.get(&format!("/clusters/root/{CONFIG_MAPS}"), Some(&token)).await;
+        assert_eq!(reply.status, expected, "{review}: {reply:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_operations_of_the_hub_ignore_a_user_named_like_an_administrator() {
+    let world = World::start().await;
+    for (user, expected) in [("ada", 200), ("kcp-admin", 403), ("shard-admin", 403)] {
+        world.add_tenant(("acme", user), user).await;
+        let path = format!("/api/orgs/acme/workspaces/{user}/providers/enabled");
+        let reply = world.get(&path, Some(&counterpart_hub_tests::token(user))).await;
+        assert_eq!(reply.status, expected, "{user}: {reply:?}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

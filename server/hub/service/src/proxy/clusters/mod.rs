@@ -12,7 +12,7 @@
 mod request;
 mod shards;
 
-use self::request::{Route, credentials, keep_known_fields};
+use self::request::{Credentials, Route, credentials, keep_known_fields};
 use self::shards::ShardList;
 use super::permit::{Access, Lapse, Permit, Renewal};
 use super::shares::Shares;
@@ -20,7 +20,7 @@ use super::transport::{ForwardError, Passage, Transport, tcp_connector};
 use super::{open_places, silence_timeout};
 use crate::recent::Recent;
 use crate::settings::{Options, Settings};
-use crate::tenants::TokenGate;
+use crate::tenants::{Objection, TokenGate};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart::server::REQUEST_ID;
@@ -85,8 +85,8 @@ impl PassThrough {
         Self {
             is_on: options.pass_through,
             shards: ShardList::new(plane.clone()),
+            gate: TokenGate::new(plane.clone(), settings, options),
             plane,
-            gate: TokenGate::new(settings, options),
             transports: Recent::new(Duration::from_hours(1), 8),
             timeout: silence_timeout(settings),
             open: Shares::new(open_places(settings, options)),
@@ -117,7 +117,7 @@ impl PassThrough {
         }
 
         let route = Route::parse(request.uri())?;
-        let authorization = credentials(request.headers(), &self.gate)?;
+        let Credentials { token, authorization } = credentials(request.headers())?;
         let own_place = self.open_by_token.take(&self.hasher.hash_one(&authorization).to_string());
         let too_many = Refusal::new(
             StatusCode::TOO_MANY_REQUESTS,
@@ -125,6 +125,14 @@ impl PassThrough {
         );
         let places =
             vec![own_place.ok_or(too_many)?, self.open.take("").ok_or(ForwardError::Overloaded)?];
+
+        // The check can send a request too, so it counts against the limits.
+        let request_id = request_id(request.headers());
+        let objection = self.gate.objection(&token, request_id.as_deref()).await;
+        if let Some(objection) = objection.map_err(|error| unavailable(&error))? {
+            return Err(objection.into());
+        }
+
         let config = self.receiver(&route).await?;
         let target =
             format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
@@ -146,7 +154,8 @@ impl PassThrough {
             let check = move || {
                 Box::pin(check_access(transport.clone(), target.clone(), authorization.clone()))
             };
-            permit = permit.and_renewed(self.renewal, check, lapse_logger(&request));
+            permit =
+                permit.and_renewed(self.renewal, check, lapse_logger(request.uri(), request_id));
         }
         Ok(transport.pass(request, Passage { target, places, permit }, prepare).await?)
     }
@@ -231,6 +240,17 @@ impl Refusal {
     }
 }
 
+impl From<Objection> for Refusal {
+    fn from(objection: Objection) -> Self {
+        let status = match objection {
+            // Clients renew their token after this status.
+            Objection::InvalidToken => StatusCode::UNAUTHORIZED,
+            _ => StatusCode::FORBIDDEN,
+        };
+        Self::new(status, objection.message())
+    }
+}
+
 impl From<ForwardError> for Refusal {
     fn from(error: ForwardError) -> Self {
         match error {
@@ -262,11 +282,13 @@ async fn check_access(transport: Transport, target: Uri, authorization: HeaderVa
 }
 
 /// The line names no user, because only the control plane verifies the token.
-fn lapse_logger(request: &Request<Body>) -> impl FnOnce(Lapse) + use<> {
-    let request_id =
-        request.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()).map(str::to_owned);
-    let path = request.uri().path().to_owned();
+fn lapse_logger(uri: &Uri, request_id: Option<String>) -> impl FnOnce(Lapse) + use<> {
+    let path = uri.path().to_owned();
     move |reason| tracing::info!(?reason, request_id, path, "an open request is ended")
+}
+
+fn request_id(headers: &HeaderMap) -> Option<String> {
+    headers.get(REQUEST_ID).and_then(|id| id.to_str().ok()).map(str::to_owned)
 }
 
 fn unavailable(error: &kube::Error) -> Refusal {

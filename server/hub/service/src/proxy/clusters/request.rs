@@ -9,7 +9,6 @@
 //! role `cluster-admin` of any tenant covers them. So only the roots of the Kubernetes API pass.
 
 use super::Refusal;
-use crate::tenants::TokenGate;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use http::header::{AUTHORIZATION, SEC_WEBSOCKET_PROTOCOL};
@@ -51,6 +50,12 @@ pub(super) struct Route {
     pub(super) target: String,
 }
 
+pub(super) struct Credentials {
+    pub(super) token: String,
+    /// The value of `Authorization` for the control plane.
+    pub(super) authorization: HeaderValue,
+}
+
 pub(in crate::proxy) fn is_for_control_plane(path: &str) -> bool {
     [CLUSTERS, EXPORTS, SHARDS].iter().any(|prefix| path.starts_with(prefix))
 }
@@ -78,8 +83,9 @@ impl Route {
             None => (None, path),
         };
         if !is_for_api(rest) {
-            let message = "the hub only passes on `api`, `apis`, `openapi` and `version` below \
-                           the address of a workspace";
+            let message = "the hub only passes on `api`, `apis`, `openapi`, `version`, \
+                           `.well-known/openid-configuration` and `openid/v1/jwks` below the \
+                           address of a workspace";
             return Err(Refusal::new(StatusCode::NOT_FOUND, message));
         }
         Ok(Self {
@@ -89,8 +95,7 @@ impl Route {
     }
 }
 
-/// The value of `Authorization` for the control plane.
-pub(super) fn credentials(headers: &HeaderMap, gate: &TokenGate) -> Result<HeaderValue, Refusal> {
+pub(super) fn credentials(headers: &HeaderMap) -> Result<Credentials, Refusal> {
     const MISSING: Refusal = Refusal::new(
         StatusCode::UNAUTHORIZED,
         "the request has no bearer token; kubectl only sends one to an `https://` address, or as \
@@ -104,7 +109,6 @@ pub(super) fn credentials(headers: &HeaderMap, gate: &TokenGate) -> Result<Heade
     }
 
     let token = token(headers).ok_or(MISSING)?;
-    gate.check(&token).map_err(|objection| forbidden(objection.message()))?;
 
     // kcp would try this second token after it has rejected the one that was checked.
     let mut protocols = headers.get_all(SEC_WEBSOCKET_PROTOCOL).iter();
@@ -114,7 +118,7 @@ pub(super) fn credentials(headers: &HeaderMap, gate: &TokenGate) -> Result<Heade
 
     let mut value = HeaderValue::try_from(format!("Bearer {token}")).map_err(|_| MISSING)?;
     value.set_sensitive(true);
-    Ok(value)
+    Ok(Credentials { token, authorization: value })
 }
 
 pub(super) fn keep_known_fields(headers: &mut HeaderMap) {
@@ -144,6 +148,9 @@ fn token(headers: &HeaderMap) -> Option<String> {
 fn is_for_api(path: &str) -> bool {
     let segments: Vec<_> = path.split('/').skip(1).collect();
     match segments.as_slice() {
+        // These have the public keys with which others verify the tokens of service accounts.
+        ["clusters", _, ".well-known", "openid-configuration"]
+        | ["clusters", _, "openid", "v1", "jwks"] => true,
         ["clusters", _, root, ..] | ["services", "apiexport", _, _, "clusters", _, root, ..] => {
             API_ROOTS.contains(root)
         }

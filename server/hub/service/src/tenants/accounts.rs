@@ -32,6 +32,10 @@ impl Accounts {
             let reviews = self.plane.objects::<SelfSubjectReview>(WORKSPACE);
             let review =
                 reviews.create(&PostParams::default(), &SelfSubjectReview::default()).await;
+            // An account that may not review itself must not make every request fail.
+            if matches!(&review, Err(kube::Error::Api(status)) if status.code == 403) {
+                return Ok(None);
+            }
             Ok(if_found(review)?.and_then(|review| review.status?.user_info?.username))
         });
         self.own_name.get_or_load((), load).await

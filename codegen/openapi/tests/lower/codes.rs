@@ -2,6 +2,7 @@
 //! output.
 
 use counterpart_diagnostic::codes;
+use counterpart_openapi::{Options, PageRule};
 use std::path::Path;
 
 #[test]
@@ -19,4 +20,30 @@ fn every_code_fires() {
         .map(|code| code.id)
         .collect();
     assert!(silent.is_empty(), "no snapshot shows {}", silent.join(", "));
+}
+
+/// The other codes need no options, and have their documents next to the tests of their subject.
+#[test]
+fn a_rule_without_a_first_page_is_reported() {
+    let text = crate::document(
+        "
+paths:
+  /things:
+    get:
+      operationId: listThings
+      parameters: [{ name: page, in: query, schema: { type: integer } }]
+      responses:
+        '200':
+          description: A page.
+          content: { application/json: { schema: { type: array, items: { type: string } } } }
+",
+    );
+    let mut options = Options::default();
+    options.pages.rules.push(PageRule::page_number("page"));
+    let files = |_: &Path| Ok(text.clone().into_bytes());
+    let lowered = crate::lowered_with(Path::new("test.yaml"), &files, &options);
+    insta::assert_snapshot!(
+        "first_page",
+        crate::print::diagnostics(&lowered.diagnostics, &lowered.sources)
+    );
 }

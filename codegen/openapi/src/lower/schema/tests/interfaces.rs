@@ -3,6 +3,7 @@
 use super::{lower, lower_as};
 use crate::lower::Options;
 use counterpart_document::load::Version;
+use counterpart_model::interface::Difference;
 
 /// The types and diagnostics, without the schemas that are printed before them.
 fn result(lowered: &str) -> String {
@@ -14,7 +15,14 @@ fn released(schemas: &str) -> String {
 }
 
 fn v3(schemas: &str) -> String {
-    result(&lower_as(Version::V3_1, schemas, &Options { is_v3: true, ..Options::default() }))
+    let differences = [
+        Difference::AllValidValues,
+        Difference::EnumNextToArray,
+        Difference::EnumNextToReference,
+        Difference::LargePatterns,
+    ];
+    let options = Options { differences: differences.into(), ..Options::default() };
+    result(&lower_as(Version::V3_1, schemas, &options))
 }
 
 #[test]

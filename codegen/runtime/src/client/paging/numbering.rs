@@ -29,6 +29,12 @@ pub(super) struct Summary {
     pub(super) total: Option<u64>,
 }
 
+impl Summary {
+    fn announces_items(&self) -> bool {
+        self.total.or(self.page_count).is_some_and(|count| count > 0)
+    }
+}
+
 /// The treatment of a response.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Treatment {
@@ -269,9 +275,9 @@ impl Numbering {
         let is_suspicious = self.skipped == 0
             && if self.first == 0 {
                 // A server that counts from 1 may have nothing at 0.
-                self.items == 0 && self.pages == 1 && self.announces_items(page)
+                self.items == 0 && self.pages == 1 && page.announces_items()
             } else {
-                self.items == 0 && self.announces_items(page)
+                self.items == 0 && page.announces_items()
                     || self.lacks_one_unit(page)
                     || self.lacks_last_page(page)
             };
@@ -283,10 +289,6 @@ impl Numbering {
         };
         self.suspect = is_suspicious.then_some(suspect);
         is_suspicious
-    }
-
-    fn announces_items(&self, page: &Summary) -> bool {
-        page.total.or(page.page_count).is_some_and(|count| count > 0)
     }
 
     /// A `first` that is too high skips one item or one full page.

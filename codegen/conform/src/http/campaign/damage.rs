@@ -98,7 +98,7 @@ impl Campaign<'_> {
 
         match response {
             Ok(response) if response.status == 200 => {
-                // A page of maintenance would otherwise look like a list without any item.
+                // A maintenance page would otherwise look like a list without any item.
                 response.json().map_or(Repetition::Failed, Repetition::Body)
             }
             Ok(response) if matches!(response.status, 404 | 410) => Repetition::Absent,

@@ -34,6 +34,10 @@ impl Accounts {
                 reviews.create(&PostParams::default(), &SelfSubjectReview::default()).await;
             // An account that may not review itself must not make every request fail.
             if matches!(&review, Err(kube::Error::Api(status)) if status.code == 403) {
+                tracing::warn!(
+                    "kcp does not tell the hub its own name, so that name is not reserved; set \
+                     --username-prefix and kcp's --oidc-username-prefix"
+                );
                 return Ok(None);
             }
             Ok(if_found(review)?.and_then(|review| review.status?.user_info?.username))

@@ -49,11 +49,13 @@ pub(crate) fn interfaces() -> impl TypedValueParser<Value = InterfaceName> {
             InterfaceName::V2,
         ),
         (
-            PossibleValue::new("v3").help(
-                "For clients of other people's APIs: open unions, typed events and plainer types. \
-                 Only its name and `--sdk` select it",
-            ),
+            PossibleValue::new("v3")
+                .help("Open unions, typed events and plainer types; the default of `--sdk`"),
             InterfaceName::V3,
+        ),
+        (
+            PossibleValue::new("v4").help("The interface for new servers and clients"),
+            InterfaceName::V4,
         ),
     ])
 }

@@ -25,6 +25,10 @@ pub enum Interface {
     /// Events are typed, types are plainer, and deprecated operations have `#[deprecated]`. The
     /// handlers of a gRPC service can be in an `Arc`. For CustomResourceDefinitions it equals `V2`.
     V3,
+    /// The interface for new programs, on both sides. Handlers return the body of their response,
+    /// and a client has a call with setters for each operation. Its defaults are the recommended
+    /// ones.
+    V4,
 }
 
 /// What each interface adds to the one before it.
@@ -74,6 +78,16 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::LargePatterns,
             Difference::Deprecations,
             Difference::HandlersInArc,
+        ],
+    ),
+    (
+        Interface::V4,
+        &[
+            Difference::OwnedCalls,
+            Difference::HandlerResults,
+            Difference::Prelude,
+            Difference::SignedIntegers,
+            Difference::RequiredFirstPage,
         ],
     ),
 ];

@@ -77,4 +77,16 @@ pub enum Difference {
     Deprecations,
     /// The handlers of a gRPC service can be in an `Arc`.
     HandlersInArc,
+    /// A method of the client takes the required inputs, and returns a call with setters for the
+    /// others.
+    OwnedCalls,
+    /// A handler returns the body of its only success, and the router maps the application's
+    /// errors.
+    HandlerResults,
+    /// The module `prelude` has all that a handler or a caller needs.
+    Prelude,
+    /// Integers are signed, unless their format or their `maximum` requires an unsigned type.
+    SignedIntegers,
+    /// A rule for numbered pages needs `first`, unless the document shows it.
+    RequiredFirstPage,
 }

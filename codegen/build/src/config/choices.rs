@@ -46,6 +46,7 @@ pub enum InterfaceName {
     V1,
     V2,
     V3,
+    V4,
 }
 
 impl InterfaceName {
@@ -63,6 +64,7 @@ impl From<InterfaceName> for Interface {
             InterfaceName::V1 => Self::V1,
             InterfaceName::V2 => Self::V2,
             InterfaceName::V3 => Self::V3,
+            InterfaceName::V4 => Self::V4,
         }
     }
 }

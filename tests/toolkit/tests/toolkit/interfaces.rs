@@ -28,7 +28,8 @@ fn listed(page: &str, interface: Interface) -> BTreeSet<String> {
 #[test]
 fn the_manual_lists_what_each_interface_adds() {
     let page = std::fs::read_to_string(root().join("docs/reference/interfaces.md")).unwrap();
-    let interfaces = [Interface::Legacy, Interface::V1, Interface::V2, Interface::V3];
+    let interfaces =
+        [Interface::Legacy, Interface::V1, Interface::V2, Interface::V3, Interface::V4];
 
     for (before, interface) in interfaces.into_iter().zip(interfaces.into_iter().skip(1)) {
         let added = &differences(interface) - &differences(before);

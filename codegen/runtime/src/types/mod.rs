@@ -16,6 +16,7 @@ pub(crate) mod comparison;
 mod cursor;
 mod formats;
 pub(crate) mod named_event;
+mod optional;
 #[doc(hidden)]
 pub mod own;
 #[cfg(feature = "serde")]
@@ -25,5 +26,6 @@ mod unchecked;
 
 pub use cursor::Cursor;
 pub use formats::{Base64, Date, DateTime, Duration, Time, Uri};
+pub use optional::Optional;
 #[cfg(any(feature = "client", feature = "server"))]
 pub use unchecked::{ConstraintError, Unchecked};

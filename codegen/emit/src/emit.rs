@@ -27,12 +27,14 @@ pub fn emit_with_settings(
     let options = &options.for_interface(interface);
     let contract = &*shared::with_shared(contract, settings);
     let contract = &*crate::own::with_choices(contract, settings);
-    let contract = &shared::with_imports(arrange_for(contract, interface), &settings.shared);
+    let contract = arrange_for(contract, interface, options.sides);
+    let contract = &shared::with_imports(contract, &settings.shared);
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.
     let known = if options.sides.client() { contract } else { served };
     let header = options.header();
     let mut modules = Modules::new(known, options, &header).with_interface(interface);
+    modules.is_sdk = settings.is_sdk;
     modules.is_tolerant = settings.is_tolerant;
     modules.idempotent = &settings.idempotent;
     let serde =
@@ -43,6 +45,7 @@ pub fn emit_with_settings(
         enums: options.enums,
         interface,
         sides: options.sides,
+        is_sdk: settings.is_sdk,
     };
     let mut files = types::type_files(contract, around);
     files.extend(settings.is_schema_crate.then(|| shared::fingerprints_file(contract, around)));
@@ -87,8 +90,9 @@ pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec
         enums: Enums::Closed,
         interface: Interface::V1,
         sides: Sides::Both,
+        is_sdk: false,
     };
-    types::type_files(&arrange_for(contract, Interface::V1), around)
+    types::type_files(&arrange_for(contract, Interface::V1, around.sides), around)
 }
 
 /// The files that are only there if there are operations.

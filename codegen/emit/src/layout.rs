@@ -23,6 +23,7 @@ pub(crate) struct Modules<'a> {
     pub is_published: bool,
     pub interface: Interface,
     pub sides: Sides,
+    pub is_sdk: bool,
     pub is_tolerant: bool,
     /// The patterns for the names of idempotent operations.
     pub idempotent: &'a [String],
@@ -59,6 +60,7 @@ impl<'a> Modules<'a> {
             is_published: options.evolution.is_some(),
             interface: Interface::default(),
             sides: options.sides,
+            is_sdk: false,
             is_tolerant: false,
             idempotent: &[],
             rooted,

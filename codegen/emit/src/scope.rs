@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{
     Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId,
 };
@@ -31,6 +32,7 @@ pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub interface: Interface,
     pub sides: Sides,
+    pub is_sdk: bool,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
     /// Names that the file declares itself or imports with a glob.
@@ -58,7 +60,7 @@ impl<'a> Scope<'a> {
     /// would take quadratic time.
     pub(crate) fn for_another_file(&self) -> Self {
         let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
-        Self { interface: self.interface, sides: self.sides, ..scope }
+        Self { interface: self.interface, sides: self.sides, is_sdk: self.is_sdk, ..scope }
     }
 
     fn new(contract: &'a Contract, prefix: &'static str, declared: Rc<BTreeSet<&'a str>>) -> Self {
@@ -66,6 +68,7 @@ impl<'a> Scope<'a> {
             contract,
             interface: Interface::default(),
             sides: Sides::default(),
+            is_sdk: false,
             prefix,
             declared,
             uses: Uses::default(),
@@ -76,6 +79,13 @@ impl<'a> Scope<'a> {
 
     pub(crate) fn with_interface(self, interface: Interface) -> Self {
         Self { interface, ..self }
+    }
+
+    /// The attribute that lets a minor release of an SDK add a field or a variant. In other crates,
+    /// code that does not know of such an addition must fail to compile.
+    pub(crate) fn non_exhaustive(&self) -> Option<String> {
+        let applies = self.is_sdk && self.interface.has(Difference::NonExhaustiveSdks);
+        applies.then(|| "#[non_exhaustive]".to_owned())
     }
 
     /// Imports a name of another crate and returns it, or returns its path if the file declares

@@ -87,6 +87,16 @@ pub enum Difference {
     Prelude,
     /// Integers are signed, unless their format or their `maximum` requires an unsigned type.
     SignedIntegers,
+    /// In a crate with a server, an optional and nullable property is `Option<Option<T>>` in
+    /// responses too, so that a handler can send `null`.
+    NullFromServers,
+    /// Every struct has `new`, which takes `&str` for a `String`. Those that a program builds have
+    /// `with_name` for each optional property.
+    Setters,
+    /// A newtype of a string has `Deref<Target = str>` and `Into<String>`.
+    StringConversions,
+    /// The structs and error enums of an SDK have `#[non_exhaustive]`.
+    NonExhaustiveSdks,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
 }

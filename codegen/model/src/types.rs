@@ -67,9 +67,10 @@ pub enum IntegerRepr {
     I32,
     /// `format: int64`, or no format
     I64,
-    /// `format: uint32`, or `int32` with a minimum of at least 0
+    /// `format: uint32`; without `SignedIntegers`, also `int32` with a minimum of at least 0
     U32,
-    /// `format: uint64`, or `int64` with a minimum of at least 0
+    /// `format: uint64`, or a limit beyond `i64`; without `SignedIntegers`, also `int64` with a
+    /// minimum of at least 0
     U64,
 }
 

@@ -26,9 +26,10 @@ use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
 use crate::interface::Interface;
+use crate::options::Sides;
 
 /// Returns the contract with the types that generated code of an interface has.
-pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract {
+pub(crate) fn arrange_for(contract: &Contract, interface: Interface, sides: Sides) -> Contract {
     if !interface.has(Difference::RequestTypes) {
         return arrange_legacy(contract);
     }
@@ -43,7 +44,8 @@ pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract
     if interface.has(Difference::ListedStrings) {
         listed_strings::flatten(&mut contract);
     }
-    if interface.has(Difference::ResponsesWithoutNull) {
+    let sends_null = interface.has(Difference::NullFromServers) && sides.server();
+    if interface.has(Difference::ResponsesWithoutNull) && !sends_null {
         response_nulls::read_as_absent(&mut contract);
     }
     contract

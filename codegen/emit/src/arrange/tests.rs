@@ -24,8 +24,9 @@ fn check(fill: impl FnOnce(&mut Contract)) -> String {
         enums: Enums::Closed,
         interface: Interface::V1,
         sides: crate::Sides::Both,
+        is_sdk: false,
     };
-    crate::types::type_files(&super::arrange_for(&contract, Interface::V1), around)
+    crate::types::type_files(&super::arrange_for(&contract, Interface::V1, around.sides), around)
         .into_iter()
         .map(|file| file.text)
         .collect()

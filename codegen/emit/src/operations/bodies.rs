@@ -1,6 +1,7 @@
 //! Types of bodies that one operation has: enums over several media types, and structs of multipart
 //! bodies.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Media, Part, Presence};
 
 use super::{content, traits};
@@ -10,6 +11,7 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
+use crate::types::building::{self, Settable};
 
 /// Declares the types that a body refers to. `choice` is the name of the enum, if there are several
 /// media types.
@@ -24,10 +26,9 @@ pub(super) fn declare_body_types(
         if let Content::Multipart(parts) = &one.content {
             let declaration =
                 declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
-            declarations.push(Declaration {
-                attributes: traits::derives("Clone, PartialEq", [one], scope),
-                ..declaration
-            });
+            let mut attributes = traits::derives("Clone, PartialEq", [one], scope);
+            attributes.extend(scope.non_exhaustive());
+            declarations.push(Declaration { attributes, ..declaration });
         }
     }
     declarations.extend(choice.map(|choice| declare_choice(media, choice, stem, scope)));
@@ -73,14 +74,41 @@ fn declare_choice(
 }
 
 fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Declaration {
-    let entries = parts.iter().map(|part| self::part(part, scope)).collect();
-    Declaration {
+    let entries: Vec<Entry> = parts.iter().map(|part| self::part(part, scope)).collect();
+    let mut declaration = Declaration {
         keyword: "multipart",
         docs: Paragraphs::sentence("Parts of a multipart body."),
         head: format!("pub struct {name}"),
-        entries: Some(entries),
         ..Declaration::default()
+    };
+
+    if scope.interface.has(Difference::Setters) {
+        let optional = parts.iter().zip(&entries).filter(|(_, entry)| !entry.required);
+        let fields = optional.filter_map(|(part, entry)| settable(part, entry, scope)).collect();
+        declaration.setters = building::setters(fields, &entries);
+        declaration.clauses.extend(building::constructor(&entries, |_| (), scope));
     }
+    Declaration { entries: Some(entries), ..declaration }
+}
+
+fn settable<'p>(part: &'p Part, entry: &Entry, scope: &mut Scope<'_>) -> Option<Settable<'p>> {
+    let field = &part.name.rust;
+    if part.repeated {
+        let (_, list) = entry.field()?;
+        let conversion = ".unwrap_or_default()".to_owned();
+        return Some(Settable { conversion, ..Settable::plain(field, list.to_owned()) });
+    }
+    Some(match &part.content {
+        Content::Text(ty)
+        | Content::Json(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. }
+        | Content::EventStream(ty)
+        | Content::JsonLines(ty) => Settable::new(field, ty, scope),
+        Content::Bytes | Content::Multipart(_) | Content::Empty => {
+            Settable::plain(field, scope.import("counterpart::Body"))
+        }
+    })
 }
 
 /// `pub tags: Vec<String> = text("tag", "text/plain") => repeated string`
@@ -121,9 +149,10 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         (false, false) => (ty.within("Option", scope), "optional"),
     };
     let space = if decoding.is_empty() { "" } else { " " };
-    Entry::new(
+    let entry = Entry::new(
         crate::types::named_docs(&part.docs, &part.name),
         format!("pub {}: {ty}", part.name.rust),
         format!("{content} => {presence}{space}{decoding}"),
-    )
+    );
+    Entry { required, ..entry }
 }

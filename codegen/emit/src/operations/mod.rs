@@ -43,6 +43,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         let declared: BTreeSet<&str> = names.map(String::as_str).collect();
         let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
         scope.sides = modules.sides;
+        scope.is_sdk = modules.is_sdk;
         let mut sheet = Sheet::default();
         for operation in part.operations {
             for declaration in declarations(&others, operation, part.operations, &mut scope) {

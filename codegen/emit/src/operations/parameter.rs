@@ -44,7 +44,9 @@ pub(super) fn parameter(
         ty => decode_value(ty, scope).declared(),
     };
     let mut right = format!("{source} => {} {decoding}", presence(&parameter.presence));
-    if let Presence::Defaulted(value) = &parameter.presence {
+    if let Presence::Defaulted(value) = &parameter.presence
+        && types::building::has_accessor(&parameter.name.rust, scope)
+    {
         let (ty, value) = types::typed_value(value, &parameter.ty, scope);
         right = format!("{right} default {ty} = {value}");
     }

@@ -36,9 +36,11 @@ pub(super) fn declare_errors(
         ErrorKind::Codeless { media, .. } => media.as_slice(),
         ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
     });
+    let mut attributes = traits::derives("Clone, PartialEq", media, scope);
+    attributes.extend(scope.non_exhaustive());
     Declaration {
         keyword: "problems",
-        attributes: traits::derives("Clone, PartialEq", media, scope),
+        attributes,
         docs: Paragraphs::sentence(format!("Errors of `{}`.", names.wire)),
         head: format!("pub enum {}{by}", names.error),
         entries: Some(entries),

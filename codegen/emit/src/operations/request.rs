@@ -3,10 +3,11 @@
 use counterpart_model::{Operation, PathTemplate, Place, Presence, RequestBody, Scheme};
 
 use super::{content, parameter, traits};
-use crate::print::declaration::{Declaration, Entry, constructor};
+use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
+use crate::types::building::constructor;
 
 /// Declares the struct with the parameters and the body of an operation.
 pub(super) fn declare_request(
@@ -28,20 +29,19 @@ pub(super) fn declare_request(
         .map(|one| parameter::parameter(operation, one, scope))
         .collect();
     entries.extend(operation.body.as_ref().map(|body| self::body(operation, body, scope)));
+    let media = operation.body.iter().flat_map(|body| &body.media);
+    let mut attributes = traits::derives("Clone", media, scope);
+    attributes.extend(scope.non_exhaustive());
     Declaration {
         keyword: "request",
         docs: Paragraphs::sentence(format!("Request of `{}`.", names.wire)),
-        attributes: traits::derives(
-            "Clone",
-            operation.body.iter().flat_map(|body| &body.media),
-            scope,
-        ),
+        attributes,
         head: format!(
             "pub struct {}: {} {path}{security}",
             names.request,
             operation.method.as_str()
         ),
-        clauses: constructor(&entries, |field| place_in_request(operation, field))
+        clauses: constructor(&entries, |field| place_in_request(operation, field), scope)
             .into_iter()
             .collect(),
         entries: Some(entries),

@@ -165,6 +165,7 @@ fn problem_types() {
         enums: crate::Enums::Closed,
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
+        is_sdk: false,
     };
     insta::assert_snapshot!(
         super::problem::problem_file(&bundles(), "crate", around).unwrap().text

@@ -13,7 +13,7 @@ use counterpart_model::{
 use super::schemas::{deriving, named};
 use super::shared::{Fingerprints, SharedTypes, share, share_all};
 use crate::arrange::arrange_for;
-use crate::options::{Enums, Settings};
+use crate::options::{Enums, Settings, Sides};
 
 /// A crate that is generated from a file of schemas.
 #[derive(Debug)]
@@ -42,12 +42,13 @@ pub fn shared_types(
         crates.iter().flat_map(|one| one.schemas.keys().copied()).collect();
     let ours = share(contract, schemas.iter().copied().collect());
     let mut messages = refused_choices(&ours.types, settings);
-    let arranged = arrange_for(&ours, settings.interface);
+    // Shared types are the same for all sides.
+    let arranged = arrange_for(&ours, settings.interface, Sides::Both);
     let mut imports = BTreeMap::new();
     for one in crates {
         let theirs = share_all(one.contract);
         let names = paired_names(&ours.types, &theirs.types, &one.schemas);
-        let theirs = arrange_for(&theirs, settings.interface);
+        let theirs = arrange_for(&theirs, settings.interface, Sides::Both);
         let mut fingerprints = Fingerprints::new(&theirs, settings.interface, enums);
         for Pair { own, other, is_same } in pairs(&arranged.types, &theirs.types, &names) {
             if !is_same {

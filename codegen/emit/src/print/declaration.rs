@@ -2,7 +2,6 @@
 
 use super::Sheet;
 use super::docs::Paragraphs;
-use super::literal::joined;
 
 /// One invocation, such as `object! { /// Docs. pub struct Name, closed { ... } }`.
 #[derive(Debug, Default)]
@@ -23,6 +22,8 @@ pub(crate) struct Declaration {
     pub entries: Option<Vec<Entry>>,
     /// Lines behind the braces.
     pub clauses: Vec<String>,
+    /// The block `setters`, which follows the clauses.
+    pub setters: Vec<Entry>,
 }
 
 /// A property, variant or parameter: `left = right`.
@@ -63,6 +64,11 @@ impl Declaration {
             }
         }
         self.clauses.iter().for_each(|clause| sheet.code(clause));
+        if !self.setters.is_empty() {
+            sheet.open("setters {");
+            self.setters.iter().for_each(|setter| setter.print(sheet));
+            sheet.close("}");
+        }
         sheet.close("}");
     }
 
@@ -79,29 +85,15 @@ impl Declaration {
     }
 }
 
-/// The clause that gives a struct a constructor with all required fields: `new(name: String);`.
-///
-/// The arguments are sorted by `order` and by name. If they followed the document, another order of
-/// its properties would swap arguments of the same type. There is no constructor if a field is
-/// called `new`, since its accessor may be, too.
-pub(crate) fn constructor<K: Ord>(entries: &[Entry], order: impl Fn(&str) -> K) -> Option<String> {
-    let fields = entries.iter().map(|entry| entry.left.strip_prefix("pub ").unwrap_or(&entry.left));
-    if fields.clone().any(|field| field.starts_with("new:")) {
-        return None;
-    }
-    let required = fields.zip(entries).filter(|(_, entry)| entry.required);
-    let mut required: Vec<&str> =
-        required.filter_map(|(field, _)| field.split(" as ").next()).collect();
-    required.sort_by_cached_key(|field| {
-        let name = field.split(':').next().unwrap_or_default().trim_start_matches("r#");
-        (order(name), name)
-    });
-    Some(format!("new({});", joined(required.into_iter().map(str::to_owned))))
-}
-
 impl Entry {
     pub(crate) fn new(docs: Paragraphs, left: String, right: String) -> Self {
         Self { docs, left, right, ..Self::default() }
+    }
+
+    /// The name and the Rust type, if this is a field.
+    pub(crate) fn field(&self) -> Option<(&str, &str)> {
+        let (name, ty) = self.left.trim_start_matches("pub ").split_once(": ")?;
+        Some((name, ty.split(" as ").next()?))
     }
 
     fn print(&self, sheet: &mut Sheet) {

@@ -2,6 +2,7 @@
 
 mod asserted;
 mod assertion;
+pub(crate) mod building;
 mod default;
 mod enumeration;
 mod events;
@@ -53,6 +54,7 @@ pub(crate) struct Around<'a> {
     pub enums: Enums,
     pub interface: Interface,
     pub sides: Sides,
+    pub is_sdk: bool,
 }
 
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names
@@ -89,6 +91,7 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     let mut scope = Scope::within_types(contract);
     scope.interface = around.interface;
     scope.sides = around.sides;
+    scope.is_sdk = around.is_sdk;
     let mut sheet = Sheet::default();
     let mut implementations = Implementations::default();
     for definition in definitions {

@@ -1,13 +1,15 @@
 //! Objects, which become structs.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{Additional, Assertion, Definition, Member, Object, Presence, Type};
 
 use super::asserted::asserted;
+use super::building::{self, Settable};
 use super::default::{pinned_value, typed_value};
 use super::{assertion, definition_docs, named_docs};
 use crate::decoding::{decode_member, decode_rest, length_limit};
 use crate::own::Declared;
-use crate::print::declaration::{Declaration, Entry, constructor};
+use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
@@ -40,18 +42,40 @@ pub(crate) fn declare_object(
             member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
     }
     entries.extend(additional_properties(object, scope));
-    // Only values in requests are made by callers. Servers have to decide about each new property
-    // of a response.
-    let clause = if definition.direction.request { constructor(&entries, |_| ()) } else { None };
+
+    let has_constructor = definition.direction.request || scope.interface.has(Difference::Setters);
+    let constructor = building::constructor(&entries, |_| (), scope).filter(|_| has_constructor);
     Declaration {
         keyword: "object",
         docs: definition_docs(definition),
+        attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         rules,
-        clauses: clause.into_iter().collect(),
+        clauses: constructor.into_iter().collect(),
+        setters: setters(definition, object, &entries, scope),
         entries: Some(entries),
         ..Declaration::default()
     }
+}
+
+/// A client builds no responses, so it need not wait for the compiler to check their setters.
+fn setters(
+    definition: &Definition,
+    object: &Object,
+    entries: &[Entry],
+    scope: &mut Scope<'_>,
+) -> Vec<Entry> {
+    let is_built = definition.direction.request || scope.sides.server();
+    if !is_built || !scope.interface.has(Difference::Setters) {
+        return Vec::new();
+    }
+
+    let optional = object.members.iter().zip(entries).filter(|(_, entry)| !entry.required);
+    let fields = optional.map(|(member, entry)| Settable {
+        is_deprecated: entry.deprecated,
+        ..Settable::new(&member.name.rust, &member.ty, scope)
+    });
+    building::setters(fields.collect(), entries)
 }
 
 /// The macro's word for the treatment of unknown properties. With `patternProperties` the rules
@@ -93,7 +117,9 @@ pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
     let ty = Declared::of_field(&member.ty, &member.presence, scope);
     let decoding = decode_member(member, scope);
     let mut right = format!("{} {} {decoding}", presence(member, scope), string(&member.name.wire));
-    if let Presence::Defaulted(value) = &member.presence {
+    if let Presence::Defaulted(value) = &member.presence
+        && building::has_accessor(&member.name.rust, scope)
+    {
         let (ty, value) = typed_value(value, &member.ty, scope);
         right = format!("{right} default {ty} = {value}");
     }

@@ -56,6 +56,10 @@ impl<'a> Implementations<'a> {
         if !derives.is_empty() {
             declaration.attributes.push(format!("#[derive({})]", derives.join(", ")));
         }
+        if declaration.keyword == "text_type" && scope.interface.has(Difference::StringConversions)
+        {
+            self.lists.entry("string_conversions").or_default().push(name);
+        }
         if !derives_serde(definition) {
             self.without_serde.push(name);
         }
@@ -169,7 +173,8 @@ fn has_trait(declaration: &Declaration, name: &str) -> bool {
             "Default" => {
                 let is_empty = declaration.entries.as_ref().is_some_and(Vec::is_empty);
                 keyword == "object"
-                    && (is_empty || declaration.clauses.iter().any(|clause| clause == "new();"))
+                    && (is_empty
+                        || declaration.clauses.iter().any(|clause| clause.starts_with("new()")))
             }
             _ => false,
         }

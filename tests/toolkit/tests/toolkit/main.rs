@@ -44,6 +44,7 @@ mod swagger;
 mod taxonomy;
 mod tolerance;
 mod validators;
+mod values;
 mod webhooks;
 #[cfg(feature = "compile-tests")]
 mod workspaces;

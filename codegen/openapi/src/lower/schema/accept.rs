@@ -6,7 +6,6 @@
 use super::facts::{End, Facts, Unevaluated};
 use super::format::{self, Known};
 use super::keywords::Keyword;
-use super::limits::representation;
 use super::literal::equal;
 use super::reader::SchemaReader;
 use super::type_set::TypeSet;
@@ -109,7 +108,7 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 .as_ref()
                 .is_none_or(|values| values.iter().any(|known| equal(&known.literal, value)))
             && self.limits_accept(facts, value)
-            && (!self.typed || formats_accept(facts, value))
+            && (!self.typed || formats_accept(self.reader, facts, value))
             && facts.unions.iter().all(|union| {
                 let accepting =
                     union.variants.items().filter(|variant| self.accepts(*variant, value)).count();
@@ -340,7 +339,11 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 }
 
 /// Returns `true` if a value satisfies the formats of its schema.
-pub(super) fn formats_accept(facts: &Facts<'_>, value: &Literal) -> bool {
+pub(super) fn formats_accept(
+    reader: &SchemaReader<'_>,
+    facts: &Facts<'_>,
+    value: &Literal,
+) -> bool {
     let kind = facts.effective().without(TypeSet::NULL);
     let mut formats = facts.formats.iter().filter_map(|node| node.as_str());
     match value {
@@ -352,7 +355,7 @@ pub(super) fn formats_accept(facts: &Facts<'_>, value: &Literal) -> bool {
             })
         }
         Literal::Integer(value) if kind == TypeSet::INTEGER => {
-            let (_, least, greatest) = representation(facts);
+            let (_, least, greatest) = reader.representation(facts);
             (least..=greatest).contains(value)
         }
         Literal::Integer(_) | Literal::Number(_) if kind == TypeSet::NUMBER => {

@@ -5,6 +5,7 @@ use super::facts::{End, Facts};
 use super::shape::LoweredSchema;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, Type};
 
 /// The range of a Rust type.
@@ -28,7 +29,7 @@ impl<'a> SchemaReader<'a> {
                 self.report_unknown_format(*format, name, "for integers");
             }
         }
-        let (repr, least, greatest) = representation(facts);
+        let (repr, least, greatest) = self.representation(facts);
         let minimum = stated_least.max(least);
         let maximum = stated_greatest.min(greatest);
         if minimum > maximum {
@@ -50,6 +51,24 @@ impl<'a> SchemaReader<'a> {
             quoted: false,
             own,
         }))
+    }
+
+    /// The Rust type and range of an integer. With several formats, the one with the smallest range
+    /// is used.
+    pub(super) fn representation(&self, facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
+        let is_natural = facts.number.minimum.is_some_and(|end| least(end) >= 0);
+        let unsigned = is_natural && !self.has(Difference::SignedIntegers);
+        let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
+        if let Some(narrowest) = known.min_by_key(|(_, least, greatest)| greatest - least) {
+            return narrowest;
+        }
+
+        let limits = [facts.number.minimum.map(least), facts.number.maximum.map(greatest)];
+        let is_large = limits.into_iter().flatten().any(|limit| limit > i64::MAX.into());
+        let repr =
+            if unsigned || is_natural && is_large { IntegerRepr::U64 } else { IntegerRepr::I64 };
+        let (least, greatest) = range(repr);
+        (repr, least, greatest)
     }
 
     /// Combines several `multipleOf` to their least common multiple.
@@ -158,18 +177,6 @@ impl<'a> SchemaReader<'a> {
             Diagnostic::unsupported(codes::MULTIPLE, message).at(node.place(), "ignored"),
         );
     }
-}
-
-/// The Rust type and range of an integer. With several formats, the one with the smallest range is
-/// used.
-pub(super) fn representation(facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
-    let unsigned = facts.number.minimum.is_some_and(|end| least(end) >= 0);
-    let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
-    known.min_by_key(|(_, least, greatest)| greatest - least).unwrap_or_else(|| {
-        let repr = if unsigned { IntegerRepr::U64 } else { IntegerRepr::I64 };
-        let (least, greatest) = range(repr);
-        (repr, least, greatest)
-    })
 }
 
 fn by_format(name: &str, unsigned: bool) -> Option<(IntegerRepr, i128, i128)> {

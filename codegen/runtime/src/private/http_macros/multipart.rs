@@ -7,10 +7,12 @@ macro_rules! multipart {
     ($(#[$meta:meta])* pub struct $name:ident {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident())*
             => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
-    }) => {
+    } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
         #[derive(Debug)]
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
+        $crate::__parts_constructor!($name [$($presence $field)*] $(new($($required: $required_type),*) $(into $converted)?)?);
+        $($crate::__setters!($name $setters);)?
         impl $crate::message::Multipart for $name {
             const PARTS: &'static [$crate::message::PartRule] =
                 &[$($crate::__part!($presence $format $part $(.$how())*)),*];
@@ -29,6 +31,14 @@ macro_rules! multipart {
             }
         }
     };
+}
+
+/// A body without the clause gets no `Default`, which its user may have implemented.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __parts_constructor {
+    ($name:ident $fields:tt) => {};
+    ($name:ident $fields:tt $($clause:tt)+) => { $crate::__constructor!($name $fields [] $($clause)+); };
 }
 
 #[doc(hidden)]

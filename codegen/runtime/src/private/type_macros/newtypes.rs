@@ -91,6 +91,24 @@ macro_rules! text_type {
     };
 }
 
+/// Lets types of `text_type!` be used as strings. Earlier interfaces lack these traits, which their
+/// users may have implemented.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! string_conversions {
+    ($($name:ident),* $(,)?) => {$(
+        impl ::std::ops::Deref for $name {
+            type Target = str;
+            #[inline]
+            fn deref(&self) -> &str { &self.0 }
+        }
+        impl From<$name> for String {
+            #[inline]
+            fn from(text: $name) -> Self { text.0 }
+        }
+    )*};
+}
+
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_inner {

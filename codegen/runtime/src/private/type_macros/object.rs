@@ -11,11 +11,15 @@
 ///         /// How deep history is fetched.
 ///         pub depth: Option<i32> = optional "depth" i32_if(1, 1000) default i32 = 50,
 ///     }
-///     new(url: String);
+///     new(url: impl Into<String>) into(url);
+///     setters {
+///         with_depth(depth: i32),
+///     }
 /// }
 /// let source: GitSource = counterpart::decode(br#"{"kind":"git","url":"https://git.example"}"#)?;
 /// assert_eq!(source.depth(), 50);
-/// assert_eq!(source, GitSource::new("https://git.example".to_owned()));
+/// assert_eq!(source, GitSource::new("https://git.example"));
+/// assert_eq!(source.with_depth(1).depth(), 1);
 /// # Ok::<(), counterpart::DecodeError>(())
 /// ```
 #[doc(hidden)]
@@ -26,14 +30,15 @@ macro_rules! object {
         $($(#[$doc:meta])* pub $field:ident: $type:ty $(as $view:ty)? = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
             $(default $given:ty = $default:expr)?,)*
         $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty $(as $rest_view:ty)? = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
-    } $(new($($required:ident: $required_type:ty),* $(,)?);)?) => {
+    } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
         #[derive(Clone)]
         pub struct $name {
             $($(#[$doc])* pub $field: $type,)*
             $($(#[$rest_doc])* pub $rest: $rest_type,)?
         }
-        $crate::__constructor!($name [$($presence $field)*] [$($rest)?] $(new($($required: $required_type),*))?);
+        $crate::__constructor!($name [$($presence $field)*] [$($rest)?] $(new($($required: $required_type),*) $(into $converted)?)?);
+        $($crate::__setters!($name $setters);)?
         $($(impl $name {
             #[doc = concat!("`", stringify!($field), "`, or its default value.")]
             #[inline]
@@ -115,12 +120,30 @@ macro_rules! tuple {
     };
 }
 
-/// Implements `new` with the required properties, or `Default` if there are none. Literals that end
+/// Implements `new` with the required properties, and `Default` if there are none. Literals that end
 /// with `..Name::new(...)` or `..Default::default()` still compile when an optional property is
 /// added.
+///
+/// `into` lists the arguments that are converted. Without that list, which earlier interfaces lack,
+/// there is no `new` without arguments.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __constructor {
+    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new() into()) => {
+        impl $name {
+            /// Creates the value with nothing set.
+            #[inline]
+            pub fn new() -> Self {
+                Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
+            }
+        }
+        impl Default for $name {
+            #[inline]
+            fn default() -> Self {
+                Self::new()
+            }
+        }
+    };
     ($name:ident [] []) => {
         impl Default for $name {
             #[inline]
@@ -138,11 +161,12 @@ macro_rules! __constructor {
             }
         }
     };
-    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+)) => {
+    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) $(into($($converted:ident),* $(,)?))?) => {
         impl $name {
             /// Creates the value from everything that is required.
             #[inline]
             pub fn new($($given: $type),+) -> Self {
+                $($(let $converted = $converted.into();)*)?
                 Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
             }
         }
@@ -158,8 +182,45 @@ macro_rules! __initial {
     (secret $field:ident) => {
         $field
     };
+    (some $field:ident) => {
+        $field
+    };
+    (repeated $field:ident) => {
+        Vec::new()
+    };
     ($presence:ident $field:ident) => {
         None
+    };
+}
+
+/// Implements the setters of optional fields. The calls behind an argument turn an `Option` of it
+/// into the field, and `or` names the setter for `null`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __setters {
+    ($name:ident {
+        $($(#[$meta:meta])* $setter:ident($field:ident: $type:ty $(,)?) $(.$convert:ident $argument:tt)* $(or $null:ident)?,)*
+    }) => {
+        impl $name {$(
+            /// Sets the value; with `None`, it is absent.
+            ///
+            $(#[$meta])*
+            #[must_use]
+            #[inline]
+            pub fn $setter(mut self, $field: impl $crate::Optional<$type>) -> Self {
+                self.$field = $field.into_option()$(.$convert $argument)*;
+                self
+            }
+            $(
+                /// Sends `null` as the value.
+                #[must_use]
+                #[inline]
+                pub fn $null(mut self) -> Self {
+                    self.$field = Some(None);
+                    self
+                }
+            )?
+        )*}
     };
 }
 

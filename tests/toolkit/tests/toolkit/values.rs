@@ -1,0 +1,134 @@
+//! The types of the interface `v4`, in the generated code of `constructs/values.yaml`.
+
+use both::operations::{UpdateTaskRequest, UploadBodyMultipart};
+use both::types::{Integers, Names, Task, TaskPatch, Title};
+use counterpart::{Body, decode, encode_to_string};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+use counterpart_test_support::root;
+
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::pedantic,
+    reason = "the test uses a part of the generated code"
+)]
+mod both {
+    include!(concat!(env!("OUT_DIR"), "/values/mod.rs"));
+}
+
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::pedantic,
+    reason = "the test uses a part of the generated code"
+)]
+mod client {
+    include!(concat!(env!("OUT_DIR"), "/values-client/mod.rs"));
+}
+
+/// All files of a crate for the document, as one text.
+fn generated(choose: impl FnOnce(Build) -> Build) -> String {
+    let runtime = Runtime::Version("0.1".to_owned());
+    let package = Package { name: "values".to_owned(), runtime, membership: Membership::Plain };
+    let build = Build::new(root().join("tests/toolkit/constructs/values.yaml"));
+    let build = choose(build.layout(Layout::Crate(package)).interface(Interface::V4));
+
+    let generation = build.generate(&mut |_| ()).unwrap();
+    generation.product().files.iter().map(|file| file.text.as_str()).collect()
+}
+
+#[test]
+fn a_minimum_is_only_a_check() {
+    let integers = Integers::new(i64::MAX, u64::MAX, u64::MAX, i32::MAX);
+    let json = encode_to_string(&integers);
+    assert_eq!(decode::<Integers>(json.as_bytes()).unwrap(), integers);
+
+    for negative in [Integers::new(-1, 0, 0, 0), Integers::new(0, 0, 0, -1)] {
+        assert!(decode::<Integers>(encode_to_string(&negative).as_bytes()).is_err());
+    }
+}
+
+#[test]
+fn a_server_sends_null_and_a_client_reads_it_as_none() {
+    let task = Task::new(1, "ada");
+    assert_eq!(encode_to_string(&task), r#"{"owner":"ada","id":1}"#);
+
+    let json = encode_to_string(&task.with_null_assignee());
+    assert_eq!(json, r#"{"owner":"ada","id":1,"assignee":null}"#);
+
+    let read: client::types::Task = decode(json.as_bytes()).unwrap();
+    assert_eq!(read.assignee, None::<String>);
+    assert_eq!(read, client::types::Task::new(1, "ada"));
+}
+
+#[test]
+fn none_is_absent_and_null_has_its_own_setter() {
+    let set = TaskPatch::new().with_size(5).with_remark("soon").with_next(TaskPatch::default());
+    assert_eq!(encode_to_string(&set), r#"{"size":5,"remark":"soon","next":{}}"#);
+
+    let erased = set.with_null_size().with_null_remark().with_null_next();
+    assert_eq!(encode_to_string(&erased), r#"{"size":null,"remark":null,"next":null}"#);
+
+    let absent = erased.with_size(None).with_remark(None).with_next(None);
+    assert_eq!(encode_to_string(&absent), "{}");
+
+    let typed = absent.with_type(Some("a@example.com".to_owned()));
+    assert_eq!(encode_to_string(&typed), r#"{"type":"a@example.com"}"#);
+}
+
+#[test]
+fn a_setter_whose_name_is_taken_gets_an_underscore() {
+    assert_eq!(Names::new().with_tag(), 7);
+
+    let names = Names::new().with_new(false).with_with_tag(1).with_tag_("a");
+    let names = names.with_null_due(true).with_null_due_();
+    assert_eq!(
+        encode_to_string(&names),
+        r#"{"new":false,"with_tag":1,"tag":"a","due":null,"null_due":true}"#
+    );
+
+    let request = UpdateTaskRequest::new("paint", TaskPatch::new());
+    assert_eq!((request.new, request.limit()), (None, 20_i64));
+}
+
+#[test]
+fn a_multipart_body_has_a_constructor_and_setters() {
+    let body = UploadBodyMultipart::new(vec![Body::from("text")], "album");
+    assert!(body.tags.is_empty() && body.cover.is_none() && body.note.is_none());
+
+    let body = body.with_tags(vec!["a".to_owned()]).with_cover(Body::from("png")).with_note("new");
+    assert_eq!(body.tags, ["a"]);
+    assert_eq!(body.note.as_deref(), Some("new"));
+    assert!(body.cover.is_some());
+    assert!(body.with_tags(None).tags.is_empty());
+}
+
+#[test]
+fn a_newtype_is_used_as_a_string() {
+    let title = Title::new("Paint").unwrap();
+    assert!(title.starts_with("Pa"));
+    assert_eq!(Task::new(1, title).owner, "Paint");
+}
+
+#[test]
+fn only_an_sdk_is_non_exhaustive() {
+    let is_marked = |code: &str, item: &str| {
+        let (before, _) = code.split_once(item).unwrap();
+        before.trim_end().ends_with("#[non_exhaustive]")
+    };
+    let sdk = generated(Build::sdk);
+    let released = generated(|build| build.interface(Interface::V3).sdk());
+    let application = generated(|build| build);
+
+    for item in [
+        "pub struct Task,",
+        "pub struct UpdateTaskRequest:",
+        "pub struct UploadBodyMultipart ",
+        "pub enum UpdateTaskError ",
+    ] {
+        assert!(is_marked(&sdk, item), "{item}");
+        assert!(!is_marked(&released, item) && !is_marked(&application, item), "{item}");
+    }
+}

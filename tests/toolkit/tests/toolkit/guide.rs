@@ -3,6 +3,9 @@
 //! Most pages have an OpenAPI document and the code of a crate that uses it. All of them are
 //! packages of one workspace, so that their dependencies are compiled once. `readme.rs` and
 //! `sdk.rs` test the pages without `openapi.yaml` or `crds.yaml`.
+//!
+//! A page with the line `counterpart init openapi.yaml` gets the interface of that command. To test
+//! only some pages, name them: `GUIDE_PAGES=errors,login`.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,7 +13,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -27,6 +30,11 @@ fn the_code_of_all_pages_works() {
         std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
     let mut pages: Vec<Page> = files.map(|file| Page::read(&file)).collect();
     pages.retain(|page| page.document().is_some());
+    if let Ok(selected) = std::env::var("GUIDE_PAGES") {
+        let names: Vec<&str> = selected.split(',').collect();
+        pages.retain(|page| names.contains(&page.name.as_str()));
+        assert_eq!(pages.len(), names.len(), "`GUIDE_PAGES` names a page without a document");
+    }
     pages.sort_by(|one, other| one.name.cmp(&other.name));
     pages.iter().for_each(|page| page.write(&workspace.join(&page.name)));
     let members: Vec<&str> = pages.iter().map(|page| page.name.as_str()).collect();
@@ -87,8 +95,10 @@ struct Page {
     dependencies: String,
     /// Features of the generated crate.
     features: Vec<String>,
-    /// Arguments of `counterpart generate` after the document and the output folder.
+    /// Arguments of the command after the document and the output folder.
     options: Vec<String>,
+    /// Set if the command is `counterpart init`.
+    has_init: bool,
     /// The output of the program.
     output: Option<String>,
 }
@@ -120,10 +130,30 @@ impl Page {
         {
             self.options = options.split(' ').map(str::to_owned).collect();
         }
+        if let Some(options) = command.strip_prefix("counterpart init openapi.yaml") {
+            self.options = options.split_whitespace().map(str::to_owned).collect();
+            self.has_init = true;
+        }
         match command.strip_prefix("cargo add --path api --features ") {
             Some(features) => self.features.extend(features.split(',').map(str::to_owned)),
             None => self.dependencies.extend(dependency(command)),
         }
+    }
+
+    fn interface(&self) -> Interface {
+        if self.has_init { Interface::V4 } else { Interface::V2 }
+    }
+
+    /// `init` enables the features that serve and call over a network.
+    fn features(&self) -> Vec<&str> {
+        let only = self.options.iter().skip_while(|option| *option != "--only").nth(1);
+        let of_init: &[&str] = match only.map(String::as_str) {
+            _ if !self.has_init => &[],
+            Some("client") => &["reqwest"],
+            Some(_) => &["serve"],
+            None => &["reqwest", "serve"],
+        };
+        self.features.iter().map(String::as_str).chain(of_init.iter().copied()).collect()
     }
 
     fn document(&self) -> Option<&str> {
@@ -144,7 +174,8 @@ impl Page {
             let text = if file == "build.rs" { &build_script(text) } else { text };
             write_if_changed(&folder.join(file), text);
         }
-        let Self { name, dependencies, features, .. } = self;
+        let Self { name, dependencies, .. } = self;
+        let features = self.features();
         let library = if self.files.contains_key("src/lib.rs") {
             "[lib]\nname = \"my_service\"\n"
         } else {
@@ -164,8 +195,9 @@ impl Page {
     /// Only the command reads `counterpart.toml`. The page shows what the reader appends to it.
     fn generate_by_command(&self, folder: &Path, options: &str) {
         let runtime = root().join("codegen/runtime").display().to_string();
+        let interface = format!("{:?}", self.interface()).to_lowercase();
         let saved = format!(
-            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = 'v2'\nruntime = {runtime:?}\n",
+            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = '{interface}'\nruntime = {runtime:?}\n",
             self.name
         );
         write_if_changed(&folder.join(OPTIONS), &(saved + options));
@@ -186,8 +218,9 @@ impl Page {
             runtime,
             membership: Membership::Plain,
         };
-        let build =
-            Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
+        let build = Build::new(folder.join(self.document().unwrap()))
+            .name("api")
+            .interface(self.interface());
         let build = self.with_options(build, folder);
         let product =
             build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
@@ -208,6 +241,11 @@ impl Page {
             build = match option.as_str() {
                 "--tolerant" => build.tolerant(),
                 "--overlay" => build.overlay(folder.join(options.next().unwrap())),
+                "--only" => build.sides(match options.next().unwrap().as_str() {
+                    "client" => Sides::Client,
+                    _ => Sides::Server,
+                }),
+                "--operation" => build.operation(options.next().unwrap()),
                 "--tag" => build.tag(options.next().unwrap()),
                 _ => panic!("{}.md: the option `{option}` is not tested", self.name),
             };

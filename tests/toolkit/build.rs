@@ -8,6 +8,7 @@ fn main() {
     let values = |name| Build::new("constructs/values.yaml").name(name).interface(Interface::V4);
     values("values").compile();
     values("values-client").sides(Sides::Client).compile();
+    Build::new("constructs/desk.yaml").name("desk").interface(Interface::V4).compile();
     shared_types();
     let gateway =
         |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);

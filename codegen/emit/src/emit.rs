@@ -13,8 +13,8 @@ use crate::served::served;
 use crate::types::Serde;
 use crate::version::Versioned;
 use crate::{
-    client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types,
-    version, webhooks,
+    client, deprecation, gate, manifest, operations, prelude, sdk, server, surface, taxonomy,
+    types, version, webhooks,
 };
 
 /// All generated files of a contract, sorted by path.
@@ -62,6 +62,7 @@ pub fn emit_with_settings(
         .extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
     files
         .extend((settings.is_sdk && options.layout != Layout::Modules).then(sdk::handwritten_file));
+    files.extend(prelude::prelude_file(served, &modules, &files));
     files.push(root_file(contract, options, settings, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {
@@ -179,7 +180,7 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
 }
 
 /// The features that a module needs.
-fn condition(module: &str, sides: Sides) -> Option<&'static str> {
+pub(crate) fn condition(module: &str, sides: Sides) -> Option<&'static str> {
     let client = "feature = \"client\"";
     let server = "feature = \"server\"";
     match (module, sides) {

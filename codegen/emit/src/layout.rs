@@ -27,6 +27,8 @@ pub(crate) struct Modules<'a> {
     pub is_tolerant: bool,
     /// The patterns for the names of idempotent operations.
     pub idempotent: &'a [String],
+    /// Set if traits with handlers are generated for the operations.
+    pub has_handlers: bool,
     /// Set if the modules are at the root of a crate.
     rooted: bool,
     /// The name of each part and its operations.
@@ -63,6 +65,7 @@ impl<'a> Modules<'a> {
             is_sdk: false,
             is_tolerant: false,
             idempotent: &[],
+            has_handlers: options.sides.server(),
             rooted,
             parts,
         }
@@ -73,9 +76,11 @@ impl<'a> Modules<'a> {
     }
 
     /// The modules of a contract that has a module of its own among these. Its code names no
-    /// version.
+    /// version, and its sides are exchanged.
     pub(crate) fn nested(&self, contract: &'a Contract) -> Self {
-        Self { contract, is_published: false, rooted: false, parts: parts(contract), ..*self }
+        let has_handlers = self.sides.client();
+        let parts = parts(contract);
+        Self { contract, is_published: false, has_handlers, rooted: false, parts, ..*self }
     }
 
     /// Returns true if features of the crate decide which modules are compiled.

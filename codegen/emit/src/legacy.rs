@@ -40,6 +40,15 @@ pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {
     }
 }
 
+/// The result of a handler in the interfaces that have no alias for it.
+pub(crate) fn handler_result(operation: &Operation, scope: &mut Scope<'_>) -> String {
+    let mut response = operation.names.response.clone();
+    if crate::operations::is_recorded(operation) {
+        response = format!("{}<{response}>", scope.import("counterpart::server::Recorded"));
+    }
+    format!("Result<{response}, {}>", handler_error(&operation.names.error, scope))
+}
+
 /// Makes the call of a handler or an authenticator a future whose error is a `Failure`.
 pub(crate) fn handler_call(call: String, scope: &mut Scope<'_>) -> String {
     if scope.interface.has(Difference::HandlerFailures) {

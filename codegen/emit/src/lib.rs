@@ -43,6 +43,7 @@ mod options;
 mod own;
 mod page;
 mod patterns;
+mod prelude;
 mod print;
 pub mod rpc;
 mod scope;

@@ -22,6 +22,16 @@ pub(crate) fn sentence(status: Status) -> String {
     }
 }
 
+/// The type for an error status in the runtime's module `server::status`: `UriTooLong`.
+pub(crate) fn runtime_type(status: Status) -> Option<String> {
+    let Status::Exact(number @ 400..) = status else { return None };
+    let capitalized = |word: &str| {
+        let (first, rest) = word.split_at_checked(1).unwrap_or_default();
+        format!("{first}{}", rest.to_lowercase())
+    };
+    Some(phrase(number)?.split(' ').map(capitalized).collect())
+}
+
 const PHRASES: &[(u16, &str)] = &[
     (100, "Continue"),
     (101, "Switching Protocols"),

@@ -1,5 +1,6 @@
 //! The modules `operations` and `problem`: types of requests, responses and errors.
 
+mod any_problem;
 mod bodies;
 mod content;
 mod parameter;
@@ -8,15 +9,18 @@ pub(crate) mod problem;
 mod problems;
 mod request;
 mod responses;
+mod results;
 mod rivals;
 #[cfg(test)]
 mod tests;
 mod traits;
 mod xml;
 
+pub(crate) use any_problem::declare_any_problem;
 pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
 pub(crate) use request::place_in_request;
+pub(crate) use results::{plain_success, result_name};
 
 use std::collections::BTreeSet;
 
@@ -50,6 +54,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
                 scope.import_macro(declaration.keyword);
                 declaration.print(&mut sheet);
             }
+            results::print_result(operation, modules, &mut scope, &mut sheet);
         }
         import_modules(part.operations, root, &mut scope);
         scope.file_text(&part.docs, sheet)

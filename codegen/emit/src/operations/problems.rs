@@ -1,11 +1,12 @@
 //! Errors of an operation.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{
     Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
 };
 
 use super::responses::Answer;
-use super::traits;
+use super::{content, traits};
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -21,7 +22,7 @@ pub(super) fn declare_errors(
 ) -> Declaration {
     let names = &operation.names;
     let entries: Vec<Entry> =
-        operation.errors.iter().map(|case| self::case(operation, case, scope)).collect();
+        operation.errors.iter().map(|case| error_entry(&names.stem, case, scope)).collect();
     let by = discriminator(operation, scope)
         .map(|name| format!(" by {}", string(&name)))
         .unwrap_or_default();
@@ -31,6 +32,7 @@ pub(super) fn declare_errors(
         let ty = scope.named(*id);
         format!("body {rust}({ty});")
     }));
+    clauses.extend(status_clause(operation, scope));
     clauses.extend(legacy::errors_clause(operation, scope));
     let media = operation.errors.iter().flat_map(|case| match &case.kind {
         ErrorKind::Codeless { media, .. } => media.as_slice(),
@@ -60,7 +62,8 @@ fn discriminator(operation: &Operation, scope: &Scope<'_>) -> Option<String> {
     })
 }
 
-fn case(operation: &Operation, case: &ErrorCase, scope: &mut Scope<'_>) -> Entry {
+/// Declares the variant of an error. `stem` is that of the operation.
+pub(super) fn error_entry(stem: &str, case: &ErrorCase, scope: &mut Scope<'_>) -> Entry {
     let (headers, media, choice) = match &case.kind {
         ErrorKind::Coded(id) => return coded(case, *id, scope),
         ErrorKind::Codeless { headers, media, choice } => {
@@ -70,7 +73,7 @@ fn case(operation: &Operation, case: &ErrorCase, scope: &mut Scope<'_>) -> Entry
     };
     let answer =
         Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
-    answer.entry(&operation.names.stem, scope)
+    answer.entry(stem, scope)
 }
 
 fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
@@ -82,6 +85,31 @@ fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
     let code = string(&problem.code);
     let left = format!("{status} {code} {}(problem::{})", case.rust, problem.rust);
     Entry::new(docs, left, String::new())
+}
+
+/// `status NotFound, Conflict(types::Reason);`, for the variants that convert from the runtime's
+/// type for their status.
+fn status_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
+    if !scope.interface.has(Difference::HandlerResults) {
+        return None;
+    }
+    let mut variants = Vec::new();
+    for case in &operation.errors {
+        if status::runtime_type(case.status).as_ref() != Some(&case.rust) {
+            continue;
+        }
+        match &case.kind {
+            ErrorKind::Bare { headers } if headers.is_empty() => variants.push(case.rust.clone()),
+            ErrorKind::Codeless { headers, media, choice: None } if headers.is_empty() => {
+                let stem = format!("{}{}", operation.names.stem, case.rust);
+                let body = content::body(media, None, &stem, scope);
+                variants
+                    .extend(body.map(|body| format!("{}({})", case.rust, body.field_type().ty)));
+            }
+            _ => {}
+        }
+    }
+    (!variants.is_empty()).then(|| format!("status {};", variants.join(", ")))
 }
 
 /// `from GetProviderBundleError { InvalidProviderBundleId(problem), Gone };`
@@ -117,10 +145,15 @@ pub(crate) fn problem_bodies<'o>(
     operation: &'o Operation,
     scope: &Scope<'_>,
 ) -> Vec<(&'o str, TypeId)> {
-    let bodies = operation
-        .errors
-        .iter()
-        .filter_map(|case| Some((case.rust.as_str(), problem_body(case, scope)?)));
+    unique_bodies(&operation.errors, scope)
+}
+
+pub(super) fn unique_bodies<'c>(
+    cases: &'c [ErrorCase],
+    scope: &Scope<'_>,
+) -> Vec<(&'c str, TypeId)> {
+    let bodies =
+        cases.iter().filter_map(|case| Some((case.rust.as_str(), problem_body(case, scope)?)));
     let bodies: Vec<(&str, TypeId)> = bodies.collect();
     let is_only =
         |(_, id): &(&str, TypeId)| bodies.iter().filter(|(_, other)| other == id).count() == 1;

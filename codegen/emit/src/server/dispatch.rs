@@ -6,6 +6,7 @@ use counterpart_model::{
 
 use super::writes_audit;
 use crate::legacy;
+use crate::operations::plain_success;
 use crate::print::Sheet;
 use crate::print::literal::string;
 use crate::scope::Scope;
@@ -44,7 +45,14 @@ pub(super) fn print_match<'o>(
         if policy.pass_through.is_some() {
             sheet.code(format!("{name} => exchange.pass_through({call}),"));
         } else if policy.rows.is_none() && policy.page.is_none() && !writes_audit(operation) {
-            sheet.code(format!("{name} => exchange.respond({call}),"));
+            let respond = match plain_success(operation, scope.interface) {
+                Some(response) if response.media.is_empty() => {
+                    format!("respond_with({call}, |()| {})", variant(operation, response))
+                }
+                Some(response) => format!("respond_with({call}, {})", variant(operation, response)),
+                None => format!("respond({call})"),
+            };
+            sheet.code(format!("{name} => exchange.{respond},"));
         } else {
             sheet.open(format!("{name} => exchange.respond_then("));
             sheet.code(format!("{call},"));
@@ -54,6 +62,11 @@ pub(super) fn print_match<'o>(
     }
     sheet.line("_ => exchange.unknown(),");
     sheet.close("}");
+}
+
+/// `SignResponse::Created`
+fn variant(operation: &Operation, response: &Response) -> String {
+    format!("{}::{}", operation.names.response, response.rust)
 }
 
 /// Prints the closure that completes a response: it removes rows, seals the cursor and writes the
@@ -68,7 +81,13 @@ fn print_completion(
     let page =
         page_pattern(operation, scope).filter(|_| policy.rows.is_some() || policy.page.is_some());
     let binding = if page.is_some() { "mut response" } else { "response" };
-    sheet.open(format!("move |{binding}, completion| async move {{"));
+    if let Some(response) = plain_success(operation, scope.interface) {
+        let (body, field) = if response.media.is_empty() { ("()", "") } else { ("body", "(body)") };
+        sheet.open(format!("move |{body}, completion| async move {{"));
+        sheet.code(format!("let {binding} = {}{field};", variant(operation, response)));
+    } else {
+        sheet.open(format!("move |{binding}, completion| async move {{"));
+    }
     if let Some((pattern, id)) = page {
         let is_only = operation.responses.len() == 1;
         if is_only {
@@ -131,7 +150,7 @@ pub(crate) fn page_pattern(operation: &Operation, scope: &Scope<'_>) -> Option<(
     };
     let (response, id) =
         operation.responses.iter().find_map(|response| Some((response, page(response)?)))?;
-    let name = format!("{}::{}", operation.names.response, response.rust);
+    let name = variant(operation, response);
     let is_tuple = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
     let pattern =
         if is_tuple { format!("{name}(page)") } else { format!("{name} {{ body: page, .. }}") };

@@ -2,6 +2,7 @@
 
 mod credentials;
 mod dispatch;
+mod mapping;
 mod record;
 mod router;
 mod service;
@@ -9,6 +10,7 @@ mod service;
 mod tests;
 
 pub(crate) use dispatch::page_pattern;
+pub(crate) use mapping::problem_name;
 pub(crate) use service::operation_docs;
 
 use std::collections::BTreeSet;
@@ -60,7 +62,7 @@ fn writes_audit(operation: &Operation) -> bool {
 const OWN_NAMES: &[&str] = &["Router", "Authenticator", "Credentials", "Audit"];
 
 /// A name of the module, with the contract's name in front if a trait of the contract has it.
-fn own_name(name: &str, contract: &Contract) -> String {
+pub(crate) fn own_name(name: &str, contract: &Contract) -> String {
     if contract.services.iter().any(|service| service.rust == name) {
         format!("{}{name}", contract.name.pascal)
     } else {
@@ -102,6 +104,7 @@ pub(crate) fn module_files(
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
+    files.extend(mapping::problem_file(modules, &docs, &mut sheet));
     if modules.is_split() {
         let names: BTreeSet<String> =
             contract.services.iter().map(|service| service.field.clone()).collect();

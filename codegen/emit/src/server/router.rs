@@ -4,7 +4,7 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Service};
 
 use super::dispatch::{self, Targets, has_audit_context};
-use super::{Needs, credentials, own_name, service};
+use super::{Needs, credentials, mapping, own_name, service};
 use crate::layout::Modules;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -65,6 +65,7 @@ pub(super) fn print_router(
     };
     sheet.line(format!("{service}::new(&SURFACE, self){scopes}{leniency}"));
     sheet.close("}");
+    mapping::print_map_error(contract, scope, sheet);
     sheet.close("}");
     print_shared(&router, &fields, sheet);
     sheet.blank();

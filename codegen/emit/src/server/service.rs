@@ -1,11 +1,12 @@
 //! Traits with the handlers of operations: one for each tag.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Served};
 
 use super::record;
 use crate::layout::Modules;
 use crate::legacy;
-use crate::operations::is_recorded;
+use crate::operations::result_name;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -80,15 +81,14 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
         let granted = scope.import("counterpart::server::Granted");
         call = format!("{call}<{granted}<gate::{}::{}>>", gate.object.rust, gate.permission.rust);
     }
-    let mut response = names.response.clone();
-    if is_recorded(operation) {
-        response = format!("{}<{response}>", scope.import("counterpart::server::Recorded"));
-    }
     let method = &names.method;
-    let request = &names.request;
-    let error = &names.error;
-    let failure = legacy::handler_error(error, scope);
-    let outcome = format!("impl Future<Output = Result<{response}, {failure}>> + Send");
+    let (request, result) = if scope.interface.has(Difference::HandlerResults) {
+        let path = |name: &str| operation_type(name, operation, root, scope.contract);
+        (path(&names.request), path(&result_name(operation)))
+    } else {
+        (names.request.clone(), legacy::handler_result(operation, scope))
+    };
+    let outcome = format!("impl Future<Output = {result}> + Send");
     let original = operation
         .policy
         .pass_through
@@ -100,6 +100,16 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
     sheet.code(format!(
         "fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome};"
     ));
+}
+
+/// A type of the module `operations`, with its path if the trait of the operation hides it.
+fn operation_type(name: &str, operation: &Operation, root: &str, contract: &Contract) -> String {
+    let service = contract.services.get(operation.service.0 as usize);
+    if service.is_some_and(|service| service.rust == name) {
+        format!("{root}::operations::{name}")
+    } else {
+        name.to_owned()
+    }
 }
 
 /// An import would hide the request of an operation that is called `Original`.

@@ -252,7 +252,6 @@ pub(crate) fn choose(offered: &str, media: &[Media]) -> Option<usize> {
 
 /// Like [`choose`], but also accepts JSON with a different JSON media type, because servers vary in
 /// how they label problems.
-#[cfg(feature = "client")]
 pub(crate) fn choose_lenient(offered: Option<&str>, media: &[Media]) -> Option<usize> {
     let Some(offered) = offered else { return (!media.is_empty()).then_some(0) };
     let json = |media: &Media| matches!(media.format, Format::Json);

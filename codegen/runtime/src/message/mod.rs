@@ -29,6 +29,7 @@ mod disposition;
 pub(crate) mod draft;
 pub(crate) mod encoded_template;
 pub(crate) mod fields;
+mod internal_cause;
 mod kind;
 pub(crate) mod media;
 mod pairs;
@@ -57,6 +58,7 @@ pub mod xml;
 
 pub use crate::message::streams::Framing;
 pub use draft::Draft;
+pub use internal_cause::InternalCause;
 pub use kind::Kind;
 pub use media::{Format, Media};
 pub use parameter::{Parameter, Place, Style};

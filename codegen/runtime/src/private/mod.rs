@@ -30,6 +30,11 @@ pub mod names {
     pub mod bridge {
         pub use crate::types::serde_bridge::*;
     }
+    /// For the prelude of included modules, which cannot ask for the features of the runtime.
+    pub mod serving {
+        #[cfg(feature = "serve")]
+        pub use crate::server::serve;
+    }
     pub use super::functions::*;
     pub use crate::json::Tape;
     pub use crate::json::decoding::union::{

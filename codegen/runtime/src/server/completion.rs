@@ -11,11 +11,20 @@ use super::rejection::Rejection;
 use super::response_text;
 use super::surface::Fault;
 use crate::json::Encode;
+use crate::message::InternalCause;
 use tracing::Instrument;
 
 /// The reason why a response cannot be completed. It has already been logged.
 #[derive(Debug)]
-pub struct CompletionError(Fault);
+pub struct CompletionError(Fault, InternalCause);
+
+impl CompletionError {
+    #[cfg(feature = "cursors")]
+    fn logged(fault: Fault, reason: &str) -> Self {
+        tracing::error!("{reason}");
+        Self(fault, InternalCause::new(reason))
+    }
+}
 
 impl From<CompletionError> for Rejection {
     fn from(error: CompletionError) -> Self {
@@ -23,7 +32,7 @@ impl From<CompletionError> for Rejection {
             Fault::GateUnavailable => response_text::AUTHORIZATION_UNAVAILABLE,
             _ => response_text::INTERNAL,
         };
-        Self::fault(error.0, detail)
+        Self::fault(error.0, detail).caused_by(error.1)
     }
 }
 
@@ -31,12 +40,13 @@ fn unavailable(fault: Fault) -> impl FnOnce(Unavailable) -> CompletionError {
     move |unavailable| {
         // The fault only selects the response. In the log, `Panic` would suggest a bug.
         tracing::error!(%unavailable, "the response cannot be completed");
-        CompletionError(fault)
+        let cause = format!("the response cannot be completed: {unavailable}");
+        CompletionError(fault, InternalCause::new(cause))
     }
 }
 
-fn panicked(_: Panicked) -> CompletionError {
-    CompletionError(Fault::Panic)
+fn panicked(Panicked(cause): Panicked) -> CompletionError {
+    CompletionError(Fault::Panic, cause)
 }
 
 /// Completes a response.
@@ -73,12 +83,9 @@ impl Completion<'_> {
         let decisions = decisions.await.map_err(panicked)?;
         let decisions = decisions.map_err(unavailable(Fault::GateUnavailable))?;
         if decisions.len() != ids.len() {
-            tracing::error!(
-                rows = ids.len(),
-                decisions = decisions.len(),
-                "the row check must decide on every row"
-            );
-            return Err(CompletionError(Fault::GateUnavailable));
+            let reason = "the row check must decide on every row";
+            tracing::error!(rows = ids.len(), decisions = decisions.len(), "{reason}");
+            return Err(CompletionError(Fault::GateUnavailable, InternalCause::new(reason)));
         }
         Ok(decisions)
     }
@@ -105,13 +112,14 @@ impl Completion<'_> {
     ) -> Result<(), CompletionError> {
         let Some(cursor) = next else { return Ok(()) };
         let position = cursor.position().ok_or_else(|| {
-            tracing::error!("the handler returned a cursor without a position");
-            CompletionError(Fault::Answer)
+            CompletionError::logged(
+                Fault::Answer,
+                "the handler returned a cursor without a position",
+            )
         })?;
-        let sealed = self.sealed(&crate::json::encode(position)).ok_or_else(|| {
-            tracing::error!("the cursor cannot be sealed");
-            CompletionError(Fault::Panic)
-        })?;
+        let sealed = self
+            .sealed(&crate::json::encode(position))
+            .ok_or_else(|| CompletionError::logged(Fault::Panic, "the cursor cannot be sealed"))?;
         *cursor = crate::types::Cursor::sealed(sealed);
         Ok(())
     }

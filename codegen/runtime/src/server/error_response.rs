@@ -47,6 +47,9 @@ impl ErrorContext<'_> {
             response.headers_mut().insert(&advice.name, header(&advice.value));
         }
         add_challenges(&mut response, self.surface, self.operation);
+        if let Some(cause) = &rejection.cause {
+            response.extensions_mut().insert(cause.clone());
+        }
         response
     }
 

@@ -11,7 +11,7 @@ use super::handler::Handler;
 use super::phase_groups::Phase;
 use super::rejection::Rejection;
 use super::response::{HandlerFuture, HandlerResponse, write_response};
-use super::response_check::is_valid;
+use super::response_check::check_response;
 use super::response_text;
 use super::surface::{Fault, decode};
 use crate::json::decoding::meter::Meter;
@@ -58,12 +58,7 @@ impl<'a> Exchange<'a> {
     }
 
     /// Decodes the request, calls the handler, and encodes its response.
-    // This is compiled for every operation, so everything that needs no type parameter is in other
-    // functions.
-    pub fn respond<Q, W, R, E, F>(
-        mut self,
-        handler: impl FnOnce(Call<W>, Q) -> F,
-    ) -> HandlerFuture<'a>
+    pub fn respond<Q, W, R, E, F>(self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
     where
         Q: Read,
         W: Witness,
@@ -71,34 +66,61 @@ impl<'a> Exchange<'a> {
         E: Write + Response + Read,
         F: Future<Output = Result<R, Failure<E>>> + Send + 'a,
     {
+        self.respond_with(handler, |response| response)
+    }
+
+    /// Like [`respond`](Self::respond), for a handler that returns a body, which `wrap` puts into
+    /// the response.
+    // This is compiled for every operation, so everything that needs no type parameter is in other
+    // functions.
+    pub fn respond_with<Q, W, B, R, E, F, G>(
+        mut self,
+        handler: impl FnOnce(Call<W>, Q) -> F,
+        wrap: G,
+    ) -> HandlerFuture<'a>
+    where
+        Q: Read,
+        W: Witness,
+        R: Write + Response + Read,
+        E: Write + Response + Read,
+        F: Future<Output = Result<B, Failure<E>>> + Send + 'a,
+        G: Fn(B) -> R + Send + 'a,
+    {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
         // As a part of the tuple, the request would be copied three more times, in 180
         // instructions.
         let Some(request) = request else { return reject(None) };
-        let encode = |context: &Context, outcome: Result<R, Failure<E>>| match outcome {
-            Ok(response) => checked::<R>(context, write_response(context, &response, true)),
+        let encode = |context: &Context, wrap: &G, outcome: Result<B, Failure<E>>| match outcome {
+            Ok(body) => checked::<R>(context, write_response(context, &wrap(body), true)),
             Err(failure) => checked::<E>(
                 context,
                 write_response(context, &failure.into_problem(context)?, false),
             ),
         };
-        Box::pin(Responding { outcome: handler(call, request), context: self.context, encode })
+        Box::pin(Responding {
+            outcome: handler(call, request),
+            context: self.context,
+            wrap,
+            encode,
+        })
     }
 
-    /// Like [`respond`](Self::respond), but `complete` changes the response before it is encoded.
-    pub fn respond_then<Q, W, R, E, F, G>(
+    /// Like [`respond`](Self::respond), but `complete` makes the response of what the handler
+    /// returns.
+    pub fn respond_then<Q, W, B, R, E, F, G>(
         mut self,
         handler: impl FnOnce(Call<W>, Q) -> F,
-        complete: impl FnOnce(R, Completion<'a>) -> G + Send + 'a,
+        complete: impl FnOnce(B, Completion<'a>) -> G + Send + 'a,
     ) -> HandlerFuture<'a>
     where
         Q: Read,
         W: Witness,
+        B: Send,
         R: Write + Response + Read + Send,
         E: Write + Response + Read,
-        F: Future<Output = Result<R, Failure<E>>> + Send + 'a,
+        F: Future<Output = Result<B, Failure<E>>> + Send + 'a,
         G: Future<Output = Result<R, CompletionError>> + Send + 'a,
     {
         let mut request = None;
@@ -195,20 +217,21 @@ pin_project! {
     /// The future of a handler, followed by the encoding of its result. An `async` block would have
     /// room for the future twice, and with it for the request; allocating and filling that took 300
     /// more instructions.
-    struct Responding<'a, F: Future> {
+    struct Responding<'a, F: Future, G> {
         #[pin]
         outcome: F,
         context: &'a Context,
-        encode: fn(&Context, F::Output) -> Result<HandlerResponse, Rejection>,
+        wrap: G,
+        encode: fn(&Context, &G, F::Output) -> Result<HandlerResponse, Rejection>,
     }
 }
 
-impl<F: Future> Future for Responding<'_, F> {
+impl<F: Future, G> Future for Responding<'_, F, G> {
     type Output = Result<HandlerResponse, Rejection>;
 
     fn poll(self: Pin<&mut Self>, task: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         let this = self.project();
-        this.outcome.poll(task).map(|outcome| (this.encode)(this.context, outcome))
+        this.outcome.poll(task).map(|outcome| (this.encode)(this.context, this.wrap, outcome))
     }
 }
 
@@ -222,8 +245,6 @@ fn checked<T: Response + Read>(
     context: &Context,
     response: HandlerResponse,
 ) -> Result<HandlerResponse, Rejection> {
-    if is_valid(context, &response, T::SPECS, decode::<T>) {
-        return Ok(response);
-    }
-    Err(Rejection::fault(Fault::Answer, response_text::INTERNAL))
+    check_response(context, &response, T::SPECS, decode::<T>)?;
+    Ok(response)
 }

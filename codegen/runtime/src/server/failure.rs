@@ -1,8 +1,10 @@
 //! Errors of handlers: problems of the contract, and internal failures.
 
 use super::context::Context;
+use super::error_mapping::{DeclaredErrors, Mapped};
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::Fault;
+use crate::message::{InternalCause, Read, Reader, Response};
 use crate::types::ConstraintError;
 use std::any::Any;
 use std::error::Error;
@@ -18,6 +20,7 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// becomes [`Failure::Internal`]: the cause is logged together with its location, and the caller
 /// receives the contract's response to internal errors, or status 500. But if reading the body of
 /// the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
+/// [`map_error`](super::MappedRouter::map_error) turns errors of the application into problems.
 ///
 /// ```
 /// use counterpart::server::{Call, Failure};
@@ -34,8 +37,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// }
 /// ```
 ///
-/// A function that several handlers call names the problems that it needs. It can be used in every
-/// operation that documents them:
+/// A function that several handlers call names the problems that it needs, by their type or their
+/// [`status`](super::status). It can be used in every operation that documents them:
 ///
 /// ```
 /// # use counterpart::server::Failure;
@@ -77,9 +80,25 @@ impl<E> From<ConstraintError> for Failure<E> {
 }
 
 impl<E> Failure<E> {
-    /// The problem of the contract, or the rejection that leads to another response. Internal
-    /// failures are logged.
-    pub(super) fn into_problem(self, context: &Context) -> Result<E, Rejection> {
+    /// The problem of the contract that a handler's failure is or is mapped to, or the rejection
+    /// that leads to another response.
+    pub(super) fn into_problem(self, context: &Context) -> Result<E, Rejection>
+    where
+        E: Response + Read,
+    {
+        let Self::Internal(failure) = self else { return self.into_unmapped_problem(context) };
+        let mut problem = None;
+        let read = &mut |reader: &mut Reader<'_>| {
+            problem = E::read(reader);
+            problem.is_some()
+        };
+        failure.map(context, &mut DeclaredErrors { specs: E::SPECS, read })?;
+        problem.ok_or_else(Rejection::internal)
+    }
+
+    /// Like [`into_problem`](Self::into_problem), for an authenticator. The mappings are written
+    /// for handlers: a missing row of a session must not become the 404 of the operation.
+    pub(super) fn into_unmapped_problem(self, context: &Context) -> Result<E, Rejection> {
         match self {
             Self::Problem(problem) => Ok(problem),
             Self::Invalid(error) => {
@@ -88,15 +107,8 @@ impl<E> Failure<E> {
                     .after_call())
             }
             Self::Internal(failure) => {
-                if let Some(error) = context.body_watch.get().and_then(|watch| watch.take_error()) {
-                    tracing::info!(
-                        cause = failure.cause() as &dyn Error,
-                        "the request body has failed"
-                    );
-                    return Err(super::receive::rejection(error).after_call());
-                }
-                failure.log();
-                Err(Rejection::internal().after_call())
+                failure.blame_request_body(context)?;
+                Err(failure.reject(None))
             }
         }
     }
@@ -122,6 +134,43 @@ impl Internal {
         &*self.cause
     }
 
+    /// Succeeds if a function of the application makes one of the `declared` errors of the cause.
+    fn map(self, context: &Context, declared: &mut DeclaredErrors<'_>) -> Result<(), Rejection> {
+        self.blame_request_body(context)?;
+        match context.plan.error_mappings.apply(self.cause(), context, declared) {
+            Mapped::Problem(500..) => self.log(),
+            Mapped::Problem(status) => {
+                let cause = self.cause() as &dyn Error;
+                tracing::debug!(cause, place = %self.place, status, "the error is mapped");
+            }
+            Mapped::Internal(undeclared) => return Err(self.reject(undeclared.as_deref())),
+        }
+        Ok(())
+    }
+
+    /// If reading the body of the request has failed, that is the real cause.
+    fn blame_request_body(&self, context: &Context) -> Result<(), Rejection> {
+        let failed = context.body_watch.get().and_then(|watch| watch.take_error());
+        let Some(error) = failed else { return Ok(()) };
+        tracing::info!(cause = self.cause() as &dyn Error, "the request body has failed");
+        Err(super::receive::rejection(error).after_call())
+    }
+
+    /// Logs the failure. `undeclared` names the problems that it was mapped to in vain.
+    fn reject(&self, undeclared: Option<&str>) -> Rejection {
+        let cause = self.cause() as &dyn Error;
+        let chain = std::iter::successors(Some(cause), |&error| error.source());
+        let causes = chain.map(ToString::to_string).collect::<Vec<_>>().join(": ");
+        let mut text = format!("{causes}, at {}", self.place);
+        if let Some(undeclared) = undeclared {
+            tracing::error!(cause, place = %self.place, "{undeclared}, to which the error is mapped");
+            text = format!("{undeclared}, the mapping of: {text}");
+        } else {
+            self.log();
+        }
+        Rejection::internal().caused_by(InternalCause::new(text)).after_call()
+    }
+
     pub(super) fn log(&self) {
         tracing::error!(cause = self.cause() as &dyn Error, place = %self.place, "the operation failed");
     }
@@ -141,9 +190,13 @@ impl fmt::Display for Internal {
 
 /// Logs the message of a panic.
 pub(super) fn log_panic(payload: &(dyn Any + Send)) {
-    let text = payload
+    tracing::error!(panic = panic_message(payload), "the operation panicked");
+}
+
+pub(super) fn panic_message(payload: &(dyn Any + Send)) -> &str {
+    payload
         .downcast_ref::<&str>()
         .copied()
-        .or_else(|| payload.downcast_ref::<String>().map(String::as_str));
-    tracing::error!(panic = text.unwrap_or("a panic without a message"), "the operation panicked");
+        .or_else(|| payload.downcast_ref::<String>().map(String::as_str))
+        .unwrap_or("a panic without a message")
 }

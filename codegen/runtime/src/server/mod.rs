@@ -17,6 +17,8 @@
 // - A failed check is a `rejection.rs`. `error_response.rs` gives it the form of the contract, with
 //   the texts of `response_text.rs`. `challenge.rs` adds `WWW-Authenticate` to a 401 that has none.
 // - `exchange.rs` decodes the request, and calls the generated `handler.rs` with a `call.rs`.
+// - The handler's error is a `failure.rs`. `error_mapping.rs` may turn an internal one into a
+//   problem.
 // - `completion.rs` filters rows, seals cursors and writes audit entries. `response_check.rs`
 //   compares the result with the contract, and `response.rs` turns it into HTTP.
 
@@ -34,6 +36,7 @@ mod content_check;
 mod context;
 #[cfg(feature = "cursors")]
 mod cursor_keys;
+mod error_mapping;
 mod error_response;
 mod error_value;
 mod exchange;
@@ -66,6 +69,7 @@ mod shortcut;
 mod signature;
 mod span;
 mod spool;
+pub mod status;
 mod surface;
 mod upload;
 
@@ -75,6 +79,7 @@ pub use call::{Call, Granted, Permission};
 pub use caller::Caller;
 #[cfg(feature = "cursors")]
 pub use cursor_keys::{CursorKeys, InvalidKeys};
+pub use error_mapping::MappedRouter;
 pub use exchange::{OriginalRequest, Unimplemented};
 pub use failure::{Failure, Internal};
 pub use options::Options;

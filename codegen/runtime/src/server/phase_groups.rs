@@ -3,6 +3,7 @@
 //! The order comes from the contract, so that a request with several faults always receives the
 //! same response. `pipeline.rs` runs the phases.
 
+use super::error_mapping::ErrorMappings;
 use super::security::{Access, access};
 use super::surface::{Fault, Operation, Surface};
 use crate::message::Format;
@@ -67,6 +68,7 @@ pub(super) struct Plan {
     pub(super) last: &'static [Phase],
     /// True if the check of the parameters may be left to the decoding for the handler.
     pub(super) postpones_parameters: bool,
+    pub(super) error_mappings: ErrorMappings,
 }
 
 impl Plan {
@@ -111,6 +113,7 @@ impl Plan {
                     groups,
                     last: content,
                     postpones_parameters,
+                    error_mappings: ErrorMappings::default(),
                 };
             };
             if content.iter().any(|phase| phase.checks_content()) {

@@ -12,7 +12,7 @@ use super::caller::Caller;
 use super::content_check::{check_content, check_parameters};
 use super::context::Context;
 use super::exchange::Exchange;
-use super::guard::guarded;
+use super::guard::{Panicked, guarded};
 use super::phase_groups::Phase;
 use super::policy::{AuditPlace, AuditWhen};
 use super::receive::{self, ChosenMedia};
@@ -26,7 +26,7 @@ use super::upload::receive_parts;
 use crate::json::decoding::meter::Meter;
 use crate::message::fields::Fields;
 use crate::message::received::{Message, Received};
-use crate::message::{Format, Media, ResponseSpec};
+use crate::message::{Format, InternalCause, Media, ResponseSpec};
 use axum::body::Body;
 use bytes::Bytes;
 use std::future::poll_fn;
@@ -189,14 +189,14 @@ impl<'a> Pipeline<'a> {
             let required = credentials.requirement().scopes;
             let outcome =
                 self.in_time(guarded(|| self.inner.handler.authenticate(credentials))).await?;
-            match outcome.map_err(|_| Rejection::internal())? {
+            match outcome? {
                 Ok(caller) if self.has_scopes(&caller, required) => {
                     self.caller = caller;
                     return Ok(());
                 }
                 Ok(caller) => lacking = lacking.or(Some((caller, required))),
                 Err(failure) => {
-                    let reason = failure.into_problem(self.context)?;
+                    let reason = failure.into_unmapped_problem(self.context)?;
                     tracing::debug!(%reason, "authentication failed");
                 }
             }
@@ -324,19 +324,15 @@ impl<'a> Pipeline<'a> {
         let decision = self
             .in_time(guarded(|| self.inner.handler.check(&self.caller, check)))
             .instrument(span);
-        let denial = match decision.await? {
+        let unavailable =
+            || Rejection::fault(Fault::GateUnavailable, response_text::AUTHORIZATION_UNAVAILABLE);
+        let problem = match decision.await? {
             Ok(Ok(())) => {
                 self.object = Some(id);
                 return Ok(());
             }
-            Ok(Err(Denial(problem))) => problem,
-            Err(_) => None,
-        };
-        let Some(problem) = denial else {
-            return Err(Rejection::fault(
-                Fault::GateUnavailable,
-                response_text::AUTHORIZATION_UNAVAILABLE,
-            ));
+            Ok(Err(Denial(problem))) => problem.ok_or_else(unavailable)?,
+            Err(Panicked(cause)) => return Err(unavailable().caused_by(cause)),
         };
         self.object = Some(id);
         let response = write_response(self.context, &*problem, false);
@@ -508,7 +504,7 @@ impl<'a> Pipeline<'a> {
             None => response.await,
             deadline => until(deadline, response).await.map_err(Rejection::after_call)?,
         };
-        outcome.unwrap_or_else(|_| Err(Rejection::internal().after_call()))
+        outcome.unwrap_or_else(|panicked| Err(Rejection::from(panicked).after_call()))
     }
 
     /// Writes the audit entry for a handler that did not succeed, if the contract asks for it.
@@ -546,14 +542,11 @@ impl<'a> Pipeline<'a> {
 
     async fn audit(&mut self, entry: Option<AuditEntry>) -> Result<(), Rejection> {
         let Some(entry) = entry else { return Ok(()) };
-        match guarded(|| self.inner.handler.audit(entry)).await {
-            Ok(Ok(())) => return Ok(()),
-            Ok(Err(unavailable)) => {
-                tracing::error!(%unavailable, "the audit entry cannot be written");
-            }
-            Err(_) => {}
-        }
-        Err(Rejection::internal())
+        guarded(|| self.inner.handler.audit(entry)).await?.map_err(|unavailable| {
+            tracing::error!(%unavailable, "the audit entry cannot be written");
+            let cause = format!("the audit entry cannot be written: {unavailable}");
+            Rejection::internal().caused_by(InternalCause::new(cause))
+        })
     }
 }
 

@@ -5,7 +5,7 @@ use super::surface::{Fault, Operation, PreparedResponse, ServiceError, Surface};
 use crate::json::violation::step;
 use crate::json::{Invalid, ViolationKind, error_text};
 use crate::message::fields::FieldFault;
-use crate::message::{Parameter, Place};
+use crate::message::{InternalCause, Parameter, Place};
 use counterpart_formats::json_pointer;
 use http::HeaderName;
 use http::header::{ALLOW, WWW_AUTHENTICATE};
@@ -30,6 +30,7 @@ pub struct Grounds {
     /// A header field that tells the caller what would be accepted, such as `Allow`.
     pub(super) advice: Option<Advice>,
     pub(super) stage: Stage,
+    pub(super) cause: Option<InternalCause>,
 }
 
 #[derive(Debug)]
@@ -79,6 +80,7 @@ impl Rejection {
             more: 0,
             advice: None,
             stage,
+            cause: None,
         }))
     }
 
@@ -89,6 +91,12 @@ impl Rejection {
     /// A failure whose cause is in the log.
     pub(super) fn internal() -> Self {
         Self::fault(Fault::Panic, super::response_text::INTERNAL)
+    }
+
+    /// Repeats what the log says about an internal error, for a client in the same process.
+    pub(super) fn caused_by(mut self, cause: InternalCause) -> Self {
+        self.0.cause = Some(cause);
+        self
     }
 
     pub(super) fn service(error: ServiceError, detail: impl Into<String>) -> Self {

@@ -1,21 +1,24 @@
 //! Checking that the contract documents the response of a handler.
 
 use super::context::Context;
+use super::rejection::Rejection;
 use super::response::HandlerResponse;
-use super::surface::Precheck;
-use crate::message::ResponseSpec;
+use super::response_text;
+use super::surface::{Fault, Precheck};
 use crate::message::draft::{Draft, Payload};
 use crate::message::fields::{Fields, Sources};
-use crate::message::media::choose;
+use crate::message::media::choose_lenient;
 use crate::message::received::{Message, Received};
+use crate::message::{Format, InternalCause, ResponseSpec};
+use bytes::Bytes;
 
-/// Whether the contract documents this response. The reasons for which it does not are logged.
-pub(super) fn is_valid(
+/// Rejects a response that the contract does not document, and logs the reasons.
+pub(super) fn check_response(
     context: &Context,
     response: &HandlerResponse,
     documented: &'static [ResponseSpec],
     decode: Precheck,
-) -> bool {
+) -> Result<(), Rejection> {
     let draft = &response.draft;
     let violations = match documented_response(draft, documented) {
         None => vec!["the operation does not document this status".to_owned()],
@@ -23,14 +26,15 @@ pub(super) fn is_valid(
         Some(found) if context.checks_responses => violations(draft, found, decode),
         Some(_) => Vec::new(),
     };
-    if !violations.is_empty() {
-        tracing::error!(
-            status = draft.status,
-            ?violations,
-            "the response of the handler violates the contract"
-        );
-    }
-    violations.is_empty()
+    if violations.is_empty() { Ok(()) } else { Err(reject(draft.status, &violations)) }
+}
+
+#[cold]
+fn reject(status: u16, violations: &[String]) -> Rejection {
+    let reason = "the response of the handler violates the contract";
+    tracing::error!(status, ?violations, "{reason}");
+    let cause = format!("{reason}: status {status}: {}", violations.join("; "));
+    Rejection::fault(Fault::Answer, response_text::INTERNAL).caused_by(InternalCause::new(cause))
 }
 
 /// The documented response with this status and code, and its index.
@@ -51,18 +55,39 @@ fn violations(
     (variant, spec): (usize, &'static ResponseSpec),
     decode: Precheck,
 ) -> Vec<String> {
+    let payload = match &draft.payload {
+        Payload::Whole(bytes) => Payload::Whole(bytes.clone()),
+        Payload::None | Payload::Stream(_) => Payload::None,
+    };
+    match as_message(draft, payload, variant, spec) {
+        Ok(message) => message.visit(&mut |reader| decode(reader)).sentences(spec.fields),
+        Err(reason) => vec![reason],
+    }
+}
+
+/// A response as a client receives it, if the client takes it for the variant with this
+/// description.
+pub(super) fn as_message(
+    draft: &Draft,
+    payload: Payload,
+    variant: usize,
+    spec: &'static ResponseSpec,
+) -> Result<Message, String> {
     let media_type = draft.media_type.as_deref().unwrap_or_default();
-    let media = choose(media_type, spec.media()).unwrap_or(0);
-    let received = match (&draft.payload, spec.media().get(media)) {
-        (Payload::Whole(bytes), Some(media)) => Received::whole(bytes.clone(), media, media_type),
-        _ => Ok(Received::Absent),
+    let media = choose_lenient(draft.media_type.as_deref(), spec.media()).unwrap_or(0);
+    let whole = |bytes, media| {
+        Received::whole(bytes, media, media_type).map_err(|reason| format!("the body {reason}"))
     };
-    let received = match received {
-        Ok(received) => received,
-        Err(reason) => return vec![format!("the body {reason}")],
+    let received = match (payload, spec.media().get(media)) {
+        (_, Some(media)) if matches!(media.format, Format::Empty) => whole(Bytes::new(), media)?,
+        (Payload::Whole(bytes), Some(media)) => whole(bytes, media)?,
+        (Payload::Stream(body), Some(media)) if media.format.is_streamed() => {
+            Received::streamed(body, Some(media_type))
+        }
+        _ => Received::Absent,
     };
+
     let fields =
         Fields::read(spec.fields, &Sources { path: &[], query: "", headers: &draft.headers });
-    let message = Message { status: draft.status, variant, fields, media, received };
-    message.visit(&mut |reader| decode(reader)).sentences(spec.fields)
+    Ok(Message { status: draft.status, variant, fields, media, received })
 }

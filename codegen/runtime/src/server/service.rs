@@ -3,6 +3,7 @@
 use super::captures::Captures;
 use super::challenge::add_challenges;
 use super::context::{Context, sent_path};
+use super::error_mapping::ErrorMappings;
 use super::error_response::ErrorContext;
 use super::guard::{Guarded, guarded};
 use super::handler::Handler;
@@ -201,6 +202,16 @@ impl Service {
         F: Fn(&Refusal<'_>) -> Option<Response<Body>> + Send + Sync + 'static,
     {
         self.change(|inner| inner.on_refusal = Some(Arc::new(respond)))
+    }
+
+    pub(super) fn with_error_mappings(self, mappings: &ErrorMappings) -> Self {
+        self.change(|inner| {
+            for plan in &mut inner.plans {
+                let error_mappings = mappings.clone();
+                *plan =
+                    Arc::new(Plan { error_mappings, ..Plan::new(inner.surface, plan.operation) });
+            }
+        })
     }
 
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
@@ -480,7 +491,7 @@ impl Running {
         let _entered = self.span.enter();
         let outcome = ready!(Pin::new(&mut self.outcome).poll(context));
         let (outcome, has_unread_body) =
-            outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
+            outcome.unwrap_or_else(|panicked| (Err(panicked.into()), true));
         let operation = self.context.operation();
         let is_recorded =
             coverage::is_recording() && !outcome.as_ref().is_ok_and(|response| response.is_success);

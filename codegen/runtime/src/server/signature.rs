@@ -117,7 +117,7 @@ pub(super) async fn inspect<T: Send + 'static>(
     function: &(dyn Fn(&RawRequest<'_>) -> T + Send + Sync),
 ) -> Result<T, Rejection> {
     let request = RawRequest { parts, uri: sent_uri(parts), body };
-    guarded(|| Box::pin(ready(function(&request)))).await.map_err(|_| Rejection::internal())
+    guarded(|| Box::pin(ready(function(&request)))).await.map_err(Rejection::from)
 }
 
 /// `response` is the index of the prepared response, if no operation decides it.

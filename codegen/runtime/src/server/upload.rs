@@ -7,6 +7,7 @@ use super::context::Context;
 use super::receive;
 use super::rejection::Rejection;
 use super::spool::{BLOCK, Spool};
+use crate::message::InternalCause;
 use crate::message::body::Body;
 use crate::message::parts::{Raw, fields_of, part, rule_of};
 use crate::message::received::Received;
@@ -156,7 +157,8 @@ impl Upload<'_> {
         };
         let written = spool.append(std::mem::take(&mut part.buffer)).await.map_err(|error| {
             tracing::error!(%error, "an upload cannot be written to its temporary file");
-            Rejection::internal()
+            let cause = format!("an upload cannot be written to its temporary file: {error}");
+            Rejection::internal().caused_by(InternalCause::new(cause))
         })?;
         part.spooled =
             Some(part.spooled.as_ref().map_or(written.start, |earlier| earlier.start)..written.end);

@@ -4,7 +4,8 @@
 /// no others.
 ///
 /// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are
-/// the body of a single variant, into which they convert.
+/// the body of a single variant, into which they convert. `status` lists the variants that have the
+/// name of a type in `server::status`, and convert from it.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! problems {
@@ -19,6 +20,7 @@ macro_rules! problems {
     }
     $(from $smaller:ident { $($from:ident $(($from_value:ident))? $({ $($from_field:ident),* $(,)? })?),* $(,)? };)*
     $(body $body_variant:ident($body:ty);)*
+    $(status $($named:ident $(($named_body:ty))?),+;)?
     $(legacy $legacy:tt)?) => {
         $(#[$meta])*
         pub enum $name {
@@ -39,6 +41,7 @@ macro_rules! problems {
         $(impl From<$body> for $name {
             fn from(body: $body) -> Self { Self::$body_variant(body) }
         })*
+        $($crate::__status_conversions! { $name $($named $(($named_body))?)+ })?
         impl $crate::message::Response for $name {
             const SPECS: &'static [$crate::message::ResponseSpec] = &[$(
                 $(<$problem as $crate::message::CodedProblem>::SPEC)?
@@ -117,6 +120,27 @@ macro_rules! problems {
             }
         }
     };
+}
+
+#[cfg(feature = "server")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __status_conversions {
+    ($name:ident $($status:ident $(($body:ty))?)+) => {
+        $(impl From<$crate::server::status::$status$(<$body>)?> for $name {
+            #[inline]
+            fn from(_response: $crate::server::status::$status$(<$body>)?) -> Self {
+                Self::$status $(({ let body: $body = _response.body; body }))?
+            }
+        })+
+    };
+}
+
+#[cfg(not(feature = "server"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __status_conversions {
+    ($($ignored:tt)*) => {};
 }
 
 /// A variant for a range of status codes has the actual one in a field.

@@ -1,0 +1,62 @@
+//! What the handler of an operation returns.
+
+use counterpart_model::interface::Difference;
+use counterpart_model::{Operation, Response, Status};
+
+use super::{content, is_recorded};
+use crate::interface::Interface;
+use crate::layout::Modules;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::scope::Scope;
+use crate::status;
+
+/// `SignResult`. No other type of an operation has this suffix.
+pub(crate) fn result_name(operation: &Operation) -> String {
+    format!("{}Result", operation.names.stem)
+}
+
+/// The only successful response, if the handler returns just its body, because there is nothing
+/// else to choose.
+pub(crate) fn plain_success(operation: &Operation, interface: Interface) -> Option<&Response> {
+    let [response] = operation.responses.as_slice() else { return None };
+    let is_plain = matches!(response.status, Status::Exact(_)) && response.headers.is_empty();
+    // The types of the audit record and the event belong to the response enum.
+    let needs_enum = is_recorded(operation) || operation.policy.pass_through.is_some();
+    (is_plain && !needs_enum && interface.has(Difference::HandlerResults)).then_some(response)
+}
+
+/// Prints the alias for the result of the handler, if the operation has one.
+pub(super) fn print_result(
+    operation: &Operation,
+    modules: &Modules<'_>,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
+    let has_handler = modules.has_handlers && operation.is_served();
+    if !has_handler || !scope.interface.has(Difference::HandlerResults) {
+        return;
+    }
+
+    let names = &operation.names;
+    let mut docs = Paragraphs::sentence(format!("Result of the handler of `{}`.", names.wire));
+    let success = if let Some(response) = plain_success(operation, scope.interface) {
+        docs = docs.and(format!("`Ok` is the response `{}`.", status::sentence(response.status)));
+        let stem = format!("{}{}", names.stem, response.rust);
+        let body = content::body(&response.media, response.choice.as_ref(), &stem, scope);
+        body.map_or_else(|| "()".to_owned(), |body| body.field_type().ty)
+    } else if is_recorded(operation) {
+        format!("counterpart::server::Recorded<{}>", names.response)
+    } else {
+        names.response.clone()
+    };
+
+    sheet.blank();
+    sheet.docs(&docs);
+    if modules.has_features() {
+        sheet.line("#[cfg(feature = \"server\")]");
+    }
+    // An import would be unused without the feature.
+    let failure = format!("counterpart::server::Failure<{}>", names.error);
+    sheet.code(format!("pub type {} = Result<{success}, {failure}>;", result_name(operation)));
+}

@@ -1,0 +1,179 @@
+//! The module `prelude`: all that a handler or a caller needs, for `use api::prelude::*`.
+//!
+//! Its own names mean the same in every crate, whatever the sides and features. A trait of the
+//! contract that has one of them is exported with the suffix `Service`, which a trait also gets for
+//! a name of Rust's prelude.
+
+use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
+
+use crate::emit::condition;
+use crate::layout::Modules;
+use crate::operations::{is_recorded, result_name};
+use crate::options::File;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::server::{Needs, own_name, problem_name};
+
+/// The types and traits that a prelude can have, besides those with names from the contract. The
+/// last three are in Rust's prelude, and lowering does not avoid them.
+const OWN_NAMES: &[&str] = &[
+    "Audit",
+    "Authenticator",
+    "Call",
+    "Caller",
+    "Client",
+    "Credentials",
+    "Failure",
+    "Granted",
+    "Problem",
+    "Recorded",
+    "Router",
+    "SecurityRequirement",
+    "Service",
+    "Unauthenticated",
+    "AsyncFn",
+    "AsyncFnMut",
+    "AsyncFnOnce",
+];
+
+/// Modules whose contents would clash with each other, and which are exported as they are.
+const MODULES: [&str; 5] = ["gate", "problem", "types", "version", "webhooks"];
+
+/// The file, if there are operations or webhooks. `siblings` are all other files.
+pub(crate) fn prelude_file(
+    served: &Contract,
+    modules: &Modules<'_>,
+    siblings: &[File],
+) -> Option<File> {
+    let has = |module: &str| siblings.iter().any(|file| file.path == format!("{module}.rs"));
+    if !modules.interface.has(Difference::Prelude) || !(has("operations") || has("webhooks")) {
+        return None;
+    }
+
+    let mut prelude = Prelude { modules, sheet: Sheet::default() };
+    prelude.print_head();
+    let root = modules.root(1);
+    let needs = |module: &str| condition(module, modules.sides);
+    for module in MODULES.into_iter().filter(|module| has(module)) {
+        prelude.export(needs(module), &root, &[module.to_owned()]);
+    }
+    if has("operations") {
+        prelude.export(needs("operations"), &format!("{root}::operations"), &["*".to_owned()]);
+    }
+    if has("client") {
+        prelude.export(needs("client"), &format!("{root}::client"), &["Client".to_owned()]);
+    }
+    if has("server") {
+        prelude.export(needs("server"), &format!("{root}::server"), &server_names(served));
+        prelude.export(needs("server"), "counterpart::server", &policy_names(served));
+    }
+
+    // The receiver of webhooks has handlers too, and belongs to the client.
+    let handlers = match (has("server"), has("webhooks/receiver")) {
+        (true, true) => Some("webhooks"),
+        (true, false) => Some("server"),
+        (false, true) => Some("client"),
+        (false, false) => None,
+    };
+    if let Some(module) = handlers {
+        let names = ["Call", "Failure", "Service", "status"].map(str::to_owned);
+        prelude.export(needs(module), "counterpart::server", &names);
+        prelude.export_serve();
+    }
+    Some(File { path: "prelude.rs".to_owned(), text: prelude.sheet.finish() })
+}
+
+struct Prelude<'m> {
+    modules: &'m Modules<'m>,
+    sheet: Sheet,
+}
+
+impl Prelude<'_> {
+    fn print_head(&mut self) {
+        let name = &self.modules.contract.name.wire;
+        let lead = format!("All that handlers and callers of the contract `{name}` need.");
+        self.sheet.file_docs(&Paragraphs::sentence(lead).and_line(self.modules.header));
+        if !self.modules.has_features() {
+            self.sheet.line("#![allow(unused_imports, reason = \"a program uses only a part\")]");
+            self.sheet.blank();
+        }
+    }
+
+    fn export(&mut self, condition: Option<&str>, module: &str, names: &[String]) {
+        let list = match names {
+            [] => return,
+            [name] => name.clone(),
+            names => format!("{{{}}}", names.join(", ")),
+        };
+        if let Some(condition) = condition.filter(|_| self.modules.has_features()) {
+            self.sheet.line(format!("#[cfg({condition})]"));
+        }
+        self.sheet.code(format!("pub use {module}::{list};"));
+    }
+
+    fn export_serve(&mut self) {
+        if self.modules.has_features() {
+            self.export(Some("feature = \"serve\""), "counterpart::server", &["serve".to_owned()]);
+        } else {
+            self.export(None, "counterpart::__private::serving", &["*".to_owned()]);
+        }
+    }
+}
+
+/// The traits and types of the module `server`.
+fn server_names(contract: &Contract) -> Vec<String> {
+    let needs = Needs::new(contract);
+    let own = [
+        ("Audit", needs.audit),
+        ("Authenticator", needs.authenticator),
+        ("Credentials", needs.authenticator),
+        ("Router", true),
+    ];
+    let own = own.into_iter().filter(|(_, exists)| *exists);
+    let mut names: Vec<String> =
+        own.map(|(name, _)| renamed(&own_name(name, contract), name)).collect();
+    names.push(renamed(&problem_name(contract), "Problem"));
+
+    let traits = contract.services.iter().map(|service| &service.rust);
+    names.extend(traits.map(|name| renamed(name, &exported_trait(name, contract))));
+    names.sort();
+    names
+}
+
+/// The types of the runtime that are in the signatures of this contract's traits.
+fn policy_names(contract: &Contract) -> Vec<String> {
+    let needs = Needs::new(contract);
+    let names = [
+        ("Caller", needs.authenticator || needs.gate.any()),
+        ("Granted", needs.gate.calls),
+        ("Recorded", contract.operations.iter().any(is_recorded)),
+        ("SecurityRequirement", needs.authenticator),
+        ("Unauthenticated", needs.authenticator),
+    ];
+    names.into_iter().filter(|(_, is_used)| *is_used).map(|(name, _)| name.to_owned()).collect()
+}
+
+/// The name of a trait of the contract in the prelude.
+fn exported_trait(name: &str, contract: &Contract) -> String {
+    let is_of_operation = contract.operations.iter().any(|operation| {
+        let names = &operation.names;
+        name.starts_with(&names.stem)
+            && [&names.request, &names.response, &names.error, &result_name(operation)]
+                .into_iter()
+                .any(|own| own == name)
+    });
+    if !is_of_operation && !OWN_NAMES.contains(&name) {
+        return name.to_owned();
+    }
+
+    let mut exported = format!("{name}Service");
+    while contract.services.iter().any(|service| service.rust == exported) {
+        exported.push_str("Service");
+    }
+    exported
+}
+
+fn renamed(name: &str, exported: &str) -> String {
+    if name == exported { name.to_owned() } else { format!("{name} as {exported}") }
+}

@@ -1,0 +1,78 @@
+# Results of handlers, and errors of all shapes. The tags have names that the prelude needs.
+openapi: 3.1.0
+info: { title: Desk, version: 1.0.0 }
+paths:
+  /bare/{case}:
+    parameters: &case [{ name: case, in: path, required: true, schema: { type: string } }]
+    get:
+      operationId: Bare
+      tags: [client]
+      responses:
+        '204': { description: Done. }
+        '404': { description: Missing. }
+        '429': { description: Busy. }
+  /reason/{case}:
+    parameters: *case
+    get:
+      operationId: Reasoned
+      tags: [client]
+      security: [{ key: [] }, {}]
+      responses:
+        '201': { description: A title., content: { application/json: { schema: { type: string } } } }
+        '403': { description: Not yours., content: &reason { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
+        '404': { description: Missing., content: { application/problem+json: { schema: { $ref: '#/components/schemas/Reason' } } } }
+        '409':
+          description: Closed.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Closed' } } }
+        '429':
+          description: Busy.
+          headers: { Retry-After: { required: true, schema: { type: integer, format: int32 } } }
+  /report/{case}:
+    parameters: *case
+    get:
+      operationId: Reported
+      tags: [problem]
+      responses:
+        '200':
+          description: Done.
+          headers: { ETag: { schema: { type: string } } }
+        '404': { description: Missing., content: { application/json: { schema: { $ref: '#/components/schemas/Report' } } } }
+  /range/{case}:
+    parameters: *case
+    get:
+      operationId: Ranged
+      tags: [problem]
+      responses:
+        '204': { description: Done. }
+        4XX: { description: Refused., content: *reason }
+  /streams/{case}:
+    parameters: *case
+    post:
+      operationId: Convert
+      tags: [BareResult]
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema: { type: object, required: [name], additionalProperties: false, properties: { name: { type: string } } }
+      responses:
+        '200': { description: Letters., content: { text/event-stream: { schema: { type: string } } } }
+        '404': { description: Missing. }
+webhooks:
+  closed:
+    post:
+      operationId: TicketClosed
+      requestBody: { required: true, content: *reason }
+      responses:
+        '204': { description: Noted. }
+        '410': { description: No longer of interest. }
+components:
+  securitySchemes:
+    key: { type: apiKey, in: header, name: X-Key }
+  schemas:
+    Reason: { type: object, required: [message], properties: { message: { type: string } } }
+    Report: { type: object, required: [number], properties: { number: { type: integer, format: int32 } } }
+    Closed:
+      type: object
+      required: [code, message]
+      properties: { code: { const: closed }, message: { type: string } }

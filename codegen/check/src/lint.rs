@@ -1,6 +1,8 @@
 //! Warnings about valid contracts that are harder to use than necessary.
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use std::collections::BTreeMap;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
     Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Type, raised,
 };
@@ -16,9 +18,23 @@ pub fn lint(contract: &Contract) -> Diagnostics {
 /// Reports error responses that callers cannot match on.
 #[must_use]
 pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
-    let mut diagnostics = Diagnostics::default();
+    // Operations can share a response, which is reported once.
+    let mut places: BTreeMap<Span, Vec<&str>> = BTreeMap::new();
     for operation in &contract.operations {
-        open_errors(operation, &mut diagnostics);
+        for place in open_errors(operation) {
+            places.entry(place).or_default().push(&operation.names.wire);
+        }
+    }
+
+    let mut diagnostics = Diagnostics::default();
+    for (place, mut operations) in places {
+        operations.dedup();
+        let Some((first, others)) = operations.split_first() else { continue };
+        let message = format!("an error response of `{first}` has no codes");
+        let diagnostic = Diagnostic::warning(codes::lint::OPEN_ERROR, message)
+            .at(place, "this response does not define its codes")
+            .help("list the codes in the schema with `const` or `enum`");
+        diagnostics.push(also(diagnostic, others));
     }
     diagnostics
 }
@@ -162,18 +178,11 @@ fn can_be_invalid(contract: &Contract, parameter: &Parameter) -> bool {
     !is_plain || parameter.presence == Presence::Required && parameter.place != Place::Path
 }
 
-/// Reports error responses without codes, which callers cannot match on. Only if other errors of
-/// the same operation have codes: many documents don't use them at all.
-fn open_errors(operation: &Operation, diagnostics: &mut Diagnostics) {
+/// The places of error responses without codes, which callers cannot match on. Only if other errors
+/// of the same operation have codes: many documents don't use them at all.
+fn open_errors(operation: &Operation) -> impl Iterator<Item = Span> {
     let pins = operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(_)));
     let open =
         operation.errors.iter().filter(|case| matches!(case.kind, ErrorKind::Codeless { .. }));
-    for case in open.filter(|_| pins) {
-        let message = format!("an error response of `{}` has no codes", operation.names.wire);
-        diagnostics.push(
-            Diagnostic::warning(codes::lint::OPEN_ERROR, message)
-                .at(case.origin.span, "this response does not define its codes")
-                .help("list the codes in the schema with `const` or `enum`"),
-        );
-    }
+    open.filter(move |_| pins).map(|case| case.origin.span)
 }

@@ -209,6 +209,15 @@ impl Diagnostics {
         self.all.retain(|diagnostic| removed.iter().all(|code| code.id != diagnostic.code.id));
     }
 
+    /// Removes the warnings and unsupported features with these codes. Errors and skipped parts
+    /// stay, because generated code lacks what they name.
+    pub fn accept(&mut self, accepted: &[&Code]) {
+        self.all.retain(|diagnostic| {
+            matches!(diagnostic.severity, Severity::Error | Severity::Skipped)
+                || accepted.iter().all(|code| code.id != diagnostic.code.id)
+        });
+    }
+
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     ///
     /// Of those with the same words and positions, one is kept and counted. A shared response is

@@ -2,7 +2,7 @@
 
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_emit::Sides;
-use counterpart_model::{Contract, ErrorCase, ErrorKind, Status, rpc};
+use counterpart_model::{Contract, ErrorCase, ErrorKind, FaultAnswer, Status, rpc};
 
 use crate::build::Build;
 use crate::language::Language;
@@ -22,6 +22,8 @@ pub(super) struct Operation {
     /// The position of its handlers among the type arguments of the server.
     pub(super) service: usize,
     pub(super) errors: Vec<String>,
+    /// Those of them that the runtime sends without a handler.
+    pub(super) rejections: Vec<String>,
 }
 
 impl Declared {
@@ -77,6 +79,11 @@ fn http_operations(contract: &Contract) -> Vec<Operation> {
         name: operation.names.wire.clone(),
         service: operation.service.0 as usize,
         errors: operation.errors.iter().map(|error| http_error(contract, error)).collect(),
+        rejections: operation
+            .faults
+            .iter()
+            .filter_map(|fault| rejection(contract, fault))
+            .collect(),
     });
     operations.collect()
 }
@@ -94,11 +101,19 @@ fn http_error(contract: &Contract, error: &ErrorCase) -> String {
     }
 }
 
+fn rejection(contract: &Contract, fault: &FaultAnswer) -> Option<String> {
+    let answer = contract.answers.get(fault.answer.0 as usize)?;
+    let problem = answer.problem.and_then(|id| contract.problems.get(id.0 as usize));
+    let status = answer.status;
+    Some(problem.map_or_else(|| status.to_string(), |problem| format!("{status} {}", problem.code)))
+}
+
 fn grpc_operations(contract: &rpc::Contract) -> Vec<Operation> {
     let operation = |service: &str, method: &str, errors| Operation {
         name: format!("{service}/{method}"),
         service: 0,
         errors,
+        rejections: Vec::new(),
     };
     let mut operations = Vec::new();
     for service in &contract.standard_services {
@@ -126,7 +141,8 @@ mod tests {
     #[test]
     fn a_status_falls_under_its_most_exact_declaration() {
         let errors = ["404", "409 taken", "4XX", "default"].map(str::to_owned).to_vec();
-        let operation = Operation { name: "Buy".to_owned(), service: 0, errors };
+        let operation =
+            Operation { name: "Buy".to_owned(), service: 0, errors, rejections: Vec::new() };
         let found = ["404", "409 taken", "410", "500", "409 other"]
             .map(|sent| operation.declared_error(sent));
         assert_eq!(found, [Some("404"), Some("409 taken"), Some("4XX"), Some("default"), None]);

@@ -166,6 +166,7 @@ impl Coverage {
             operation: operation.name.clone(),
             error: error.to_owned(),
             state,
+            is_rejection: operation.rejections.iter().any(|own| own == error),
         };
         let mut pairs = Vec::new();
         for error in &operation.errors {

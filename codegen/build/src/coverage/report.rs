@@ -45,6 +45,8 @@ pub struct Pair {
     pub error: String,
     /// The result of the tests.
     pub state: State,
+    /// The runtime sends it without a handler, such as for an invalid request.
+    pub is_rejection: bool,
 }
 
 /// The result of the tests for one error.
@@ -97,9 +99,19 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let reason = if self.has_handler_paths { "outside `--handlers`" } else { "a test double" };
         for contract in &self.contracts {
-            for line in contract.lines(State::Missing) {
-                writeln!(f, "missing: {line}")?;
+            let missing = contract.pairs.iter().filter(|pair| pair.state == State::Missing);
+            let (rejections, of_handlers): (Vec<&Pair>, Vec<&Pair>) =
+                missing.partition(|pair| pair.is_rejection);
+            for pair in of_handlers {
+                writeln!(f, "missing: {}", pair.line(&contract.name))?;
             }
+            if !rejections.is_empty() {
+                writeln!(f, "sent by the runtime, such as for invalid requests:")?;
+            }
+            for pair in rejections {
+                writeln!(f, "missing: {}", pair.line(&contract.name))?;
+            }
+
             for handler in &contract.ignored {
                 writeln!(f, "ignored as {reason}: {} {}", escape(&contract.name), escape(handler))?;
             }

@@ -20,9 +20,9 @@ use crate::usage::{self, UsageError};
 /// ```no_run
 /// use counterpart_build::{Build, Interface, Sides};
 ///
-/// Build::new("petstore.yaml").interface(Interface::V2).name("pets").sides(Sides::Client).compile();
-/// Build::new("protos/orders.proto").input("protos/stock.proto").interface(Interface::V2).name("shop").compile();
-/// Build::new("crds").interface(Interface::V2).compile();
+/// Build::new("petstore.yaml").interface(Interface::V4).name("pets").sides(Sides::Client).compile();
+/// Build::new("protos/orders.proto").input("protos/stock.proto").interface(Interface::V4).name("shop").compile();
+/// Build::new("crds").interface(Interface::V4).compile();
 /// ```
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option with a method of its own")]
@@ -54,6 +54,8 @@ pub struct Build {
     pub(crate) enums: Option<Enums>,
     pub(crate) is_tolerant: bool,
     pub(crate) idempotent: Vec<String>,
+    /// Codes of diagnostics that are not reported.
+    pub(crate) accepted: Vec<String>,
     pub(crate) interface: Interface,
     pub(crate) client: Client,
     #[cfg(feature = "progenitor")]
@@ -104,6 +106,7 @@ impl Build {
             enums: None,
             is_tolerant: false,
             idempotent: Vec::new(),
+            accepted: Vec::new(),
             interface: Interface::default(),
             client: Client::Counterpart,
             #[cfg(feature = "progenitor")]
@@ -307,6 +310,7 @@ impl Build {
     /// language. Errors in the contract are diagnostics of the result.
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
+        let accepted = crate::accepted::codes(self)?;
         crate::sdk::check_options(self, language)?;
         crate::kubernetes::check_options(self, language)?;
         crate::package::check_keys(self)?;
@@ -335,6 +339,7 @@ impl Build {
         }
         crate::dependencies::add(self, &mut generation.product.files)?;
         crate::package::complete_manifest(self, &mut generation);
+        generation.product.diagnostics.accept(&accepted);
         Ok(generation)
     }
 

@@ -19,6 +19,9 @@ use crate::build::Build;
 /// The name that diagnostics give to the document of protos, which is in no file.
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
+/// The interface of tools for a document of which no crate is known.
+pub(crate) const FOR_TOOLS: Interface = Interface::V2;
+
 /// The files from which a tool reads a contract: an OpenAPI document in YAML or JSON, or protos.
 ///
 /// A path converts into it, for a document that needs nothing else.
@@ -31,12 +34,18 @@ pub struct DocumentInput {
     path: PathBuf,
     includes: Vec<PathBuf>,
     overlays: Vec<PathBuf>,
+    interface: Interface,
 }
 
 impl DocumentInput {
     /// Names the root document, a proto, or a folder of protos.
     pub fn new(path: impl AsRef<Path>) -> Self {
-        Self { path: path.as_ref().to_owned(), includes: Vec::new(), overlays: Vec::new() }
+        Self {
+            path: path.as_ref().to_owned(),
+            includes: Vec::new(),
+            overlays: Vec::new(),
+            interface: FOR_TOOLS,
+        }
     }
 
     /// Adds folders in which the imports of protos are looked for.
@@ -50,6 +59,14 @@ impl DocumentInput {
     #[must_use]
     pub fn overlays(mut self, files: impl IntoIterator<Item: AsRef<Path>>) -> Self {
         self.overlays.extend(files.into_iter().map(|file| file.as_ref().to_owned()));
+        self
+    }
+
+    /// Reads the document as the generator does for this interface. The default is
+    /// [`Interface::V2`].
+    #[must_use]
+    pub fn interface(mut self, interface: Interface) -> Self {
+        self.interface = interface;
         self
     }
 }
@@ -66,6 +83,7 @@ impl<P: AsRef<Path>> From<P> for DocumentInput {
 pub struct LoadedDocument {
     workspace: Workspace,
     version: Version,
+    interface: Interface,
     /// The model, without webhooks.
     pub contract: Contract,
     /// The files to which positions and diagnostics refer.
@@ -85,14 +103,14 @@ impl LoadedDocument {
     ///
     /// The errors as text, if they leave no model.
     pub fn open(input: impl Into<DocumentInput>, files: &dyn Files) -> Result<Self, String> {
-        let DocumentInput { path, includes, overlays } = &input.into();
+        let DocumentInput { path, includes, overlays, interface } = &input.into();
         let is_proto = counterpart_proto::is_proto_file(path)
             || (path.is_dir() && counterpart_proto::has_protos(path));
         if !is_proto {
             if !includes.is_empty() {
                 return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
             }
-            return Self::read_openapi(path, overlays, files);
+            return Self::read_for(path, overlays, *interface, files);
         }
         let mut protos = Vec::new();
         let text = includes
@@ -101,9 +119,10 @@ impl LoadedDocument {
             .rest_document_with(Forms::Accepted, &mut protos);
         // A caller that watches the files learns of them by their being read.
         protos.iter().for_each(|proto| drop(files.read(proto, 0)));
-        Self::read_openapi(
+        Self::read_for(
             REST_DOCUMENT.as_ref(),
             overlays,
+            *interface,
             &WithRestDocument { text: text?, others: files },
         )
     }
@@ -119,6 +138,15 @@ impl LoadedDocument {
         overlays: &[PathBuf],
         files: &dyn Files,
     ) -> Result<Self, String> {
+        Self::read_for(path, overlays, FOR_TOOLS, files)
+    }
+
+    fn read_for(
+        path: &Path,
+        overlays: &[PathBuf],
+        interface: Interface,
+        files: &dyn Files,
+    ) -> Result<Self, String> {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
         let workspace =
@@ -131,11 +159,11 @@ impl LoadedDocument {
         };
         let contract = {
             let resolver = Resolver::new(&workspace, version);
-            let (lowered, found) = lower_for_tools(&resolver);
+            let (lowered, found) = lower_for_tools(&resolver, interface);
             diagnostics.extend(found);
             lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
         };
-        Ok(Self { workspace, version, contract, sources, diagnostics })
+        Ok(Self { workspace, version, interface, contract, sources, diagnostics })
     }
 
     /// The errors among the diagnostics as text, if there are any.
@@ -163,7 +191,10 @@ impl LoadedDocument {
     /// The document as one JSON text, with all files that it refers to. This lowers the document
     /// again.
     pub fn expanded(&self) -> Option<String> {
-        lower_for_tools(&self.resolver()).0.as_ref().map(counterpart_openapi::expand)
+        lower_for_tools(&self.resolver(), self.interface)
+            .0
+            .as_ref()
+            .map(counterpart_openapi::expand)
     }
 }
 
@@ -183,8 +214,11 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options
 }
 
-fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diagnostics) {
-    let build = Build::new("api").interface(Interface::V2);
+fn lower_for_tools<'w>(
+    resolver: &'w Resolver<'w>,
+    interface: Interface,
+) -> (Option<Lowered<'w>>, Diagnostics) {
+    let build = Build::new("api").interface(interface);
     let mut options = lowering_options(&build);
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);

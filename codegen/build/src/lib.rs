@@ -19,7 +19,7 @@
 //! ```no_run
 //! use counterpart_build::{Build, Interface};
 //!
-//! Build::new("openapi.yaml").interface(Interface::V2).compile();
+//! Build::new("openapi.yaml").interface(Interface::V4).compile();
 //! ```
 //!
 //! Include the modules in your crate:
@@ -55,6 +55,7 @@
 
 #![warn(missing_docs)]
 
+mod accepted;
 mod build;
 #[doc(hidden)]
 pub mod config;

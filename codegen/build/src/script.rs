@@ -25,7 +25,7 @@ impl Build {
     /// ```no_run
     /// use counterpart_build::{Build, Interface};
     ///
-    /// Build::new("openapi.yaml").interface(Interface::V2).compile();
+    /// Build::new("openapi.yaml").interface(Interface::V4).compile();
     /// ```
     ///
     /// # Panics

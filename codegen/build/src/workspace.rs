@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::render::{self, Style};
 
-use crate::config::{SavedCrate, saved_crates};
+use crate::build::Build;
+use crate::config::{SavedCrate, runtime_warning, saved_crates, source_of_this_library};
 use crate::product::Product;
 use crate::write::{self, File};
 
@@ -16,7 +17,8 @@ use crate::write::{self, File};
 /// The search skips hidden folders, build output, symbolic links, other git repositories, what git
 /// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
 /// options name no `runtime` keeps the folder or git revision in its `Cargo.toml`; a version
-/// becomes that of this library.
+/// becomes that of this library. [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that
+/// runtime may be older than this library.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
@@ -32,17 +34,25 @@ use crate::write::{self, File};
 /// it.
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
-    let crates = found
-        .into_iter()
-        .map(|saved| GeneratedCrate { product: generate(&saved), saved })
-        .collect();
-    Ok(GeneratedWorkspace { crates })
+    let generator = source_of_this_library(folder.as_ref());
+    let mut workspace = GeneratedWorkspace { crates: Vec::new(), warnings: Vec::new() };
+    for saved in found {
+        let build = saved.build();
+        if let Ok(build) = &build {
+            workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
+        }
+        let product = build.and_then(|build| generate(&build, &saved.folder));
+        workspace.crates.push(GeneratedCrate { saved, product });
+    }
+    Ok(workspace)
 }
 
 /// Result of [`generate_workspace`].
 #[derive(Debug)]
 pub struct GeneratedWorkspace {
     crates: Vec<GeneratedCrate>,
+    /// About runtimes that do not fit.
+    warnings: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -113,7 +123,9 @@ impl GeneratedWorkspace {
     /// The warnings and the skipped or unsupported parts of the contracts, as text. Those of a
     /// broken contract are in the error of the other methods instead.
     pub fn diagnostics(&self) -> String {
-        self.products().filter(|product| !product.is_faulty()).map(diagnostics_text).collect()
+        let sound = self.products().filter(|product| !product.is_faulty());
+        let warnings = self.warnings.iter().map(|warning| format!("warning: {warning}\n"));
+        sound.map(diagnostics_text).chain(warnings).collect()
     }
 
     /// The model and the diagnostics of each crate that has valid options.
@@ -169,9 +181,9 @@ impl fmt::Debug for WorkspaceError {
 
 impl std::error::Error for WorkspaceError {}
 
-fn generate(saved: &SavedCrate) -> Result<Product, String> {
-    let mut product = saved.build()?.generate(&mut |_| ())?.into_product();
-    write::spare_inputs(&saved.folder, &mut product.files, &product.documents);
+fn generate(build: &Build, folder: &Path) -> Result<Product, String> {
+    let mut product = build.generate(&mut |_| ())?.into_product();
+    write::spare_inputs(folder, &mut product.files, &product.documents);
     Ok(product)
 }
 

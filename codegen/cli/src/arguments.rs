@@ -16,10 +16,10 @@ use crate::new::template::{self, Template};
 
 const EXAMPLES: &str = "\
 Examples:
-  counterpart new my-service --from openapi.yaml
-  counterpart generate openapi.yaml --output my-api
-  counterpart generate shop.proto -I protos --output my-api
-  counterpart generate crds --output my-kinds
+  counterpart init openapi.yaml
+  counterpart init openapi.yaml --only client
+  counterpart init shop.proto -I protos
+  counterpart generate --handlers
   counterpart check openapi.yaml
   counterpart diff main:openapi.yaml openapi.yaml
   counterpart mock openapi.yaml
@@ -46,9 +46,9 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Create a service for an OpenAPI document or protos: a workspace that compiles and runs.
-    New(New),
-    /// Generate a crate from an OpenAPI document, protos or CustomResourceDefinitions.
+    /// Add a crate for a contract to your cargo project, or create a whole service for it.
+    Init(Init),
+    /// Generate the code again after a change of the contract.
     Generate(Generate),
     /// Report problems of a contract, and whom the changes since its last published version break.
     Check(Check),
@@ -62,6 +62,8 @@ pub(crate) enum Command {
     Conform(Conform),
     /// List the declared errors that no test provokes.
     Coverage(Coverage),
+    /// Create a provider, plugin or provisioner from a template.
+    New(New),
     /// Explain a diagnostic code, or list all codes.
     Explain {
         /// For example `CP0001`.
@@ -71,20 +73,58 @@ pub(crate) enum Command {
     Completions { shell: clap_complete::Shell },
 }
 
-const NEW_HELP: &str = "\
+const INIT_HELP: &str = "\
 Examples:
-  counterpart new my-service --from openapi.yaml   a service for this document
-  counterpart new my-service --from api.proto      a gRPC service, with health checks and reflection
-  counterpart new my-service                       a service for a small example
-  counterpart new my-postgres --template provisioner
+  counterpart init openapi.yaml                 a server and a client
+  counterpart init openapi.yaml --only client   a tolerant client of another party's API
+  counterpart init openapi.yaml --sdk           a client that can be published
+  counterpart init billing.yaml --name billing  a second contract, in the folder `billing`
+  counterpart init a.proto b.proto -I protos    gRPC; also from a folder or a descriptor set
+  counterpart init crds                         types for kube-rs
 
-The new folder is a cargo workspace:
-  contract/         a copy of the contract, with the files that it refers to
-  api/              the crate that `counterpart generate` made from it
+In a cargo project, it generates the crate `api` and adds it to `Cargo.toml`.
+
+In a folder without a project, it creates a service that compiles and runs:
+  api/              the generated crate
   src/handlers*     a handler for each operation or method, to fill in
   src/              the server, with health checks and graceful shutdown
   examples/, tests/ a client for HTTP, and tests without a network
-  .github/          checks for each change";
+  .github/          checks for each change
+A client and CRDs get a small program instead, and with `--sdk` the folder becomes the crate.
+
+No file is replaced, and nothing is changed if the command fails.";
+
+/// Arguments of `counterpart init`.
+#[derive(Debug, Args)]
+#[command(
+    after_help = INIT_HELP,
+    mut_arg("documents", |documents| documents.required(true).value_name("CONTRACT").help(
+        "An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor \
+         set; or files or folders with CustomResourceDefinitions"
+    )),
+    mut_arg("output", |output| output.help(
+        "Folder of the generated crate [default: `api`, or the value of `--name`]"
+    )),
+    mut_arg("interface", |interface| interface.hide(true)),
+)]
+pub(crate) struct Init {
+    #[command(flatten)]
+    pub(crate) options: CrateOptions,
+    /// Write nothing; list the files that would be created or changed.
+    #[arg(long)]
+    pub(crate) dry_run: bool,
+    /// Format of diagnostics.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    pub(crate) format: Format,
+}
+
+const NEW_HELP: &str = "\
+Examples:
+  counterpart new my-postgres --template provisioner
+  counterpart new my-cloud --template plugin
+
+Without `--template`, it creates a service with an earlier interface, for `--from` or for a small
+example. For a new service, run `counterpart init CONTRACT` in an empty folder.";
 
 /// Arguments of `counterpart new`.
 #[derive(Debug, Args)]
@@ -112,17 +152,16 @@ pub(crate) struct New {
 
 const GENERATE_EXAMPLES: &str = "\
 Examples:
-  counterpart generate openapi.yaml --output my-api                 a client and a server
-  counterpart generate openapi.yaml --output my-api --only client   a client
-  counterpart generate openapi.yaml --output my-api --sdk           a client that can be published
-  counterpart generate openapi.yaml --output my-api --tag issues    a part of the operations
-  counterpart generate a.proto b.proto -I protos --output my-api    gRPC; also from a folder or a descriptor set
-  counterpart generate crds --output my-kinds                       types for kube-rs
-  counterpart generate                                              again, in the folder `my-api`
-  counterpart generate --check                                      in CI: fail if the crate is outdated
-  counterpart generate --workspace                                  again, for all crates of the workspace
+  counterpart generate                all crates of the project; in the folder of one, only that
+  counterpart generate --handlers     the same, and add the handlers that your code lacks
+  counterpart generate --check        in CI: fail if a crate is outdated
+  counterpart generate --output api   one crate
+  counterpart generate --workspace    all crates, from any folder of the workspace
 
-The first run writes the choices to `counterpart.toml` in the crate's folder. Edit that file to change them.";
+The options of a crate are in its `counterpart.toml`. Edit that file to change them.
+
+`counterpart init` creates a crate. With a document and a new folder, this command does so too, but
+with an earlier interface.";
 
 /// The arguments of `generate` that describe a single crate.
 const FOR_ONE_CRATE: [&str; 16] = [
@@ -149,6 +188,30 @@ const FOR_ONE_CRATE: [&str; 16] = [
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct Generate {
     #[command(flatten)]
+    pub(crate) options: CrateOptions,
+    /// Add the handlers that your code lacks, as `async fn` to fill in. They are printed if it has
+    /// none yet, and with `--dry-run`.
+    #[arg(long, conflicts_with = "check")]
+    pub(crate) handlers: bool,
+    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options
+    /// of that file.
+    #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
+    pub(crate) workspace: bool,
+    /// Write nothing; list outdated files, and fail if there are any.
+    #[arg(long, conflicts_with = "dry_run")]
+    pub(crate) check: bool,
+    /// Write nothing; list the files that would be written or removed.
+    #[arg(long)]
+    pub(crate) dry_run: bool,
+    /// Format of diagnostics.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    pub(crate) format: Format,
+}
+
+/// The options that `init` and `generate` save in `counterpart.toml`.
+#[derive(Debug, Clone, Default, PartialEq, Args)]
+pub(crate) struct CrateOptions {
+    #[command(flatten)]
     pub(crate) input: Input,
     /// Folder of the generated crate [default: the current folder, if it has a `counterpart.toml`]
     #[arg(short, long, value_name = "FOLDER")]
@@ -156,7 +219,7 @@ pub(crate) struct Generate {
     /// Name of the crate and the contract [default: the folder's name]
     #[arg(long)]
     pub(crate) name: Option<String>,
-    /// Generate an SDK: a tolerant client with the interface v3, a README and a module for your own
+    /// Generate an SDK: a tolerant client with a README and a module for your own
     /// code, in a crate that can be published. Its metadata is `[package]` in `counterpart.toml`.
     #[arg(long)]
     pub(crate) sdk: bool,
@@ -190,8 +253,8 @@ pub(crate) struct Generate {
     /// folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos;
-    /// v3 with `--sdk`]
+    /// Shapes and names of the generated code [default: that in `counterpart.toml`; for a new crate
+    /// v2, for protos v1, and with `--sdk` v3]
     #[arg(long, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a
@@ -199,23 +262,10 @@ pub(crate) struct Generate {
     /// that crate [default: the source that this command was installed from]
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
-    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options
-    /// of that file.
-    #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
-    pub(crate) workspace: bool,
-    /// Write nothing; list outdated files, and fail if there are any.
-    #[arg(long, conflicts_with = "dry_run")]
-    pub(crate) check: bool,
-    /// Write nothing; list the files that would be written or removed.
-    #[arg(long)]
-    pub(crate) dry_run: bool,
-    /// Format of diagnostics.
-    #[arg(long, value_enum, default_value_t = Format::Text)]
-    pub(crate) format: Format,
 }
 
-/// The contract of `generate`, `check` and `publish`.
-#[derive(Debug, Default, Args)]
+/// The contract of `init`, `generate`, `check` and `publish`.
+#[derive(Debug, Clone, Default, PartialEq, Args)]
 pub(crate) struct Input {
     /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor set;
     /// or files or folders with CustomResourceDefinitions [default: those in `counterpart.toml`]

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
+use counterpart_build::config::interface_for_tools;
 use counterpart_build::{Build, Language};
 use counterpart_conform::http::{
     self, Calls, Client, Document, DocumentInput, Hints, Options, Outcome, Overlay, Plan, Report,
@@ -185,7 +186,8 @@ fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, 
             "`conform` needs an OpenAPI document or protos, and does not support {language}"
         ));
     }
-    Document::open(DocumentInput::new(document).includes(includes).overlays(overlays))
+    let input = DocumentInput::new(document).includes(includes).overlays(overlays);
+    Document::open(input.interface(interface_for_tools(document)))
         .map_err(|errors| format!("the document is invalid\n{errors}"))
 }
 

@@ -131,7 +131,7 @@ impl Coverage {
             return Ok(self.include.iter().fold(build, Build::include));
         }
         // This interface skips the fewest operations, so no error is overlooked.
-        Ok(self.overlay.iter().fold(build, Build::overlay).interface(Interface::V3))
+        Ok(self.overlay.iter().fold(build, Build::overlay).interface(Interface::V4))
     }
 
     fn records(&self) -> Result<PathBuf, String> {
@@ -179,9 +179,13 @@ fn run_tests(program: &OsStr, words: &[OsString], records: &Path) -> Result<(), 
 
 fn to_json(report: &Report) -> Value {
     let contract = |contract: &ContractReport| {
-        let errors = contract.pairs.iter();
-        let errors = errors
-            .map(|pair| json!({ "operation": pair.operation, "error": pair.error, "state": pair.state.to_string() }));
+        let errors = contract.pairs.iter().map(|pair| {
+            json!({
+                "operation": pair.operation,
+                "error": pair.error,
+                "state": pair.state.to_string(),
+            })
+        });
         json!({
             "name": contract.name,
             "errors": errors.collect::<Vec<_>>(),

@@ -95,7 +95,7 @@ fn one_of<T: Copy + Send + Sync + 'static>(
 }
 
 /// The value of `--extern-package`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ExternPackage {
     pub(crate) package: String,
     pub(crate) module: String,
@@ -113,7 +113,7 @@ impl FromStr for ExternPackage {
 }
 
 /// The value of `--dependency`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Dependency {
     pub(crate) name: String,
     source: String,

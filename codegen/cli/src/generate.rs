@@ -1,52 +1,70 @@
-//! `counterpart generate`: writes a crate for a contract.
-//!
-//! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that
-//! folder need no arguments; an argument wins over the file for one run.
+//! `counterpart generate`: writes the crate for a contract, or all crates of a project.
 
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use counterpart_build::config::{
-    self, Config, Contract, InterfaceName, Paths, RuntimeSource, for_crate, package_name,
-};
+use counterpart_build::Generation;
+use counterpart_build::config::{self, Config, SavedCrate};
 use counterpart_build::write::{self, File};
-use counterpart_build::{Build, Membership, Package};
-use counterpart_diagnostic::codes;
 
-use crate::arguments::Generate;
-use crate::installation::Installation;
-use crate::{ExitStatus, report, shell};
-
-/// The crate to generate, decided by arguments and `counterpart.toml`.
-struct Target {
-    folder: PathBuf,
-    build: Build,
-    /// The choices to write, if the folder has no `counterpart.toml` yet.
-    new_config: Option<Config>,
-}
+use crate::arguments::{CrateOptions, Format, Generate};
+use crate::target::Target;
+use crate::{ExitStatus, handlers, shell};
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     if arguments.workspace {
-        generate_workspace(arguments)
-    } else {
-        generate_crate(&Target::new(arguments)?, arguments)
+        return generate_all(&config::saved_crates(Path::new("."))?, arguments);
+    }
+    if let Some(crates) = crates_of_project(&arguments.options) {
+        return generate_all(&crates, arguments);
+    }
+
+    let target = Target::new(&arguments.options)?;
+    let status = generate_crate(&target, arguments)?;
+    let is_created = target.is_new && !arguments.check && !arguments.dry_run;
+    if is_created && status == ExitStatus::Success {
+        anstream::eprintln!(
+            "use it in your crate with `cargo add --path {}`",
+            shell::quoted(&target.folder.to_string_lossy())
+        );
+        if !target.config.is_present() && target.has_own_client() {
+            note_earlier_interface(arguments.format);
+        }
+    }
+    Ok(status)
+}
+
+/// Tells those who create a crate with an earlier interface how to get the present one.
+pub(crate) fn note_earlier_interface(format: Format) {
+    if format == Format::Text {
+        anstream::eprintln!(
+            "note: this crate has an earlier interface; `counterpart init` gives the present one"
+        );
     }
 }
 
+/// The crates of a project from `counterpart init`, if neither an argument nor the current folder
+/// selects one.
+fn crates_of_project(options: &CrateOptions) -> Option<Vec<SavedCrate>> {
+    if *options != CrateOptions::default() || Path::new(config::FILE).exists() {
+        return None;
+    }
+    let crates = config::saved_crates(Path::new(".")).ok()?;
+    // A file that cannot be read is reported when its crate is generated.
+    let counts = |saved: &SavedCrate| {
+        Config::read(&saved.folder).map_or(true, |found| found.is_some_and(|own| own.is_present()))
+    };
+    crates.iter().any(counts).then_some(crates)
+}
+
 /// Goes on after a broken crate, so that one run reports the problems of all.
-fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
-    let crates = config::saved_crates(Path::new("."))?;
+fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
     let mut failed = Vec::new();
     let mut has_wrong_usage = false;
-    for saved in &crates {
+    for saved in crates {
         let shown = format!("`{}`", saved.folder.display());
         anstream::eprintln!("generating {shown}");
-        let target = saved.build().map(|build| Target {
-            folder: saved.folder.clone(),
-            build,
-            new_config: None,
-        });
-        match target.and_then(|target| generate_crate(&target, arguments)) {
+        match Target::of_saved(saved).and_then(|target| generate_crate(&target, arguments)) {
             Ok(ExitStatus::Success) => {}
             Ok(ExitStatus::Failure) => failed.push(shown),
             Err(message) => {
@@ -68,119 +86,62 @@ fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
     Ok(ExitStatus::Failure)
 }
 
-fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, String> {
-    let generation = report::with_progress(&target.build)?;
-    report::print(&generation, arguments.format);
-    let notes = generation.publishing_notes().to_vec();
-    let mut product = generation.into_product();
-    if product.has_errors() {
-        if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
-            anstream::eprintln!(
-                "note: for a file that has only schemas, `--only types` generates a crate of types"
-            );
-        }
-        anstream::eprintln!("nothing was written");
+pub(crate) fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, String> {
+    let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
-    }
-    let mut files = std::mem::take(&mut product.files);
-    write::spare_inputs(&target.folder, &mut files, &product.documents);
-    files.extend(
-        target
-            .new_config
-            .as_ref()
-            .map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
-    );
-    let is_current = if arguments.check || arguments.dry_run {
-        target.compare(&files)
-    } else {
-        target.write(&files)
     };
-    let is_current =
-        is_current.map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
-    notes.iter().for_each(|note| anstream::eprintln!("note: {note}"));
-    report::print_losses(&product);
-    let fails = product.is_faulty() || (arguments.check && !is_current);
+    let is_current = update(target, &generation, arguments)
+        .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    target.print_notes(&generation);
+
+    if arguments.handlers {
+        let mode = if arguments.dry_run { handlers::Mode::Print } else { handlers::Mode::Write };
+        handlers::add_missing(target, &generation, mode)?;
+    } else if target.config.is_present() && !arguments.check {
+        handlers::note_missing(target, &generation);
+    }
+
+    let fails = generation.product().is_faulty() || (arguments.check && !is_current);
     Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
 }
 
-impl Target {
-    fn new(arguments: &Generate) -> Result<Self, String> {
-        let folder = arguments.output.clone().unwrap_or_else(|| PathBuf::from("."));
-        let found = Config::read(&folder)?;
-        if arguments.output.is_none() && found.is_none() {
-            return Err(format!(
-                "choose a folder for the crate with `--output my-api`, or run this in a folder \
-                 with a `{}`; `--workspace` generates all crates of a workspace",
-                config::FILE
-            ));
-        }
-        let is_new = found.is_none();
-        let saved = found.unwrap_or_default();
-        let contract = Contract::new(arguments.input.paths(), &saved, &folder)
-            .ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
-        let build = contract.build();
-        let language = build.language()?;
-        let mut options = chosen_options(arguments, &saved, &folder)?;
-        let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
-        let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
-        let runtime =
-            arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
-        // In a workspace, cargo makes the crate a member as soon as another member depends on it.
-        let runtime = runtime.dependency(&folder, language)?;
-        let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
-        let new_interface =
-            if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
-        options.document = Paths::relative_to(&folder, &build.inputs())?;
-        options.include = Paths::includes_relative_to(&folder, &contract.includes)?;
-        options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
-        options.name = Some(name);
-        options.interface = options.interface.or(is_new.then_some(new_interface));
-        if !is_new {
-            note_unsaved_options(arguments, &options, &saved);
-        }
-        let build = for_crate(config::with_options(build, &options)?, package)?;
-        Ok(Self { folder, build, new_config: is_new.then_some(options) })
+/// Returns true if the folder has the generated files afterwards.
+fn update(target: &Target, generation: &Generation, arguments: &Generate) -> std::io::Result<bool> {
+    let product = generation.product();
+    let mut files = product.files.clone();
+    write::spare_inputs(&target.folder, &mut files, &product.documents);
+    if target.is_new {
+        files.push(File { path: config::FILE.to_owned(), text: target.config.to_text() });
     }
 
-    /// Lists the files that a run would change. Files that the crate's owner added do not count.
-    fn compare(&self, files: &[File]) -> std::io::Result<bool> {
-        let mut difference = write::compare(&self.folder, files)?;
-        difference.foreign.clear();
-        difference
-            .lines()
-            .for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
-        if difference.is_empty() {
-            anstream::eprintln!("`{}` is up to date", self.folder.display());
-        } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
-            anstream::eprintln!("{refusal}");
-        } else {
-            anstream::eprintln!(
-                "run `{}` to update it",
-                writing_command(std::env::args_os().skip(1))
-            );
-        }
-        Ok(difference.is_empty())
+    if arguments.check || arguments.dry_run {
+        return compare(&target.folder, &files);
     }
+    let done = write::write(&target.folder, &files)?;
+    let noun = if done.written.len() == 1 { "file" } else { "files" };
+    anstream::eprintln!(
+        "`{}`: {} {noun} written, {} unchanged",
+        target.folder.display(),
+        done.written.len(),
+        done.unchanged
+    );
+    done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));
+    Ok(true)
+}
 
-    /// Writes the files that changed.
-    fn write(&self, files: &[File]) -> std::io::Result<bool> {
-        let done = write::write(&self.folder, files)?;
-        let folder = self.folder.display();
-        let noun = if done.written.len() == 1 { "file" } else { "files" };
-        anstream::eprintln!(
-            "`{folder}`: {} {noun} written, {} unchanged",
-            done.written.len(),
-            done.unchanged
-        );
-        done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));
-        if self.new_config.is_some() {
-            anstream::eprintln!(
-                "use it in your crate with `cargo add --path {}`",
-                shell::quoted(&folder.to_string())
-            );
-        }
-        Ok(true)
+/// Lists the files that a run would change. Files that the crate's owner added do not count.
+fn compare(folder: &Path, files: &[File]) -> std::io::Result<bool> {
+    let mut difference = write::compare(folder, files)?;
+    difference.foreign.clear();
+    difference.lines().for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
+    if difference.is_empty() {
+        anstream::eprintln!("`{}` is up to date", folder.display());
+    } else if let Err(refusal) = write::check_replaceable(folder, files) {
+        anstream::eprintln!("{refusal}");
+    } else {
+        anstream::eprintln!("run `{}` to update it", writing_command(std::env::args_os().skip(1)));
     }
+    Ok(difference.is_empty())
 }
 
 /// The command line of this run without the flags that keep it from writing, quoted for a shell.
@@ -189,73 +150,4 @@ fn writing_command(arguments: impl Iterator<Item = OsString>) -> String {
     kept.fold("counterpart".to_owned(), |command, argument| {
         command + " " + &shell::quoted(&argument.to_string_lossy())
     })
-}
-
-/// The options of this run, except the contract: the arguments, and else the saved ones.
-fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result<Config, String> {
-    let mut options = saved.clone();
-    options.name = arguments.name.clone().or(options.name);
-    options.sdk |= arguments.sdk;
-    options.only = arguments.only.or(options.only);
-    options.client = arguments.client.or(options.client);
-    options.enums = arguments.enums.or(options.enums);
-    options.tolerant |= arguments.tolerant;
-    options.interface = arguments.interface.or(options.interface);
-    // Both flags make one selection.
-    if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
-        (options.tag, options.operation) =
-            (Paths(arguments.tag.clone()), Paths(arguments.operation.clone()));
-    }
-    if let Some(runtime) = &arguments.runtime {
-        options.runtime = Some(runtime.clone().relative_to(folder)?);
-    }
-    let packages = arguments.extern_package.iter();
-    options.extern_package.extend(packages.map(|one| (one.package.clone(), one.module.clone())));
-    for dependency in &arguments.dependency {
-        options.dependencies.insert(dependency.name.clone(), dependency.value(folder)?);
-    }
-    Ok(options)
-}
-
-/// The next run without these flags would undo their effect.
-fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
-    let differences = [
-        ("name", "name", arguments.name.is_some() && chosen.name != saved.name),
-        ("sdk", "sdk", chosen.sdk != saved.sdk),
-        ("only", "only", chosen.only != saved.only),
-        ("client", "client", chosen.client != saved.client),
-        ("enums", "enums", chosen.enums != saved.enums),
-        ("tolerant", "tolerant", chosen.tolerant != saved.tolerant),
-        ("interface", "interface", chosen.interface != saved.interface),
-        (
-            "include",
-            "include",
-            !arguments.input.include.is_empty() && chosen.include != saved.include,
-        ),
-        (
-            "overlay",
-            "overlay",
-            !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay,
-        ),
-        ("tag", "tag", !arguments.tag.is_empty() && chosen.tag != saved.tag),
-        (
-            "operation",
-            "operation",
-            !arguments.operation.is_empty() && chosen.operation != saved.operation,
-        ),
-        ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
-        ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
-    ];
-    for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
-        anstream::eprintln!(
-            "note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`",
-            config::FILE
-        );
-    }
-    if !arguments.input.documents.is_empty() && chosen.document != saved.document {
-        anstream::eprintln!(
-            "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
-            config::FILE
-        );
-    }
 }

@@ -1,14 +1,15 @@
 //! The source that this command was installed from, and the other crates from the same source.
 
 use std::path::Path;
+use std::sync::Once;
 
 use counterpart_build::config::{RuntimeSource, is_runtime, relative};
-use semver::VersionReq;
+use url::Url;
 
 /// The methods of [`RuntimeSource`] that only the command needs.
 pub(crate) trait Installation {
     /// The source that this command was installed from, so that a generated crate and the command
-    /// fit.
+    /// fit. If that is unknown, it is the version of the command, with a warning.
     fn of_this_command() -> Self;
 
     /// The shell command that installs `counterpart` from the same source, for a file in `folder`.
@@ -21,16 +22,10 @@ pub(crate) trait Installation {
 
 impl Installation for RuntimeSource {
     fn of_this_command() -> Self {
-        let program = std::env::current_exe().unwrap_or_default();
-        of_archive()
-            .or_else(|| of_checkout(&program))
-            .or_else(|| of_installation(&program))
-            .unwrap_or_else(|| {
-                Self::Version(
-                    VersionReq::parse(env!("CARGO_PKG_VERSION"))
-                        .expect("cargo checks the version of a package"),
-                )
-            })
+        known_source().unwrap_or_else(|| {
+            warn_unless_published();
+            Self::of_this_version()
+        })
     }
 
     fn installation(&self, folder: &Path) -> Result<String, String> {
@@ -70,6 +65,32 @@ impl Installation for RuntimeSource {
     }
 }
 
+/// The source that this command was installed from; `None` for a copy of the program.
+pub(crate) fn known_source() -> Option<RuntimeSource> {
+    let program = std::env::current_exe().unwrap_or_default();
+    of_archive().or_else(|| of_checkout(&program)).or_else(|| of_installation(&program))
+}
+
+/// For a crate that takes the runtime from the registry although the user has not asked for that.
+/// Whoever registers the name there would supply the code.
+pub(crate) fn warn_unless_published() {
+    static WARNING: Once = Once::new();
+    let reason = match known_source() {
+        Some(RuntimeSource::Version(_)) => return,
+        Some(_) => "this command was not installed from there",
+        None => "it is unknown where this command was installed from",
+    };
+    WARNING.call_once(|| {
+        anstream::eprintln!(
+            "warning: the runtime is named by its version {}, which may not be on crates.io: \
+             {reason}\n  \
+             help: name its source with `--runtime URL#COMMIT` or `--runtime FOLDER`, or as \
+             `runtime` in `counterpart.toml`",
+            env!("CARGO_PKG_VERSION")
+        );
+    });
+}
+
 /// For a program that `cargo xtask dist` built. Users copy it anywhere, so the source is a part of
 /// it.
 fn of_archive() -> Option<RuntimeSource> {
@@ -93,16 +114,17 @@ fn of_installation(program: &Path) -> Option<RuntimeSource> {
 }
 
 /// Finds `"counterpart-cli 0.1.0 (path+file:///home/me/counterpart/codegen/cli)" =
-/// ["counterpart"]`. A version from a registry is `None`.
+/// ["counterpart"]`. It is `None` if the folder no longer has the runtime.
 fn of_records(records: &str) -> Option<RuntimeSource> {
     let records: toml::Table = records.parse().ok()?;
     let package = format!("{} {} (", env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
     let mut sources =
         records.get("v1")?.as_table()?.keys().filter_map(|key| key.strip_prefix(&package));
-    let (kind, location) = sources.next()?.trim_end_matches(')').split_once('+')?;
+    let (kind, location) = sources.next()?.strip_suffix(')')?.split_once('+')?;
     match kind {
         "path" => {
-            let folder = Path::new(location.strip_prefix("file://")?).parent()?.join("runtime");
+            let command = Url::parse(location).ok()?.to_file_path().ok()?;
+            let folder = command.with_file_name("runtime");
             is_runtime(&folder).then_some(RuntimeSource::Folder(folder))
         }
         "git" => {
@@ -110,6 +132,7 @@ fn of_records(records: &str) -> Option<RuntimeSource> {
             let url = url.split_once('?').map_or(url, |(url, _)| url);
             Some(RuntimeSource::Git { url: url.to_owned(), revision: Some(revision.to_owned()) })
         }
+        "registry" | "sparse" => Some(RuntimeSource::of_this_version()),
         _ => None,
     }
 }
@@ -163,7 +186,8 @@ mod tests {
             )
         };
         let found = |source: &str| of_records(&records(source)).map(String::from);
-        assert_eq!(found("registry+https://github.com/rust-lang/crates.io-index"), None);
+        let version = found("registry+https://github.com/rust-lang/crates.io-index");
+        assert_eq!(version.as_deref(), Some(concat!("^", env!("CARGO_PKG_VERSION"))));
         let git = found("git+https://git.example/counterpart?branch=main#3f2a");
         assert_eq!(git.as_deref(), Some("https://git.example/counterpart#3f2a"));
         let own = env!("CARGO_MANIFEST_DIR");

@@ -2,15 +2,16 @@
 //! protos, and types from Kubernetes CustomResourceDefinitions.
 //!
 //! ```console
-//! $ counterpart generate openapi.yaml --output my-api
+//! $ counterpart init openapi.yaml
 //! ```
 //!
-//! The crate in `my-api` has a trait to implement for the server, a client with a method for each
+//! This adds the crate `api` to your cargo project, or creates a whole service in a folder without
+//! one. The crate has a trait to implement for the server, a client with a method for each
 //! operation, and an error enum for each operation with exactly the errors that the document
-//! describes. Run the command again after a change of the document; code that no longer fits does
-//! not compile.
+//! describes. Run `counterpart generate` after a change of the document; code that no longer fits
+//! does not compile.
 //!
-//! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check`
+//! `counterpart help` lists the other commands: `check`
 //! reports problems of a document, `diff` reports whom the changes between two versions break,
 //! `publish` freezes a version, `mock` serves a document without any code, `conform` compares a
 //! running server with it, `coverage` lists the errors that no test provokes, and `explain`
@@ -18,6 +19,7 @@
 //! Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;
+mod changes;
 mod check;
 mod conform;
 mod coverage;
@@ -25,14 +27,19 @@ mod diff;
 mod explain;
 mod flag_values;
 mod generate;
+mod handlers;
+mod init;
 mod installation;
 mod mock;
 mod new;
 mod pages;
+mod project;
 mod publish;
 mod remote;
 mod report;
+mod service;
 mod shell;
+mod target;
 mod temporary;
 
 use std::process::ExitCode;
@@ -61,6 +68,7 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     arguments.color.apply();
     let result = match &arguments.command {
+        Command::Init(init) => init::run(init),
         Command::New(new) => new::run(new),
         Command::Generate(generate) => generate::run(generate),
         Command::Check(check) => check::run(check),

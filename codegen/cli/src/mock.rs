@@ -6,7 +6,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use counterpart_build::{Build, Language};
+use counterpart_build::config::interface_for_tools;
+use counterpart_build::{Build, DocumentInput, Language};
 use counterpart_mock::{AllowedOrigin, Server};
 
 use crate::{ExitStatus, remote};
@@ -104,10 +105,11 @@ fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
     match remote::load(&remote::Input { document, includes, overlays, credentials: None })? {
         Some(loaded) => counterpart_mock::Mock::from_loaded(loaded)
             .map_err(|errors| format!("the document is invalid\n{errors}")),
-        None => counterpart_mock::Mock::open(
-            counterpart_mock::DocumentInput::new(document).includes(includes).overlays(overlays),
-        )
-        .map_err(|errors| refusal(arguments, &errors)),
+        None => {
+            let input = DocumentInput::new(document).includes(includes).overlays(overlays);
+            counterpart_mock::Mock::open(input.interface(interface_for_tools(document)))
+                .map_err(|errors| refusal(arguments, &errors))
+        }
     }
 }
 

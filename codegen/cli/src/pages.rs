@@ -1,4 +1,4 @@
-//! The rules for pages that `counterpart check` suggests, as TOML to paste.
+//! The rules for pages that `check` and `init` suggest, as TOML.
 
 use counterpart_build::{PageSuggestion, config};
 use counterpart_diagnostic::render::escape;
@@ -16,6 +16,22 @@ pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
     );
     anstream::eprintln!("note: {subject} paged; for pagers in the client, {advice}:");
     suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
+}
+
+/// The rules as comments for the end of a `counterpart.toml`.
+pub(crate) fn as_comments(suggestions: &[PageSuggestion]) -> String {
+    if suggestions.is_empty() {
+        return String::new();
+    }
+    let mut text =
+        "\n# These operations look paged. Compare each rule with the API's documentation, and\n\
+                    # remove the first `# ` of its lines; their calls then have `.items()`.\n"
+            .to_owned();
+    for suggestion in suggestions {
+        text.push('\n');
+        table(suggestion).lines().for_each(|line| text += &format!("# {line}\n"));
+    }
+    text
 }
 
 fn table(suggestion: &PageSuggestion) -> String {

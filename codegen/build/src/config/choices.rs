@@ -50,8 +50,12 @@ pub enum InterfaceName {
 }
 
 impl InterfaceName {
-    /// The interface of new crates. It never changes, since scripts generate into new folders. A
-    /// `counterpart.toml` that names none keeps [`Interface::default`].
+    /// The interface of `counterpart init`.
+    pub const PRESENT: Self = Self::V4;
+
+    /// The interface of the crates that `generate` and `new` create. It never changes, since
+    /// scripts generate into new folders. A `counterpart.toml` that names none keeps
+    /// [`Interface::default`].
     pub fn for_new_crate(language: Language) -> Self {
         if language == Language::Proto { Self::V1 } else { Self::V2 }
     }

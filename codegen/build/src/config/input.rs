@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{ClientInterface, Config, InterfaceName, Side, own_types};
+use super::{ClientInterface, Config, InterfaceName, Side, own_types, owner};
 use crate::{Build, Enums, config};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
@@ -58,14 +58,18 @@ impl Contract {
     }
 }
 
-/// The build of `check` and `publish`. Without a document, it is the contract of the crate in the
-/// current folder.
+/// The build of `check` and `publish`. It has the options of the crate in the current folder if no
+/// document is named, and else those of a crate that `counterpart init` has made for it.
 pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
-    let here = Path::new("");
-    let saved = if arguments.documents.is_empty() { Config::read(here)? } else { None };
-    let is_saved = saved.is_some();
-    let saved = saved.unwrap_or_default();
-    let contract = Contract::new(arguments, &saved, here).ok_or_else(|| {
+    let found = match arguments.documents.first() {
+        Some(document) => owner::of_document(document),
+        None => Config::read(Path::new(""))?
+            .map(|saved| (PathBuf::new(), saved))
+            .or_else(owner::only_one_of_project),
+    };
+    let is_saved = found.is_some();
+    let (folder, saved) = found.unwrap_or_default();
+    let contract = Contract::new(arguments, &saved, &folder).ok_or_else(|| {
         format!("name a document, or run this in a folder with a `{}`", config::FILE)
     })?;
     let build = own_types::apply(contract.build(), &saved)?;
@@ -74,6 +78,7 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
     } else {
         InterfaceName::for_new_crate(build.language()?).into()
     };
+    let build = saved.accept.0.iter().fold(build, Build::accept);
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
     let mut build = if has_pagers { build.suggest_pages() } else { build };
@@ -98,6 +103,7 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = if options.tolerant { build.tolerant() } else { build };
     let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
     let build = options.idempotent.0.iter().fold(build, Build::idempotent);
+    let build = options.accept.0.iter().fold(build, Build::accept);
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
     let build = options.pages.iter().cloned().fold(build, Build::pages);

@@ -1,4 +1,4 @@
-//! `counterpart.toml`: the choices of the first `counterpart generate`, kept in the crate's folder
+//! `counterpart.toml`: the choices with which a crate was created, kept in the crate's folder
 //! for later runs.
 //!
 //! The command `counterpart` uses this module. It is no part of the library's API, and can change
@@ -7,7 +7,9 @@
 mod choices;
 mod input;
 mod own_types;
+mod owner;
 mod package;
+mod pairing;
 mod path;
 mod runtime;
 mod saved_crate;
@@ -21,11 +23,14 @@ use serde::{Deserialize, Serialize};
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
 use self::own_types::Choice;
+pub use self::owner::{interface_for_tools, is_of_present_crate};
 pub use self::package::{for_crate, package_name};
+pub(crate) use self::pairing::source_of_this_library;
+pub use self::pairing::{names_version, runtime_warning};
 pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
-pub use self::search::saved_crates;
+pub use self::search::{Workspace, is_boundary, saved_crates};
 use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
@@ -55,6 +60,9 @@ pub struct Config {
     pub tolerant: bool,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) idempotent: Paths,
+    /// Codes of diagnostics.
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) accept: Paths,
     pub interface: Option<InterfaceName>,
     pub runtime: Option<RuntimeSource>,
     pub(crate) kubernetes_version: Option<KubernetesVersion>,
@@ -191,6 +199,11 @@ impl Config {
     fn interface(&self) -> Interface {
         let default = if self.sdk { Interface::V3 } else { Interface::default() };
         self.interface.map_or(default, Interface::from)
+    }
+
+    /// Returns true if the crate has the interface of `counterpart init`.
+    pub fn is_present(&self) -> bool {
+        self.interface == Some(InterfaceName::PRESENT)
     }
 
     pub fn to_text(&self) -> String {

@@ -69,6 +69,11 @@ impl From<RuntimeSource> for String {
 }
 
 impl RuntimeSource {
+    /// The version of this library, from the registry.
+    pub fn of_this_version() -> Self {
+        Self::Version(VersionReq::parse(env!("CARGO_PKG_VERSION")).unwrap_or_default())
+    }
+
     /// The same source for this process, if a file in `folder` names it.
     #[must_use]
     pub fn in_folder(self, folder: &Path) -> Self {

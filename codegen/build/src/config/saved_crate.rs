@@ -10,7 +10,7 @@ use crate::{Build, Membership, Package, Runtime};
 
 /// The packages of the runtime, with what their folders add to that of `counterpart`. That one is
 /// last, because the user can add it to a crate for protos.
-const RUNTIMES: [(&str, &str); 4] = [
+pub(super) const RUNTIMES: [(&str, &str); 4] = [
     ("counterpart-grpc", "-grpc"),
     ("counterpart-kube", "-kube"),
     ("counterpart-kube-any-version", "-kube/any-version"),

@@ -25,22 +25,12 @@ struct Metadata {
 /// The generated crates of the workspace around a folder, in the order of their paths. It is an
 /// error if there is none.
 pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
-    let start = start.canonicalize().map_err(|error| format!("`{}`: {error}", start.display()))?;
-    let (root, metadata) = workspace_root(&start)?;
-    let mut skipped = ignored_by_git(root);
-    skipped.extend(metadata.exclude.iter().map(|folder| root.join(folder)));
-
-    let mut found = BTreeSet::new();
-    let mut waiting = vec![root.to_owned()];
-    while let Some(folder) = waiting.pop() {
-        let below =
-            subfolders(&folder).map_err(|error| format!("`{}`: {error}", folder.display()))?;
-        waiting.extend(
-            below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)),
-        );
+    let Workspace { root, folders } = Workspace::around(start)?;
+    let mut found = Vec::new();
+    for folder in &folders {
         if folder.join(FILE).is_file() {
-            found.insert(folder);
-        } else if let Some(file) = misnamed_file(&folder) {
+            found.push(SavedCrate::new(folder, path_below(folder, &root)));
+        } else if let Some(file) = misnamed_file(folder) {
             return Err(format!(
                 "`{}` is not read under this name; rename it to `{FILE}`",
                 file.display()
@@ -49,12 +39,49 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     }
     if found.is_empty() {
         return Err(format!(
-            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart generate \
-             DOCUMENT --output FOLDER`",
+            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart init CONTRACT`",
             root.display()
         ));
     }
-    Ok(found.iter().map(|folder| SavedCrate::new(folder, path_below(folder, root))).collect())
+    Ok(found)
+}
+
+/// The folders of a cargo workspace that can have sources of its owner. Paths are absolute.
+#[derive(Debug)]
+pub struct Workspace {
+    pub root: PathBuf,
+    pub folders: BTreeSet<PathBuf>,
+}
+
+impl Workspace {
+    /// Searches the workspace that contains a folder.
+    pub fn around(start: &Path) -> Result<Self, String> {
+        let start =
+            start.canonicalize().map_err(|error| format!("`{}`: {error}", start.display()))?;
+        let (root, metadata) = workspace_root(&start)?;
+        let mut skipped = ignored_by_git(root);
+        skipped.extend(metadata.exclude.iter().map(|folder| root.join(folder)));
+
+        let mut folders = BTreeSet::new();
+        let mut waiting = vec![root.to_owned()];
+        while let Some(folder) = waiting.pop() {
+            let below =
+                subfolders(&folder).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+            waiting.extend(
+                below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)),
+            );
+            folders.insert(folder);
+        }
+        Ok(Self { root: root.to_owned(), folders })
+    }
+
+    /// Each folder that has a valid `Cargo.toml`, with its content.
+    pub fn manifests(&self) -> impl Iterator<Item = (&Path, toml::Table)> {
+        self.folders.iter().filter_map(|folder| {
+            let text = fs::read_to_string(folder.join("Cargo.toml")).ok()?;
+            Some((folder.as_path(), text.parse().ok()?))
+        })
+    }
 }
 
 /// The nearest folder whose manifest has `[workspace]`, and else that of the outermost package.
@@ -109,7 +136,8 @@ fn is_searched(folder: &Path) -> bool {
     !(name.as_encoded_bytes().starts_with(b".") || is_target || is_boundary(folder))
 }
 
-fn is_boundary(folder: &Path) -> bool {
+/// Returns true if a search for a project must not go above this folder, nor enter it from there.
+pub fn is_boundary(folder: &Path) -> bool {
     BOUNDARIES.iter().any(|name| folder.join(name).exists())
 }
 

@@ -15,7 +15,7 @@ mod version;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::config::InterfaceName;
+use counterpart_build::config::{InterfaceName, is_of_present_crate};
 use counterpart_build::verdict::{Breaks, Report};
 use counterpart_build::{Build, Compared, Sources};
 use counterpart_diagnostic::render::{self, Style};
@@ -198,8 +198,10 @@ fn compare(
     new: &Version,
     overlays: &[PathBuf],
 ) -> Result<counterpart_build::Diff, String> {
+    let is_present = [new, old].iter().any(|version| is_of_present_crate(&version.typed));
     let [old, new] = [old.build(new), new.build(old)];
-    let interface = InterfaceName::for_new_crate(new.language()?).into();
+    let released = InterfaceName::for_new_crate(new.language()?);
+    let interface = if is_present { InterfaceName::PRESENT } else { released }.into();
     let [old, new] =
         [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
     Ok(new.diff(&old)?)

@@ -9,6 +9,8 @@ use super::git::{self, Export};
 /// One of the two versions, as files that a [`Build`] can read.
 pub(super) struct Version {
     input: PathBuf,
+    /// The path as the user knows it, also for a revision.
+    pub(super) typed: PathBuf,
     includes: Vec<PathBuf>,
     /// The temporary copy of a revision, in which `input` is.
     export: Option<Export>,
@@ -32,6 +34,7 @@ impl Version {
             }
             return Ok(Self {
                 input: argument.to_owned(),
+                typed: argument.to_owned(),
                 includes: includes.to_vec(),
                 export: None,
             });
@@ -45,7 +48,7 @@ impl Version {
         };
         let includes =
             includes.iter().map(|include| copy(Include::new(include))).collect::<Result<_, _>>()?;
-        Ok(Self { input, includes, export: Some(export) })
+        Ok(Self { input, typed: typed.to_owned(), includes, export: Some(export) })
     }
 
     /// The build of this version. With `-I old -I new`, each version only gets the folder that it

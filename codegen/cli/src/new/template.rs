@@ -13,10 +13,12 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use counterpart_build::config::{InterfaceName, RuntimeSource};
 use counterpart_build::write::File;
 
-use super::folder::{check_absent, link};
-use super::{format, new_package, write_project};
-use crate::arguments::{Generate, Input, New};
+use super::check_new;
+use crate::arguments::{CrateOptions, Generate, Input, New};
 use crate::installation::Installation;
+use crate::service::folder::{check_absent, link, name_of_package, write_project};
+use crate::service::format;
+use crate::target::Target;
 use crate::{ExitStatus, generate, shell};
 
 #[derive(Debug)]
@@ -130,7 +132,9 @@ pub(crate) fn parser() -> impl TypedValueParser<Value = &'static Template> {
 impl Template {
     pub(super) fn run(&self, arguments: &New) -> Result<ExitStatus, String> {
         let folder = &arguments.folder;
-        let name = new_package(folder)?;
+        check_new(folder)?;
+        let manifest = self.files.iter().find(|(path, _)| *path == "Cargo.toml");
+        let name = name_of_package(folder, manifest.map_or("", |(_, text)| text));
         let has_kinds = self.files.iter().any(|(path, _)| path.starts_with("crds/"));
         if has_kinds && (name.contains('_') || name.len() > 63) {
             return Err(format!(
@@ -152,7 +156,7 @@ impl Template {
             .map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
         let files = files.collect::<Result<Vec<_>, String>>()?;
         self.write(folder, files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
-        if has_kinds && generate::run(&kinds(arguments, &name))? == ExitStatus::Failure {
+        if has_kinds && generate_kinds(arguments, &name)? == ExitStatus::Failure {
             return Ok(ExitStatus::Failure);
         }
         format(folder);
@@ -172,26 +176,24 @@ impl Template {
 }
 
 /// `counterpart generate crds --output api`
-fn kinds(arguments: &New, name: &str) -> Generate {
-    Generate {
+fn generate_kinds(arguments: &New, name: &str) -> Result<ExitStatus, String> {
+    let options = CrateOptions {
         input: Input { documents: vec![arguments.folder.join("crds")], ..Input::default() },
         output: Some(arguments.folder.join("api")),
         name: Some(format!("{name}-api")),
         runtime: arguments.runtime.clone(),
-        format: arguments.format,
-        sdk: false,
-        only: None,
-        client: None,
-        enums: None,
-        tolerant: false,
-        tag: Vec::new(),
-        operation: Vec::new(),
-        extern_package: Vec::new(),
-        dependency: Vec::new(),
         // The code of the template is written for it.
         interface: Some(InterfaceName::V1),
+        ..CrateOptions::default()
+    };
+    let target = Target::new(&options)?;
+    let generate = Generate {
+        options,
+        handlers: false,
         workspace: false,
         check: false,
         dry_run: false,
-    }
+        format: arguments.format,
+    };
+    generate::generate_crate(&target, &generate)
 }

@@ -1,9 +1,12 @@
 //! The code of a new gRPC service.
 
-use counterpart_build::write::File;
+use counterpart_build::Generation;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
 
-use super::{DOCKERFILE, DOCKERIGNORE, Service, handlers};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, Service};
+use crate::handlers;
+
+pub(super) const MANIFEST: &str = include_str!("../../templates/grpc/manifest.txt");
 
 /// Files that differ only in names. They are those of a service `my-service` for a contract with
 /// the service `Shop`.
@@ -11,7 +14,7 @@ const TEMPLATES: [(&str, &str); 10] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
     (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
-    ("Cargo.toml", include_str!("../../templates/grpc/manifest.txt")),
+    ("Cargo.toml", MANIFEST),
     ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/grpc/README.md")),
     ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
@@ -36,16 +39,15 @@ const PROVIDED: [&str; 3] = [
     "grpc.reflection.v1alpha.ServerReflection",
 ];
 
-pub(super) const NEXT: &str = "cargo run     serves http://127.0.0.1:50051\n  \
+const NEXT: &str = "cargo run     serves http://127.0.0.1:50051\n  \
     cargo test    calls it without a socket\n\
     Fill in the handlers in `src/handlers/`.";
 
-/// The files that belong to the service's author from now on.
 pub(super) fn code(
     project: &Service,
     contract: &Contract,
-    generated: &[File],
-) -> Result<Vec<File>, String> {
+    generation: &Generation,
+) -> Result<Code, String> {
     let services = served(contract)?;
     let api = project.library();
     let names: Vec<String> =
@@ -60,6 +62,8 @@ pub(super) fn code(
     let call = services.iter().find_map(|service| {
         Some((service, service.methods.iter().find_map(|method| call(method, &api))?))
     });
+    let call = call.filter(|_| project.has_simple_client(generation));
+
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
     parts.push((PORT, PORT.replace("8080", "50051")));
     if let Some((service, call)) = &call {
@@ -68,18 +72,19 @@ pub(super) fn code(
             (CALL, call.clone()),
         ]);
     }
-    let fitting =
-        TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
-    let templates = fitting
-        .map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
-    Ok(templates.chain(handlers::grpc_handler_files(&services, generated, &api)).collect())
+
+    let mut templates = TEMPLATES.to_vec();
+    templates.retain(|(_, template)| call.is_some() || !template.contains(CALL));
+    let mut files = project.fill_in(&templates, &parts);
+    files.extend(handlers::new_grpc_files(&services, generation, &api));
+    Ok(Code { files, next: NEXT.to_owned() })
 }
 
 fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
     if let Some(service) = contract.services.first() {
         return Err(format!(
             "`{}` has the option `counterpart.v1.service`, for which there is no template; use \
-             `counterpart generate`",
+             `counterpart init`",
             service.name.wire
         ));
     }

@@ -8,15 +8,15 @@ use counterpart_build::config::{Config, Paths};
 use counterpart_build::write::with_relative_paths;
 use counterpart_build::{ContractFile, Generation, Language, Role};
 
-pub(super) struct ContractCopy {
+pub(crate) struct ContractCopy {
     /// Paths in the project, and contents.
-    files: Vec<(String, Vec<u8>)>,
+    pub(crate) files: Vec<(String, Vec<u8>)>,
     /// The options with which `counterpart generate` finds the files from the folder `api`.
-    pub(super) config: Config,
+    pub(crate) config: Config,
 }
 
 impl ContractCopy {
-    pub(super) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
+    pub(crate) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
         let protos = generation.contract_files();
         if generation.language() == Language::OpenApi {
             Self::of_document(&generation.product().documents)
@@ -64,13 +64,13 @@ impl ContractCopy {
         }
     }
 
-    pub(super) fn check_free(&self, project: &Path) -> io::Result<()> {
+    pub(crate) fn check_free(&self, project: &Path) -> io::Result<()> {
         self.files
             .iter()
-            .try_for_each(|(path, bytes)| super::check_free(&project.join(path), bytes))
+            .try_for_each(|(path, bytes)| super::folder::check_free(&project.join(path), bytes))
     }
 
-    pub(super) fn write(&self, project: &Path) -> io::Result<()> {
+    pub(crate) fn write(&self, project: &Path) -> io::Result<()> {
         self.files.iter().try_for_each(|(path, bytes)| {
             let path = project.join(path);
             fs::create_dir_all(path.parent().unwrap_or(project))?;

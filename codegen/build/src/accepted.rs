@@ -1,0 +1,33 @@
+//! Warnings that the user has read, and does not want to see again.
+
+use counterpart_diagnostic::{Code, codes};
+
+use crate::build::Build;
+use crate::usage::UsageError;
+
+impl Build {
+    /// Stops reporting the warnings and unsupported features with this code. Errors and skipped
+    /// parts are always reported.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Interface};
+    ///
+    /// Build::new("openapi.yaml").interface(Interface::V4).accept("CP2901").compile();
+    /// ```
+    #[must_use]
+    pub fn accept(mut self, code: impl Into<String>) -> Self {
+        self.accepted.push(code.into());
+        self
+    }
+}
+
+pub(crate) fn codes(build: &Build) -> Result<Vec<&'static Code>, UsageError> {
+    let find = |id: &String| {
+        codes::find(id).ok_or_else(|| {
+            UsageError(format!(
+                "`{id}` in `accept` is not the code of a diagnostic; `counterpart explain` lists all"
+            ))
+        })
+    };
+    build.accepted.iter().map(find).collect()
+}

@@ -1,0 +1,308 @@
+//! Finds the handlers that the user's code lacks after a change of the contract, and adds them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use counterpart_build::Generation;
+use counterpart_build::config::relative;
+use syn::TraitItemFn;
+
+use super::declared::{Api, Place, Trait, identifier};
+use super::files::{self, APP};
+use super::scope::Scope;
+use super::sources::{Implementation, Package, dependents};
+use super::{insert, stub};
+use crate::changes::Changes;
+use crate::project::{exists, library_name};
+use crate::target::Target;
+
+/// Further handlers are only counted.
+const NAMED: usize = 5;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mode {
+    Write,
+    Print,
+}
+
+/// Names the handlers that are missing, if the project has any others.
+pub(crate) fn note_missing(target: &Target, generation: &Generation) {
+    let Some(users) = User::all(target, generation) else { return };
+    let gaps = gaps(&users);
+    if !gaps.is_empty() {
+        anstream::eprintln!(
+            "note: your code lacks {}\n  help: `counterpart generate --handlers` adds what is missing",
+            names(gaps.iter())
+        );
+    }
+}
+
+pub(crate) fn add_missing(
+    target: &Target,
+    generation: &Generation,
+    mode: Mode,
+) -> Result<(), String> {
+    let Some(users) = User::all(target, generation) else { return Ok(()) };
+    for path in users.iter().flat_map(|user| &user.broken) {
+        anstream::eprintln!("warning: `{}` is no valid Rust, so it is left as it is", shown(path));
+    }
+    if users.iter().all(|user| user.found.is_empty() && user.broken.is_empty()) {
+        let name = || library_name(target.config.name.as_deref().unwrap_or("api"));
+        let name = users.first().map_or_else(name, |user| user.api.name.clone());
+        print_all(&Api::new(generation, &name));
+        return Ok(());
+    }
+
+    let gaps = gaps(&users);
+    if gaps.is_empty() {
+        anstream::eprintln!("no handler is missing");
+    }
+    let mut edits = Edits::default();
+    let mut messages = Vec::new();
+    for gap in &gaps {
+        let names = names([gap].into_iter());
+        if mode == Mode::Write
+            && let Some(path) = edits.fill(gap)
+        {
+            messages.push(format!("added {names} to `{}`", shown(&path)));
+        } else {
+            anstream::eprintln!("add {names} to `{}`:", shown(&gap.next_to.file));
+            anstream::println!("{}", gap.code());
+        }
+    }
+    edits.changes().apply()?;
+    messages.iter().for_each(|message| anstream::eprintln!("{message}"));
+    Ok(())
+}
+
+/// For a project that has no handlers, and so no place for them.
+fn print_all(api: &Api) {
+    let traits: Vec<&Trait> = api.traits.iter().collect();
+    let code = files::module_code(api, &traits, BTreeSet::new());
+    let declaration = format!("#[derive(Clone)]\npub struct {APP};");
+    let code = code.replacen(&format!("use crate::{APP};"), &declaration, 1);
+    if !code.is_empty() {
+        anstream::eprintln!("your code has no handlers for `{}` yet; begin with these:", api.name);
+        anstream::print!("{}", insert::formatted(&code, Path::new(".")));
+    }
+}
+
+/// A package that depends on the generated crate.
+struct User {
+    package: Package,
+    api: Api,
+    found: Vec<Found>,
+    /// Files with errors of syntax.
+    broken: Vec<PathBuf>,
+}
+
+/// An implementation of a generated trait.
+struct Found {
+    file: PathBuf,
+    /// Its position among the implementations in that file.
+    index: usize,
+    implementation: Implementation,
+    /// The position of the trait in the crate.
+    of_trait: usize,
+}
+
+impl User {
+    /// It is `None` if the crate has no server.
+    fn all(target: &Target, generation: &Generation) -> Option<Vec<Self>> {
+        generation.product().files.iter().find(|file| file.path.ends_with("/server.rs"))?;
+        let packages = dependents(&target.folder).into_iter();
+        Some(packages.map(|package| Self::new(package, generation)).collect())
+    }
+
+    fn new(package: Package, generation: &Generation) -> Self {
+        let api = Api::new(generation, &package.api);
+        let mut found = Vec::new();
+        let mut broken = Vec::new();
+        // Parsing takes its time, and most files name no trait.
+        let may_have_one = |text: &str| api.traits.iter().any(|own| text.contains(&own.name));
+        for (file, text) in package.files.iter().filter(|(_, text)| may_have_one(text)) {
+            let Some(all) = Implementation::all_in(text) else {
+                broken.push(file.clone());
+                continue;
+            };
+            for (index, implementation) in all.into_iter().enumerate() {
+                let position = api.traits.iter().position(|own| implementation.is_of(&api, own));
+                let file = file.clone();
+                found.extend(position.map(|of_trait| Found {
+                    file,
+                    index,
+                    implementation,
+                    of_trait,
+                }));
+            }
+        }
+        Self { package, api, found, broken }
+    }
+}
+
+/// Handlers that belong in one place.
+struct Gap<'u> {
+    user: &'u User,
+    declared: &'u Trait,
+    methods: Vec<&'u TraitItemFn>,
+    /// The implementation that lacks them, or another one if the trait has none.
+    next_to: &'u Found,
+    is_whole_trait: bool,
+}
+
+fn gaps(users: &[User]) -> Vec<Gap<'_>> {
+    let mut gaps = Vec::new();
+    let all_found =
+        || users.iter().flat_map(|user| user.found.iter().map(move |found| (user, found)));
+    for (user, next_to) in all_found().filter(|(_, found)| !found.implementation.has_macro) {
+        let Some(declared) = user.api.traits.get(next_to.of_trait) else { continue };
+        let methods = declared.methods.iter().filter(|method| !next_to.implementation.has(method));
+        let methods: Vec<&TraitItemFn> = methods.collect();
+        if !methods.is_empty() {
+            gaps.push(Gap { user, declared, methods, next_to, is_whole_trait: false });
+        }
+    }
+
+    // A trait without an implementation is given to the type that has the others.
+    let is_real = |(user, found): &(&User, &Found)| {
+        found.implementation.owner.is_some()
+            && found.file.starts_with(user.package.folder.join("src"))
+    };
+    let Some((user, next_to)) = all_found().find(is_real) else { return gaps };
+    if users.iter().any(|user| !user.broken.is_empty()) {
+        return gaps;
+    }
+    for (position, declared) in user.api.traits.iter().enumerate() {
+        if all_found().all(|(_, found)| found.of_trait != position) && !is_declined(user, declared)
+        {
+            let methods = declared.methods.iter().collect();
+            gaps.push(Gap { user, declared, methods, next_to, is_whole_trait: true });
+        }
+    }
+    gaps
+}
+
+/// Returns true if the user has decided not to implement a service, or another crate provides it.
+fn is_declined(user: &User, declared: &Trait) -> bool {
+    let mentions = |part: &str| user.package.files.iter().any(|(_, text)| text.contains(part));
+    match &declared.place {
+        Place::Service(field) => mentions(&format!("{}: Unimplemented", identifier(field))),
+        Place::Grpc(module) => {
+            ["health", "server_reflection"].iter().any(|name| module.contains(name))
+                || mentions(&format!("{}::PartialHandlers", identifier(module)))
+                || mentions("impl PartialHandlers")
+        }
+        Place::Server | Place::Gate => false,
+    }
+}
+
+impl Gap<'_> {
+    /// The code for the module of [`next_to`](Self::next_to).
+    fn code(&self) -> String {
+        let api = &self.user.api;
+        let neighbour = &self.next_to.implementation;
+        let scope = neighbour.scope.with_prelude(&api.name, &api.prelude);
+        let spell = &mut |module: &str, name: &str| scope.spell(module, name);
+        let folder = &self.user.package.folder;
+        if self.is_whole_trait {
+            let owner = neighbour.owner.as_deref().unwrap_or(APP);
+            insert::formatted(&stub::implementation(api, self.declared, owner, spell), folder)
+        } else {
+            insert::formatted_methods(&stub::handlers(self.declared, &self.methods, spell), folder)
+        }
+    }
+}
+
+/// The files that get handlers, with their texts before and after. A new file has none before.
+#[derive(Default)]
+struct Edits(BTreeMap<PathBuf, (Option<String>, String)>);
+
+impl Edits {
+    /// Returns the file that has got the handlers; `None` if their place was not found.
+    fn fill(&mut self, gap: &Gap<'_>) -> Option<PathBuf> {
+        if gap.is_whole_trait
+            && let Some(path) = self.add_file(gap)
+        {
+            return Some(path);
+        }
+        let Found { file, index, .. } = gap.next_to;
+        let code = gap.code();
+        self.change(&gap.user.package, file, |text| {
+            if gap.is_whole_trait {
+                Some(insert::at_end(text, &code))
+            } else {
+                insert::into_implementation(text, *index, &code, gap.methods.len())
+            }
+        })?;
+        Some(file.clone())
+    }
+
+    /// Continues the layout of a new service, which has a file for each trait.
+    fn add_file(&mut self, gap: &Gap<'_>) -> Option<PathBuf> {
+        let package = &gap.user.package;
+        let folder = package.folder.join("src/handlers");
+        let neighbour = &gap.next_to.implementation;
+        let has_app = neighbour.scope.meanings(APP) == [format!("crate::{APP}")];
+        if !has_app || neighbour.owner.as_deref() != Some(APP) {
+            return None;
+        }
+
+        let root = folder.with_extension("rs");
+        let (_, text) = package.files.iter().find(|(path, _)| *path == root)?;
+        let scope = Scope::of_module(&syn::parse_file(text).ok()?.items);
+        let path = |stem: &str| folder.join(format!("{stem}.rs"));
+        // A module would hide these in the code that `src/handlers.rs` has already.
+        let is_taken = |stem: &str| {
+            exists(&path(stem))
+                || self.0.contains_key(&path(stem))
+                || scope.has(stem)
+                || text.contains(&format!("{stem}::"))
+        };
+        let stem = files::file_stem(gap.declared, &is_taken)?;
+        self.change(package, &root, |text| insert::module(text, &identifier(&stem)))?;
+
+        let code =
+            insert::formatted(&files::own_file(&gap.user.api, gap.declared), &package.folder);
+        self.0.insert(path(&stem), (None, code));
+        Some(path(&stem))
+    }
+
+    fn change(
+        &mut self,
+        package: &Package,
+        file: &Path,
+        edit: impl FnOnce(&str) -> Option<String>,
+    ) -> Option<()> {
+        let (_, original) = package.files.iter().find(|(path, _)| path == file)?;
+        let changed = edit(self.0.get(file).map_or(original, |(_, text)| text))?;
+        self.0.insert(file.to_owned(), (Some(original.clone()), changed));
+        Some(())
+    }
+
+    fn changes(self) -> Changes {
+        let mut changes = Changes::default();
+        for (path, (before, after)) in self.0 {
+            match before {
+                Some(before) => changes.edit(path, before, after),
+                None => changes.create(path, after),
+            }
+        }
+        changes
+    }
+}
+
+/// ``the handlers `sign`, `erase` ``
+fn names<'g>(gaps: impl Iterator<Item = &'g Gap<'g>>) -> String {
+    let methods = gaps.flat_map(|gap| &gap.methods);
+    let all: BTreeSet<String> = methods.map(|method| format!("`{}`", method.sig.ident)).collect();
+    let listed = all.iter().take(NAMED).cloned().collect::<Vec<_>>().join(", ");
+    match all.len() {
+        1 => format!("the handler {listed}"),
+        0..=NAMED => format!("the handlers {listed}"),
+        count => format!("the handlers {listed} and {} more", count - NAMED),
+    }
+}
+
+fn shown(path: &Path) -> String {
+    relative(path, Path::new(".")).unwrap_or_else(|_| path.display().to_string())
+}

@@ -1,0 +1,26 @@
+//! Handlers to fill in: for a new service, and for the operations that a project still lacks.
+//!
+//! They are made from the generated Rust instead of the contract, so that they always fit it.
+//!
+//! | file | job |
+//! |---|---|
+//! | `declared` | reads the traits of the generated crate |
+//! | `scope` | knows the imports of a module, and how an item is written there |
+//! | `stub` | writes an implementation for such a module |
+//! | `files` | lays out the handlers of a new service |
+//! | `sources` | finds the user's implementations |
+//! | `missing` | compares them with the traits |
+//! | `insert` | adds code to a file of the user |
+
+mod declared;
+mod files;
+mod insert;
+mod missing;
+mod router;
+mod scope;
+mod sources;
+mod stub;
+
+pub(crate) use self::files::{new_files, new_grpc_files};
+pub(crate) use self::missing::{Mode, add_missing, note_missing};
+pub(crate) use self::router::router;

@@ -1,0 +1,105 @@
+//! Writes handlers whose signatures are complete, and whose bodies are left to the user.
+
+use quote::{ToTokens, format_ident};
+use syn::{
+    FnArg, GenericArgument, ImplItem, Pat, PathArguments, ReturnType, TraitItemFn, Type,
+    TypeParamBound, parse_quote,
+};
+
+use super::declared::{Api, Place, Trait};
+
+/// Gives the text for an item, from its module and its name.
+pub(super) type Spelling<'s> = dyn FnMut(&str, &str) -> String + 's;
+
+/// `impl Pets for App { … }`, with all handlers.
+pub(super) fn implementation(
+    api: &Api,
+    declared: &Trait,
+    owner: &str,
+    spell: &mut Spelling<'_>,
+) -> String {
+    let mut text = format!("impl {} for {owner} {{\n", spell(&declared.module, &declared.name));
+    if declared.has_version {
+        let module = spell(&api.name, "version");
+        text += &format!("    type Implements = {module}::{};\n\n", api.version);
+    }
+    text + &handlers(declared, &declared.methods.iter().collect::<Vec<_>>(), spell) + "}\n"
+}
+
+/// The items for the inside of an `impl`, with an empty line between them.
+pub(super) fn handlers(
+    declared: &Trait,
+    methods: &[&TraitItemFn],
+    spell: &mut Spelling<'_>,
+) -> String {
+    let text = |method: &&TraitItemFn| {
+        let handler = handler(declared, method, spell);
+        let text = prettyplease::unparse(&parse_quote!(impl Handlers { #handler }));
+        let inside = text.split_once('\n').and_then(|(_, rest)| rest.strip_suffix("}\n"));
+        inside.unwrap_or_default().to_owned()
+    };
+    methods.iter().map(text).collect::<Vec<_>>().join("\n")
+}
+
+/// It is an `async fn` where the trait returns a future.
+fn handler(declared: &Trait, method: &TraitItemFn, spell: &mut Spelling<'_>) -> ImplItem {
+    let mut signature = method.sig.clone();
+    if let Some(output) = future_output(&signature.output) {
+        signature.asyncness = Some(syn::token::Async::default());
+        signature.output = parse_quote!(-> #output);
+    }
+
+    for input in &mut signature.inputs {
+        let FnArg::Typed(input) = input else { continue };
+        if let Pat::Ident(name) = &mut *input.pat {
+            name.ident = format_ident!("_{}", name.ident);
+        }
+        *input.ty = respelled(&*input.ty, declared, spell);
+    }
+    if let ReturnType::Type(_, output) = &mut signature.output {
+        **output = respelled(&**output, declared, spell);
+    }
+
+    let body: syn::Expr = match declared.place {
+        Place::Grpc(_) => {
+            respelled(&parse_quote!(Err(grpc::Failure::Unimplemented)), declared, spell)
+        }
+        _ => parse_quote!(todo!()),
+    };
+    let docs = method.attrs.iter().filter(|attribute| attribute.path().is_ident("doc"));
+    parse_quote! { #(#docs)* #signature { #body } }
+}
+
+/// Replaces the first name of each path, which is only valid in the generated file.
+fn respelled<T: ToTokens + syn::parse::Parse>(
+    code: &T,
+    declared: &Trait,
+    spell: &mut Spelling<'_>,
+) -> T {
+    let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '#' | '\'');
+    let code = code.to_token_stream().to_string();
+    let mut text = String::new();
+    for piece in code.split_inclusive(|letter| !is_in_name(letter)) {
+        let name = piece.trim_end_matches(|letter| !is_in_name(letter));
+        let is_first = !text.trim_end().ends_with("::") && name != "Err";
+        match declared.origin(name).filter(|_| is_first) {
+            Some(item) => text += &piece.replacen(name, &spell(&item.module, &item.name), 1),
+            None => text += piece,
+        }
+    }
+    syn::parse_str(&text).expect("a path can stand wherever a name did")
+}
+
+/// `T` in `impl Future<Output = T> + Send`.
+fn future_output(output: &ReturnType) -> Option<Type> {
+    let ReturnType::Type(_, ty) = output else { return None };
+    let Type::ImplTrait(ty) = &**ty else { return None };
+    let TypeParamBound::Trait(bound) = ty.bounds.first()? else { return None };
+    let PathArguments::AngleBracketed(arguments) = &bound.path.segments.last()?.arguments else {
+        return None;
+    };
+    arguments.args.iter().find_map(|argument| match argument {
+        GenericArgument::AssocType(output) => Some(output.ty.clone()),
+        _ => None,
+    })
+}

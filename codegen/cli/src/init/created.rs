@@ -1,0 +1,127 @@
+//! The project for a folder that has none: a service, a small program, or only the crate.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::config::{InterfaceName, Paths, RuntimeSource, relative};
+use counterpart_build::write::File;
+use counterpart_build::{Generation, Interface};
+use counterpart_model::interface::Difference;
+
+use super::manifest::{self, Entry};
+use super::needs::Needs;
+use super::place::Place;
+use crate::changes::Changes;
+use crate::installation::Installation;
+use crate::project::{exists, library_name};
+use crate::service::contract::ContractCopy;
+use crate::service::folder::fitted;
+use crate::service::{Code, Service, call, replace_once};
+use crate::shell;
+use crate::target::Target;
+
+const MANIFEST: &str = include_str!("../../templates/program/manifest.txt");
+
+/// The program for a client that has a call without inputs to think of.
+const CALLER: &str = include_str!("../../templates/program/src/main.rs");
+
+/// The program for everything else.
+const EMPTY: &str = "fn main() {}\n";
+
+const GITIGNORE: &str = "/target\n";
+
+/// Copies the contract to `contract/`, and makes the crate's options name the copy.
+pub(super) fn copy_contract(
+    target: &mut Target,
+    generation: &Generation,
+    changes: &mut Changes,
+) -> Result<(), String> {
+    let copy = ContractCopy::new(generation, &target.build.inputs())
+        .map_err(|error| format!("the contract: {error}"))?;
+    // The options of the copy are those of a crate one level below the project.
+    let moved = |paths: &Paths| {
+        let paths = paths.0.iter().map(|path| PathBuf::from(path.trim_start_matches("../")));
+        Paths::relative_to(&target.folder, &paths.collect::<Vec<_>>())
+    };
+    target.config.document = moved(&copy.config.document)?;
+    target.config.include = moved(&copy.config.include)?;
+    copy.files.into_iter().for_each(|(path, bytes)| changes.create(path.into(), bytes));
+    Ok(())
+}
+
+/// Creates the package around the generated crate, and returns the message for the user.
+pub(super) fn project(
+    name: &str,
+    target: &Target,
+    generation: &Generation,
+    needs: &Needs,
+    changes: &mut Changes,
+) -> Result<String, String> {
+    let here = Path::new(".");
+    let runtime = target.config.runtime.clone().map(|runtime| runtime.in_folder(&target.folder));
+    let service = Service {
+        name: name.to_owned(),
+        api: target.config.name.clone().unwrap_or_default(),
+        api_folder: relative(&target.folder, here)?,
+        interface: target.config.interface.unwrap_or(InterfaceName::PRESENT).into(),
+        has_client: needs.has_client,
+        installation: runtime.unwrap_or_else(RuntimeSource::of_this_command).installation(here)?,
+    };
+
+    let served = needs.has_server.then(|| service.code(generation).ok()).flatten();
+    let (kind, Code { files, next }) = match served {
+        Some(code) => ("service", code),
+        None => ("package", program(&service, generation, needs)?),
+    };
+    for file in fitted(here, files) {
+        changes.create(file.path.into(), file.text);
+    }
+    Ok(format!("created the {kind} `{name}`; next:\n  {}", next.trim_start()))
+}
+
+/// For a contract without a server, or one that the templates cannot serve.
+fn program(project: &Service, generation: &Generation, needs: &Needs) -> Result<Code, String> {
+    let manifest = replace_once(MANIFEST, &[("my-program", project.name.clone())]);
+    let mut manifest = manifest::parse(&manifest).map_err(|error| error.to_string())?;
+    let entry = Entry { name: &project.api, path: project.api_folder.clone(), needs };
+    manifest::add_to_package(&mut manifest, &entry, &[])?;
+
+    let (main, first_step) = match caller(&project.api, project.interface, generation) {
+        Some(main) => (main, Some(("cargo run -- URL".to_owned(), "makes a first call"))),
+        None => (EMPTY.to_owned(), None),
+    };
+    let files = [
+        (".gitignore", GITIGNORE.to_owned()),
+        ("Cargo.toml", manifest.to_string()),
+        ("src/main.rs", main),
+    ];
+    let files = files.map(|(path, text)| File { path: path.to_owned(), text }).to_vec();
+    Ok(Code { files, next: needs.next_steps(first_step) })
+}
+
+fn caller(api: &str, interface: Interface, generation: &Generation) -> Option<String> {
+    let product = generation.product();
+    product.files.iter().find(|file| file.path == "src/prelude.rs")?;
+    if !interface.has(Difference::OwnedCalls) || !generation.published_versions().is_empty() {
+        return None;
+    }
+    let call = call::reading_call(product.contract.as_ref()?, interface)?;
+    Some(replace_once(CALLER, &[("my_api", library_name(api)), ("list_entries()", call)]))
+}
+
+/// Returns the message for the user.
+pub(super) fn crate_alone(place: &Place, changes: &mut Changes) -> String {
+    if !exists(Path::new(".gitignore")) {
+        changes.create(".gitignore".into(), GITIGNORE);
+    }
+    let entering = if place.folder == Path::new(".") {
+        String::new()
+    } else {
+        format!("  cd {}\n", shell::quoted(&place.folder.to_string_lossy()))
+    };
+    format!(
+        "created the crate `{}`; next:\n{entering}  \
+         cargo doc --open        shows what it has\n  \
+         counterpart generate    after each change of the contract, or of `counterpart.toml`",
+        place.name
+    )
+}

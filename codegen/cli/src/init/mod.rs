@@ -1,0 +1,120 @@
+//! `counterpart init`: gives a project a crate for a contract, with the present interface.
+//!
+//! `place` decides what is created where, and `needs` what a first program depends on. `manifest`
+//! adds that to a project, and `created` makes a new one. All of them only collect [`Changes`],
+//! which are applied at the end.
+
+mod created;
+mod manifest;
+mod needs;
+mod place;
+
+use std::path::Path;
+
+use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
+use counterpart_build::{Build, Generation, Language};
+
+use self::needs::Needs;
+use self::place::{Place, Project};
+use crate::arguments::{CrateOptions, Init};
+use crate::changes::Changes;
+use crate::project::exists;
+use crate::target::Target;
+use crate::{ExitStatus, pages, service};
+
+pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
+    let input = arguments.options.input.paths();
+    let contract = Contract::new(input, &Config::default(), Path::new(""));
+    let contract = contract.ok_or("name a contract: `counterpart init openapi.yaml`")?.build();
+    let language = contract.language()?;
+
+    let mut options = with_advised_options(&arguments.options, language);
+    let place = Place::choose(&options, &contract)?;
+    options.output = Some(place.folder.clone());
+    options.name = Some(place.name.clone());
+    let mut target = Target::new(&options)?;
+    if target.has_own_client() {
+        target.build = target.build.suggest_pages();
+    }
+    let is_copied = !matches!(place.project, Project::Existing(_)) && is_outside(&contract);
+    if is_copied {
+        // The project has its own history. Only the present version of the contract is copied.
+        target.build = target.build.published(Vec::new());
+    }
+    let Some(generation) = target.generate(arguments.format)? else {
+        return Ok(ExitStatus::Failure);
+    };
+
+    let mut changes = Changes::default();
+    if is_copied {
+        created::copy_contract(&mut target, &generation, &mut changes)?;
+    }
+    add_crate(&target, &generation, &mut changes);
+    let needs = Needs::new(&target, &generation);
+    let outcome = match &place.project {
+        Project::Existing(folder) => manifest::add_crate(folder, &place, &needs, &mut changes)?,
+        Project::New(name) => created::project(name, &target, &generation, &needs, &mut changes)?,
+        Project::CrateAlone => created::crate_alone(&place, &mut changes),
+    };
+
+    if arguments.dry_run {
+        changes.check()?;
+        changes.list().for_each(|(verb, path)| anstream::eprintln!("{verb} {}", path.display()));
+        return Ok(ExitStatus::Success);
+    }
+    changes.apply()?;
+
+    target.print_notes(&generation);
+    if let Project::New(_) = place.project {
+        service::format(Path::new("."));
+        service::warn_of_local_runtime(options.runtime.as_ref());
+    }
+    note_pages(&target, &generation);
+    anstream::eprintln!("{outcome}");
+    Ok(ExitStatus::Success)
+}
+
+/// Adds the choices that a newcomer could not know.
+fn with_advised_options(given: &CrateOptions, language: Language) -> CrateOptions {
+    let mut options = given.clone();
+    options.interface.get_or_insert(InterfaceName::PRESENT);
+
+    // Without a server, the API is that of another party, which may depart from its document.
+    let is_own_client = matches!(options.client, None | Some(ClientInterface::Counterpart));
+    options.tolerant |=
+        options.only == Some(Side::Client) && language == Language::OpenApi && is_own_client;
+    options
+}
+
+/// Returns true if the contract is not below the current folder, and would be missing in a clone.
+fn is_outside(contract: &Build) -> bool {
+    let here = Path::new(".").canonicalize().unwrap_or_default();
+    contract
+        .inputs()
+        .iter()
+        .any(|input| !input.canonicalize().is_ok_and(|path| path.starts_with(&here)))
+}
+
+fn add_crate(target: &Target, generation: &Generation, changes: &mut Changes) {
+    let path = |name: &str| {
+        let path = target.folder.join(name);
+        path.strip_prefix(".").map_or_else(|_| path.clone(), Path::to_owned)
+    };
+    for file in &generation.product().files {
+        // An SDK leaves this file to its owner.
+        if file.path != "README.md" || !exists(&path(&file.path)) {
+            changes.create(path(&file.path), file.text.as_str());
+        }
+    }
+    let rules = pages::as_comments(generation.page_suggestions());
+    changes.create(path(config::FILE), target.config.to_text() + &rules);
+}
+
+fn note_pages(target: &Target, generation: &Generation) {
+    if !generation.page_suggestions().is_empty() {
+        anstream::eprintln!(
+            "note: some operations look paged; `{}` has rules for them as comments",
+            target.folder.join(config::FILE).display()
+        );
+    }
+}

@@ -1,0 +1,121 @@
+//! What a first program needs next to the generated crate, and how it begins.
+
+use counterpart_build::config::Side;
+use counterpart_build::{Generation, Language};
+
+use crate::project::library_name;
+use crate::target::Target;
+
+/// All crates that a project can get from `init`. The generated one cannot have such a name.
+pub(super) const THIRD_PARTIES: [&str; 12] = [
+    "axum",
+    "kube",
+    "prost",
+    "prost-types",
+    "tokio",
+    "tonic",
+    "tonic-health",
+    "tonic-reflection",
+    "tonic-types",
+    "tower",
+    "tracing",
+    "tracing-subscriber",
+];
+
+/// A crate from the registry.
+pub(super) struct Dependency {
+    pub(super) name: &'static str,
+    pub(super) version: &'static str,
+    pub(super) has_default_features: bool,
+    pub(super) features: &'static [&'static str],
+}
+
+const TOKIO_FOR_CLIENTS: Dependency = Dependency {
+    name: "tokio",
+    version: "1",
+    has_default_features: true,
+    features: &["macros", "rt-multi-thread"],
+};
+
+const TOKIO_FOR_SERVERS: Dependency =
+    Dependency { features: &["macros", "net", "rt-multi-thread"], ..TOKIO_FOR_CLIENTS };
+
+/// The version is that of `counterpart-kube`.
+const KUBE: Dependency = Dependency {
+    name: "kube",
+    version: "5.3",
+    has_default_features: false,
+    features: &["client", "rustls-tls", "aws-lc-rs"],
+};
+
+pub(super) struct Needs {
+    /// Features of the generated crate.
+    pub(super) features: Vec<&'static str>,
+    pub(super) dependencies: Vec<Dependency>,
+    pub(super) has_client: bool,
+    pub(super) has_server: bool,
+    /// The first line of a program, and what it gives.
+    import: (String, &'static str),
+}
+
+impl Needs {
+    pub(super) fn new(target: &Target, generation: &Generation) -> Self {
+        let files = &generation.product().files;
+        let has_file = |name: &str| files.iter().any(|file| file.path.ends_with(name));
+        let is_types = target.config.only == Some(Side::Types);
+        let has_client = !is_types && (has_file("/client.rs") || !target.has_own_client());
+        let has_server = !is_types && has_file("/server.rs");
+
+        let wanted: &[(&str, bool)] = match generation.language() {
+            Language::OpenApi => {
+                &[("reqwest", has_client && !target.config.sdk), ("serve", has_server)]
+            }
+            // The server of another party needs TLS.
+            Language::Proto => &[("tls", has_client && !has_server)],
+            _ => &[],
+        };
+        let manifest = files.iter().find(|file| file.path == "Cargo.toml");
+        let manifest: toml::Table =
+            manifest.and_then(|file| file.text.parse().ok()).unwrap_or_default();
+        let is_offered =
+            |name: &str| manifest.get("features").is_some_and(|all| all.get(name).is_some());
+        let features = wanted.iter().filter(|(name, is_wanted)| *is_wanted && is_offered(name));
+
+        let dependencies = match generation.language() {
+            Language::Crd => vec![KUBE, TOKIO_FOR_CLIENTS],
+            _ if has_server => vec![TOKIO_FOR_SERVERS],
+            _ if has_client => vec![TOKIO_FOR_CLIENTS],
+            _ => Vec::new(),
+        };
+
+        let api = library_name(target.config.name.as_deref().unwrap_or_default());
+        let import = match (has_file("src/prelude.rs"), has_client, has_server) {
+            (true, true, true) => ("prelude::*", "has `Client`, and the traits to implement"),
+            (true, true, false) => ("prelude::*", "has `Client`"),
+            (true, false, _) => ("prelude::*", "has the traits to implement"),
+            (false, ..) => ("*", "has the generated code"),
+        };
+        Self {
+            features: features.map(|(name, _)| *name).collect(),
+            dependencies,
+            has_client,
+            has_server,
+            import: (format!("use {api}::{};", import.0), import.1),
+        }
+    }
+
+    /// Lines that say how to go on, after the `first` one.
+    pub(super) fn next_steps(&self, first: Option<(String, &'static str)>) -> String {
+        let mut steps: Vec<(String, &str)> =
+            first.into_iter().chain([self.import.clone()]).collect();
+        if self.has_server {
+            steps
+                .push(("counterpart generate --handlers".to_owned(), "prints handlers to fill in"));
+        }
+        steps.push(("counterpart generate".to_owned(), "after each change of the contract"));
+
+        let width = steps.iter().map(|(step, _)| step.len()).max().unwrap_or_default();
+        let lines = steps.iter().map(|(step, purpose)| format!("  {step:width$}    {purpose}"));
+        lines.collect::<Vec<_>>().join("\n")
+    }
+}

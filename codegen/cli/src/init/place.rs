@@ -1,0 +1,217 @@
+//! Decides which project gets the crate, and the crate's folder and name.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use counterpart_build::Build;
+use counterpart_build::config::{self, Config, Side, Workspace, package_name, relative};
+
+use super::needs;
+use crate::arguments::CrateOptions;
+use crate::project::{self, exists, is_member_of_workspace, is_usable_name, library_name};
+use crate::service;
+use crate::service::folder::part_of_package;
+
+/// The folder and the name of a project's first crate.
+const DEFAULT: &str = "api";
+
+/// Names of documents and their folders that do not tell contracts apart.
+const GENERIC: [&str; 9] =
+    ["api", "contract", "contracts", "crds", "docs", "openapi", "proto", "protos", "swagger"];
+
+pub(super) struct Place {
+    pub(super) project: Project,
+    /// The folder of the crate, relative to the current one.
+    pub(super) folder: PathBuf,
+    pub(super) name: String,
+}
+
+pub(super) enum Project {
+    /// The folder of its manifest, relative to the current one.
+    Existing(PathBuf),
+    /// The current folder becomes a package of this name.
+    New(String),
+    /// The crate is a library for others, and needs no project around it.
+    CrateAlone,
+}
+
+impl Place {
+    pub(super) fn choose(options: &CrateOptions, contract: &Build) -> Result<Self, String> {
+        let here = Path::new(".");
+        let project = match existing_project()? {
+            Some(folder) => Project::Existing(folder),
+            None if options.sdk || options.only == Some(Side::Types) => Project::CrateAlone,
+            None => Project::New(service::package_name(here, contract.language()?)),
+        };
+        if let (Project::New(_), Some(path)) = (&project, part_of_package(Path::new(""))) {
+            return Err(format!(
+                "this folder has `{}`, but no `Cargo.toml`; run `cargo init` first, or use an empty \
+                 folder",
+                path.display()
+            ));
+        }
+
+        let folder = match (&options.output, &project) {
+            (Some(folder), _) => folder.clone(),
+            (None, Project::CrateAlone) => folder_of_library(),
+            (None, Project::New(_)) => default_folder(here, options, contract)?,
+            (None, Project::Existing(root)) => default_folder(root, options, contract)?,
+        };
+        let folder = PathBuf::from(relative(&folder, here)?);
+        check_free(&folder, &project)?;
+        let name = choose_name(&project, &folder, options, contract)?;
+        Ok(Self { project, folder, name })
+    }
+}
+
+/// The package that contains the current folder, or the workspace whose root it is. Any other folder
+/// of a workspace is the place for a new package.
+fn existing_project() -> Result<Option<PathBuf>, String> {
+    let here = Path::new(".");
+    let Some(folder) = project::nearest_manifest(here) else { return Ok(None) };
+    let folder = PathBuf::from(relative(&folder, here)?);
+    if folder != here {
+        let text = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
+        let is_virtual = text.parse::<toml::Table>().is_ok_and(|own| !own.contains_key("package"));
+        if is_virtual || is_member_of_workspace(here) {
+            return Ok(None);
+        }
+    }
+    if exists(&folder.join(config::FILE)) {
+        return Err(format!(
+            "`{}` is a generated crate; `counterpart generate` updates it",
+            project::normalized(&folder).display()
+        ));
+    }
+    Ok(Some(folder))
+}
+
+/// The current folder, unless the crate would replace a file of it, such as `openapi.json`.
+fn folder_of_library() -> PathBuf {
+    let here = Path::new(".");
+    if obstacle(here).is_some() { package_name(here).into() } else { here.to_owned() }
+}
+
+/// `api`, and for a further contract a name from its document.
+fn default_folder(
+    root: &Path,
+    options: &CrateOptions,
+    contract: &Build,
+) -> Result<PathBuf, String> {
+    if let Some(name) = &options.name {
+        return Ok(root.join(name));
+    }
+    let folder = root.join(DEFAULT);
+    let inputs = contract.inputs();
+    let is_input = |path: PathBuf| {
+        let path = path.canonicalize().ok();
+        path.is_some() && inputs.iter().any(|input| input.canonicalize().ok() == path)
+    };
+    let is_other_crate = Config::read(&folder)?
+        .is_some_and(|saved| !saved.document.0.iter().any(|path| is_input(folder.join(path))));
+    if !is_other_crate && !is_input(folder.join("openapi.json")) {
+        return Ok(folder);
+    }
+
+    let name = name_of_contract(contract).or((!is_other_crate).then(|| "generated-api".to_owned()));
+    name.map(|name| root.join(name)).ok_or_else(|| {
+        format!("`{DEFAULT}` is the crate of another contract; name this one: `--name billing`")
+    })
+}
+
+/// `billing-api` for `billing.yaml` and for `billing/openapi.yaml`.
+fn name_of_contract(contract: &Build) -> Option<String> {
+    let input = contract.inputs().into_iter().next()?;
+    let names = [input.file_stem(), input.parent().and_then(Path::file_name)];
+    let mut names = names.into_iter().flatten().map(|name| package_name(Path::new(name)));
+    let name = names.find(|name| !GENERIC.contains(&name.as_str()))?;
+    Some(if name.ends_with("-api") { name } else { format!("{name}-api") })
+}
+
+/// A file or folder that the crate would need. Others, such as the contract, can stay.
+fn obstacle(folder: &Path) -> Option<PathBuf> {
+    let mut own = [config::FILE, "openapi.json"].into_iter().map(|name| folder.join(name));
+    part_of_package(folder).or_else(|| own.find(|path| exists(path)))
+}
+
+fn check_free(folder: &Path, project: &Project) -> Result<(), String> {
+    if matches!(project, Project::New(_)) && (folder == Path::new(".") || folder.starts_with(".."))
+    {
+        return Err(
+            "the crate of a new project needs a folder inside it: `--output api`".to_owned()
+        );
+    }
+    if exists(&folder.join(config::FILE)) {
+        return Err(format!(
+            "`{}` is a generated crate already; `counterpart generate` updates it, and `--name` \
+             names a further one",
+            folder.display()
+        ));
+    }
+    obstacle(folder).map_or(Ok(()), |path| {
+        Err(format!(
+            "`{}` already exists; choose another folder for the crate with `--output`",
+            path.display()
+        ))
+    })
+}
+
+/// The name of the folder. Cargo allows a name once in a workspace, so a second `api` is named after
+/// its package.
+fn choose_name(
+    project: &Project,
+    folder: &Path,
+    options: &CrateOptions,
+    contract: &Build,
+) -> Result<String, String> {
+    let taken = taken_names(project);
+    let is_free = |name: &String| is_usable_name(name) && !taken.contains(&library_name(name));
+    if let Some(name) = &options.name {
+        return match name {
+            _ if is_free(name) => Ok(name.clone()),
+            _ if is_usable_name(name) => {
+                Err(format!("the project has or needs another crate `{name}`; choose another name"))
+            }
+            _ => Err(format!(
+                "`{name}` cannot name a crate; use letters, digits, `-` and `_`, and no keyword of \
+                 Rust"
+            )),
+        };
+    }
+
+    let own = package_name(folder);
+    let above = project::normalized(folder).parent().map(package_name).unwrap_or_default();
+    let names = [Some(own.clone()), Some(format!("{above}-{own}")), name_of_contract(contract)];
+    names.into_iter().flatten().find(is_free).ok_or_else(|| {
+        format!("the project has another crate `{own}`; choose a name with `--name`")
+    })
+}
+
+/// The packages of the workspace, and the dependencies that the project has or gets.
+fn taken_names(project: &Project) -> BTreeSet<String> {
+    let here = Path::new(".");
+    let mut taken: Vec<String> = needs::THIRD_PARTIES.map(str::to_owned).to_vec();
+    let own = match project {
+        Project::Existing(folder) => folder.canonicalize().ok(),
+        Project::New(name) => {
+            taken.push(name.clone());
+            None
+        }
+        Project::CrateAlone => None,
+    };
+
+    let is_in_workspace = own.is_some() || is_member_of_workspace(here);
+    let workspace = Workspace::around(here).ok().filter(|_| is_in_workspace);
+    for (folder, manifest) in workspace.iter().flat_map(Workspace::manifests) {
+        let name = manifest.get("package").and_then(|package| package.get("name")?.as_str());
+        taken.extend(name.map(str::to_owned));
+        if own.as_deref() == Some(folder) {
+            let library = manifest.get("lib").and_then(|library| library.get("name")?.as_str());
+            taken.extend(library.map(str::to_owned));
+            let shared = manifest.get("workspace").and_then(toml::Value::as_table);
+            let entries = shared.into_iter().chain([&manifest]).flat_map(project::dependencies);
+            taken.extend(entries.map(|(key, _)| key.clone()));
+        }
+    }
+    taken.iter().map(|name| library_name(name)).collect()
+}

@@ -1,0 +1,133 @@
+//! The cargo project around a folder.
+//!
+//! Cargo is not asked, because it fails as long as a member is missing, and may use the network.
+
+use std::path::{Component, Path, PathBuf};
+
+use counterpart_build::config::is_boundary;
+
+/// The nearest folder at or above this one that has a `Cargo.toml`. The search does not leave a
+/// repository or build output.
+pub(crate) fn nearest_manifest(folder: &Path) -> Option<PathBuf> {
+    for above in normalized(folder).ancestors() {
+        if exists(&above.join("Cargo.toml")) {
+            return Some(above.to_owned());
+        }
+        if is_boundary(above) {
+            break;
+        }
+    }
+    None
+}
+
+/// Also true for a symbolic link without a target.
+pub(crate) fn exists(path: &Path) -> bool {
+    path.symlink_metadata().is_ok()
+}
+
+/// The entries of all tables of dependencies in a manifest, also those for a platform.
+pub(crate) fn dependencies(
+    manifest: &toml::Table,
+) -> impl Iterator<Item = (&String, &toml::Value)> {
+    let platforms = manifest.get("target").and_then(toml::Value::as_table).into_iter().flatten();
+    let owners = platforms.filter_map(|(_, platform)| platform.as_table()).chain([manifest]);
+    let kinds = ["dependencies", "dev-dependencies", "build-dependencies"];
+    let tables = owners.flat_map(move |owner| kinds.map(|kind| owner.get(kind)?.as_table()));
+    tables.flatten().flatten()
+}
+
+/// The name of a package in Rust code.
+pub(crate) fn library_name(package: &str) -> String {
+    package.replace('-', "_")
+}
+
+/// Returns true if code can refer to a package of this name, and cargo accepts it.
+pub(crate) fn is_usable_name(package: &str) -> bool {
+    /// Names that cargo or the compiler would confuse with another crate or folder. `gen` is a
+    /// keyword since edition 2024.
+    const RESERVED: &[&str] = &[
+        "alloc",
+        "build",
+        "core",
+        "counterpart",
+        "deps",
+        "examples",
+        "gen",
+        "incremental",
+        "proc_macro",
+        "std",
+        "test",
+    ];
+
+    let library = library_name(package);
+    let is_plain = library.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_');
+    is_plain
+        && !package.starts_with('-')
+        && syn::parse_str::<syn::Ident>(&library).is_ok()
+        && !RESERVED.contains(&library.as_str())
+}
+
+/// Returns true if a workspace around the folder lists it. A workspace of its own would then break
+/// that one.
+pub(crate) fn is_member_of_workspace(folder: &Path) -> bool {
+    let folder = normalized(folder);
+    folder.ancestors().skip(1).any(|root| {
+        let manifest = std::fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default();
+        let manifest: toml::Table = manifest.parse().unwrap_or_default();
+        let listed = |key: &str| {
+            let list =
+                manifest.get("workspace").and_then(|workspace| workspace.get(key)?.as_array());
+            list.into_iter()
+                .flatten()
+                .filter_map(toml::Value::as_str)
+                .map(|path| normalized(&root.join(path)))
+        };
+        listed("members").any(|pattern| is_match(&names(&pattern), &names(&folder)))
+            && !listed("exclude").any(|excluded| folder.starts_with(excluded))
+    })
+}
+
+/// The absolute path without `..`. The folder need not exist.
+pub(crate) fn normalized(path: &Path) -> PathBuf {
+    let mut normal = PathBuf::new();
+    for component in std::path::absolute(path).unwrap_or_default().components() {
+        if component == Component::ParentDir {
+            normal.pop();
+        } else {
+            normal.push(component);
+        }
+    }
+    normal
+}
+
+fn names(path: &Path) -> Vec<String> {
+    path.iter().map(|name| name.to_string_lossy().into_owned()).collect()
+}
+
+/// Matches a path with a pattern that has `**`, `*` and `?`.
+fn is_match(pattern: &[String], path: &[String]) -> bool {
+    match (pattern, path) {
+        ([any, rest @ ..], _) if any == "**" => {
+            (0..=path.len()).any(|at| is_match(rest, path.split_at(at).1))
+        }
+        ([first, rest @ ..], [name, below @ ..]) => {
+            is_name_match(first, name) && is_match(rest, below)
+        }
+        _ => pattern.is_empty() && path.is_empty(),
+    }
+}
+
+fn is_name_match(pattern: &str, name: &str) -> bool {
+    let mut rest = pattern.chars();
+    let mut characters = name.chars();
+    match (rest.next(), characters.next()) {
+        (Some('*'), first) => {
+            is_name_match(rest.as_str(), name)
+                || first.is_some() && is_name_match(pattern, characters.as_str())
+        }
+        (Some(wanted), Some(found)) => {
+            (wanted == '?' || wanted == found) && is_name_match(rest.as_str(), characters.as_str())
+        }
+        (wanted, found) => wanted.is_none() && found.is_none(),
+    }
+}

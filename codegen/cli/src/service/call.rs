@@ -1,0 +1,46 @@
+//! The call that the example of a new project makes.
+
+use counterpart_build::Interface;
+use counterpart_emit::example_request;
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Method, Operation, Presence};
+
+/// A call of an operation whose request needs no knowledge of the API: `list_entries()`. Those that
+/// only read are preferred, and then those without required parameters.
+pub(super) fn example_call(contract: &Contract, interface: Interface) -> Option<String> {
+    first_call(contract.operations.iter(), contract, interface)
+}
+
+/// Like [`example_call`], for the server of another party, on which it must change nothing.
+pub(crate) fn reading_call(contract: &Contract, interface: Interface) -> Option<String> {
+    let reading = contract.operations.iter().filter(|operation| operation.method == Method::Get);
+    first_call(reading, contract, interface)
+}
+
+fn first_call<'c>(
+    operations: impl Iterator<Item = &'c Operation>,
+    contract: &Contract,
+    interface: Interface,
+) -> Option<String> {
+    let warns =
+        |operation: &Operation| operation.deprecated && interface.has(Difference::Deprecations);
+    let fitting = operations.filter(|operation| operation.is_served() && !warns(operation));
+    let calls = fitting.filter_map(|operation| {
+        let parameters = operation.parameters.iter();
+        let required = parameters.filter(|parameter| parameter.presence == Presence::Required);
+        let rank = (operation.method != Method::Get, required.count());
+        Some((rank, call(contract, operation, interface)?))
+    });
+    calls.min_by_key(|(rank, _)| *rank).map(|(_, call)| call)
+}
+
+fn call(contract: &Contract, operation: &Operation, interface: Interface) -> Option<String> {
+    let method = &operation.names.method;
+    let request = example_request(contract, operation)?;
+    if !interface.has(Difference::OwnedCalls) {
+        return Some(format!("{method}(&{request})"));
+    }
+    // The method has the arguments of the request's constructor.
+    let (_, arguments) = request.split_once('(')?;
+    Some(format!("{method}({}", arguments.replace(".to_owned()", "")))
+}

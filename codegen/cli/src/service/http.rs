@@ -1,0 +1,93 @@
+//! The code of a new service for an OpenAPI document.
+
+use counterpart_build::Generation;
+use counterpart_model::interface::Difference;
+
+use super::base_path::base_path;
+use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, call};
+use crate::handlers;
+
+pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest.txt");
+
+/// The call in templates. Documents without an operation that is as simple get no such files.
+const CALL: &str = "list_entries()";
+
+/// The lines of the templates that are about the client.
+const FOR_CLIENT: [&str; 2] = [
+    "# For the example. To call `https://` URLs, use the feature `reqwest`, which also compiles a \
+     TLS library.\nmy-service-api = { path = \"api\", features = [\"reqwest-no-tls\"] }\n",
+    "cargo run --example client       # calls it\n",
+];
+
+/// The router in templates.
+const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
+
+/// The operations in the router of templates, and their URL in the example. Both are for documents
+/// without a base path.
+const MOUNT: &str = "axum::Router::from(self.into_service())";
+const URL: &str = "\"http://127.0.0.1:8080\"";
+
+/// The same URL in the README.
+const SERVES: &str = "serves http://127.0.0.1:8080";
+
+/// Files that differ only in names. They are those of a service `my-service` for the example
+/// document.
+const TEMPLATES: [(&str, &str); 9] = [
+    (".dockerignore", DOCKERIGNORE),
+    (".gitignore", "/target\n"),
+    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
+    ("Cargo.toml", MANIFEST),
+    ("Dockerfile", DOCKERFILE),
+    ("README.md", include_str!("../../templates/service/README.md")),
+    ("src/lib.rs", include_str!("../../templates/service/src/lib.rs")),
+    ("src/main.rs", include_str!("../../templates/service/src/main.rs")),
+    ("tests/health.rs", include_str!("../../templates/service/tests/health.rs")),
+];
+
+/// The files with a call.
+const CALLERS: [(&str, &str); 2] = [
+    ("examples/client.rs", include_str!("../../templates/service/examples/client.rs")),
+    ("tests/calls.rs", include_str!("../../templates/service/tests/calls.rs")),
+];
+
+/// The same for interfaces whose clients take a request.
+const LEGACY_CALLERS: [(&str, &str); 2] = [
+    ("examples/client.rs", include_str!("../../templates/service/legacy/client.rs")),
+    ("tests/calls.rs", include_str!("../../templates/service/legacy/calls.rs")),
+];
+
+pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, String> {
+    let product = generation.product();
+    let api = project.library();
+    let router =
+        handlers::router(&product.files, &api).ok_or("the document has no operations to serve")?;
+    let mut parts = vec![(ROUTER, router)];
+
+    let path = product.contract.as_ref().and_then(base_path).unwrap_or_default();
+    if !path.is_empty() {
+        let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
+        parts.push((MOUNT, mount));
+        parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
+        parts.push((SERVES, format!("{SERVES}{path}")));
+    }
+    let mut next = format!("cargo run                     {SERVES}{path}, with /docs\n");
+
+    let mut templates = TEMPLATES.to_vec();
+    let contract = product.contract.as_ref().filter(|_| project.has_simple_client(generation));
+    if let Some(call) =
+        contract.and_then(|contract| call::example_call(contract, project.interface))
+    {
+        let is_present = project.interface.has(Difference::OwnedCalls);
+        templates.extend(if is_present { CALLERS } else { LEGACY_CALLERS });
+        parts.push((CALL, call));
+        next += "  cargo run --example client    calls it\n";
+    } else {
+        let [dependency, command] = FOR_CLIENT;
+        parts.push((command, String::new()));
+        parts.extend((!project.has_client).then(|| (dependency, String::new())));
+    }
+
+    let mut files = project.fill_in(&templates, &parts);
+    files.extend(handlers::new_files(generation, &api, project.interface));
+    Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
+}

@@ -1,0 +1,150 @@
+//! The files of a new service for an OpenAPI document or for protos, which `init` and `new` share.
+//!
+//! The templates are those of a service `my-service`, whose generated crate is `my-service-api` in
+//! the folder `api`.
+
+mod base_path;
+pub(crate) mod call;
+pub(crate) mod contract;
+pub(crate) mod folder;
+mod grpc;
+mod http;
+
+use std::path::Path;
+
+use counterpart_build::config::RuntimeSource;
+use counterpart_build::write::File;
+use counterpart_build::{Generation, Interface, Language};
+use counterpart_model::interface::Difference;
+
+use crate::installation::Installation;
+use crate::project::library_name;
+use crate::shell;
+
+/// Files of both kinds of services for a container image.
+const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
+const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
+
+/// The installation of this command in templates.
+const INSTALLATION: &str = "cargo install counterpart-cli";
+
+/// The command in the README that follows a change of the contract.
+const REGENERATION: &str = "counterpart generate --handlers";
+
+/// The service to create.
+pub(crate) struct Service {
+    /// The name of its package.
+    pub(crate) name: String,
+    /// The name of the generated crate.
+    pub(crate) api: String,
+    /// The folder of that crate, relative to the service.
+    pub(crate) api_folder: String,
+    pub(crate) interface: Interface,
+    pub(crate) has_client: bool,
+    /// The shell command that installs this command, for CI.
+    pub(crate) installation: String,
+}
+
+/// The part of a new project that belongs to its author from now on.
+pub(crate) struct Code {
+    pub(crate) files: Vec<File>,
+    /// What to do with it.
+    pub(crate) next: String,
+}
+
+impl Service {
+    /// Fails if the contract has nothing that a template could serve.
+    pub(crate) fn code(&self, generation: &Generation) -> Result<Code, String> {
+        match generation.grpc_contract() {
+            Some(contract) => grpc::code(self, contract, generation),
+            None => http::code(self, generation),
+        }
+    }
+
+    /// The name of the generated crate in Rust code.
+    fn library(&self) -> String {
+        library_name(&self.api)
+    }
+
+    /// Returns true if there is a client as in the templates, which names no version.
+    fn has_simple_client(&self, generation: &Generation) -> bool {
+        self.has_client && generation.published_versions().is_empty()
+    }
+
+    /// Gives templates the names of this service, and replaces the `parts` of them that depend on
+    /// the contract.
+    fn fill_in(&self, templates: &[(&str, &str)], parts: &[(&str, String)]) -> Vec<File> {
+        let folder = &self.api_folder;
+        let regeneration = if self.interface.has(Difference::Prelude) {
+            REGENERATION.to_owned()
+        } else {
+            let command = format!("counterpart generate -o {}", shell::quoted(folder));
+            format!("{command:0$}", REGENERATION.len())
+        };
+        let names = [
+            (INSTALLATION, self.installation.clone()),
+            (REGENERATION, regeneration),
+            ("my_service_api", self.library()),
+            ("my-service-api", self.api.clone()),
+            ("my_service", library_name(&self.name)),
+            ("my-service", self.name.clone()),
+            ("\"api\"", toml::Value::from(folder.as_str()).to_string()),
+            ("--output api", format!("--output {}", shell::quoted(folder))),
+            ("`api/`", format!("`{folder}/`")),
+            ("in api/", format!("in {folder}/")),
+            ("../api/", format!("../{}/", folder.escape_debug())),
+        ];
+        let replacements = [parts, &names].concat();
+        let fill = |(path, text): &(&str, &str)| File {
+            path: (*path).to_owned(),
+            text: replace_once(text, &replacements),
+        };
+        templates.iter().map(fill).collect()
+    }
+}
+
+/// The name of the package for a new service in this folder.
+pub(crate) fn package_name(folder: &Path, language: Language) -> String {
+    let manifest = if language == Language::Proto { grpc::MANIFEST } else { http::MANIFEST };
+    folder::name_of_package(folder, manifest)
+}
+
+/// Replaces texts in one pass, since a replacement can contain another of them. At one position,
+/// the first in the list wins.
+pub(crate) fn replace_once(template: &str, replacements: &[(&str, String)]) -> String {
+    // A checkout on Windows can have other line ends.
+    let template = template.replace("\r\n", "\n");
+    let mut filled = String::new();
+    let mut rest = template.as_str();
+    loop {
+        let found = replacements.iter().filter_map(|(old, new)| {
+            rest.split_once(old).map(|(before, after)| (before, new, after))
+        });
+        let Some((before, new, after)) = found.min_by_key(|(before, ..)| before.len()) else {
+            return filled + rest;
+        };
+        filled = filled + before + new;
+        rest = after;
+    }
+}
+
+/// Formats the files of a new project like the author's own. Without rustfmt they stay as they are.
+pub(crate) fn format(folder: &Path) {
+    let mut command = std::process::Command::new("cargo");
+    let _ = command.args(["fmt", "--quiet"]).current_dir(folder).output();
+}
+
+/// The project is new, so a folder that it depends on is always outside it.
+pub(crate) fn warn_of_local_runtime(chosen: Option<&RuntimeSource>) {
+    if let RuntimeSource::Folder(folder) =
+        chosen.cloned().unwrap_or_else(RuntimeSource::of_this_command)
+    {
+        anstream::eprintln!(
+            "warning: the project depends on the folder `{}`, so it does not build on other \
+             machines\n  \
+             help: create it with `--runtime URL#COMMIT`, or install this command with `cargo \
+             install --git URL`",
+            folder.display()
+        );
+    }
+}

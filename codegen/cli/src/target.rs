@@ -1,0 +1,188 @@
+//! The crate to generate, as arguments and `counterpart.toml` describe it.
+//!
+//! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs need no
+//! arguments; an argument wins over the file for one run.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::config::{
+    self, ClientInterface, Config, Contract, InterfaceName, Paths, RuntimeSource, SavedCrate,
+    for_crate, package_name,
+};
+use counterpart_build::{Build, Generation, Membership, Package};
+use counterpart_diagnostic::codes;
+
+use crate::arguments::{CrateOptions, Format};
+use crate::installation::{self, Installation};
+use crate::report;
+
+pub(crate) struct Target {
+    pub(crate) folder: PathBuf,
+    pub(crate) build: Build,
+    /// The options of this run.
+    pub(crate) config: Config,
+    /// The folder has no `counterpart.toml` yet.
+    pub(crate) is_new: bool,
+}
+
+impl Target {
+    pub(crate) fn new(arguments: &CrateOptions) -> Result<Self, String> {
+        let folder = arguments.output.clone().unwrap_or_else(|| PathBuf::from("."));
+        let found = Config::read(&folder)?;
+        if arguments.output.is_none() && found.is_none() {
+            return Err(format!(
+                "this folder has no `{}`; create a crate with `counterpart init CONTRACT`, or name \
+                 its folder with `--output my-api`; `--workspace` generates all crates of a \
+                 workspace",
+                config::FILE
+            ));
+        }
+        let is_new = found.is_none();
+        let saved = found.unwrap_or_default();
+
+        let contract = Contract::new(arguments.input.paths(), &saved, &folder)
+            .ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
+        let build = contract.build();
+        let language = build.language()?;
+
+        let mut options = chosen_options(arguments, &saved, &folder)?;
+        let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
+        let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
+        let runtime =
+            arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
+        // In a workspace, cargo makes the crate a member as soon as another member depends on it.
+        let runtime = runtime.dependency(&folder, language)?;
+        let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
+
+        let new_interface =
+            if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
+        options.document = Paths::relative_to(&folder, &build.inputs())?;
+        options.include = Paths::includes_relative_to(&folder, &contract.includes)?;
+        options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
+        options.name = Some(name);
+        options.interface = options.interface.or(is_new.then_some(new_interface));
+        if !is_new {
+            note_unsaved_options(arguments, &options, &saved);
+        }
+
+        let build = for_crate(config::with_options(build, &options)?, package)?;
+        Ok(Self { folder, build, config: options, is_new })
+    }
+
+    /// A crate of a workspace, which keeps the runtime of its manifest.
+    pub(crate) fn of_saved(saved: &SavedCrate) -> Result<Self, String> {
+        let build = saved.build()?;
+        let config = Config::read(&saved.folder)?.unwrap_or_default();
+        if config.runtime.is_none() && config::names_version(&build) {
+            installation::warn_unless_published();
+        }
+        Ok(Self { folder: saved.folder.clone(), build, config, is_new: false })
+    }
+
+    /// Returns false for a client with the interface of progenitor.
+    pub(crate) fn has_own_client(&self) -> bool {
+        matches!(self.config.client, None | Some(ClientInterface::Counterpart))
+    }
+
+    /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
+    pub(crate) fn generate(&self, format: Format) -> Result<Option<Generation>, String> {
+        let generation = report::with_progress(&self.build)?;
+        report::print(&generation, format);
+        let product = generation.product();
+        if !product.has_errors() {
+            return Ok(Some(generation));
+        }
+
+        if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
+            anstream::eprintln!(
+                "note: for a file that has only schemas, `--only types` generates a crate of types"
+            );
+        }
+        anstream::eprintln!("nothing was written");
+        Ok(None)
+    }
+
+    /// Prints what the user should know about the generated crate.
+    pub(crate) fn print_notes(&self, generation: &Generation) {
+        generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
+        report::print_losses(generation.product());
+
+        let generator = installation::known_source().unwrap_or_else(RuntimeSource::of_this_version);
+        if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {
+            anstream::eprintln!("warning: {warning}");
+        }
+    }
+}
+
+/// The options of this run, except the contract: the arguments, and else the saved ones.
+fn chosen_options(
+    arguments: &CrateOptions,
+    saved: &Config,
+    folder: &Path,
+) -> Result<Config, String> {
+    let mut options = saved.clone();
+    options.name = arguments.name.clone().or(options.name);
+    options.sdk |= arguments.sdk;
+    options.only = arguments.only.or(options.only);
+    options.client = arguments.client.or(options.client);
+    options.enums = arguments.enums.or(options.enums);
+    options.tolerant |= arguments.tolerant;
+    options.interface = arguments.interface.or(options.interface);
+    // Both flags make one selection.
+    if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
+        (options.tag, options.operation) =
+            (Paths(arguments.tag.clone()), Paths(arguments.operation.clone()));
+    }
+    if let Some(runtime) = &arguments.runtime {
+        options.runtime = Some(runtime.clone().relative_to(folder)?);
+    }
+    let packages = arguments.extern_package.iter();
+    options.extern_package.extend(packages.map(|one| (one.package.clone(), one.module.clone())));
+    for dependency in &arguments.dependency {
+        options.dependencies.insert(dependency.name.clone(), dependency.value(folder)?);
+    }
+    Ok(options)
+}
+
+/// The next run without these flags would undo their effect.
+fn note_unsaved_options(arguments: &CrateOptions, chosen: &Config, saved: &Config) {
+    let differences = [
+        ("name", "name", arguments.name.is_some() && chosen.name != saved.name),
+        ("sdk", "sdk", chosen.sdk != saved.sdk),
+        ("only", "only", chosen.only != saved.only),
+        ("client", "client", chosen.client != saved.client),
+        ("enums", "enums", chosen.enums != saved.enums),
+        ("tolerant", "tolerant", chosen.tolerant != saved.tolerant),
+        ("interface", "interface", chosen.interface != saved.interface),
+        (
+            "include",
+            "include",
+            !arguments.input.include.is_empty() && chosen.include != saved.include,
+        ),
+        (
+            "overlay",
+            "overlay",
+            !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay,
+        ),
+        ("tag", "tag", !arguments.tag.is_empty() && chosen.tag != saved.tag),
+        (
+            "operation",
+            "operation",
+            !arguments.operation.is_empty() && chosen.operation != saved.operation,
+        ),
+        ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
+        ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
+    ];
+    for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
+        anstream::eprintln!(
+            "note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`",
+            config::FILE
+        );
+    }
+    if !arguments.input.documents.is_empty() && chosen.document != saved.document {
+        anstream::eprintln!(
+            "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
+            config::FILE
+        );
+    }
+}

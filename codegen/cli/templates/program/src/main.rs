@@ -1,0 +1,11 @@
+//! Calls the API at the URL in the first argument.
+
+use my_api::prelude::Client;
+
+#[tokio::main]
+async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let url = std::env::args().nth(1).ok_or("name the URL of the API: `cargo run -- URL`")?;
+    let client = Client::new(url);
+    println!("{:#?}", client.list_entries().await?);
+    Ok(())
+}

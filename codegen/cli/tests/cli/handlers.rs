@@ -1,0 +1,89 @@
+//! `counterpart generate --handlers`: where it adds code, and that it changes nothing else.
+
+use std::path::PathBuf;
+
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::command::DOCUMENT;
+use crate::init::{package, read};
+use crate::workspace::run;
+
+const HANDLER: &str = "    async fn list_pets(&self, _: Call, _: ListPetsRequest) -> ListPetsResult { todo!(\"}\") }\n";
+
+/// A package whose contract has gained the operation `ping` since its code was written.
+fn project(name: &str, code: &str) -> PathBuf {
+    let root = package(name);
+    run(&root, "init openapi.yaml", 0);
+    write_if_changed(&root.join("src/main.rs"), code);
+    let ping = "paths:\n  /ping: { get: { operationId: ping, responses: { '204': { description: Up. } } } }";
+    write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("paths:", ping));
+    root
+}
+
+#[test]
+fn generate_names_a_missing_handler_and_the_flag_adds_it() {
+    let head = format!(
+        "use api::prelude::*;\n// impl Api for Old {{\n// }}\nimpl Api for App {{\n{HANDLER}"
+    );
+    let tail = "}   // end\nfn  main( ) { }";
+    for line_end in ["\n", "\r\n"] {
+        let code = format!("{head}{tail}").replace('\n', line_end);
+        let root = project("handlers-added", &code);
+        let printed = run(&root, "generate", 0);
+        assert!(printed.contains("lacks the handler `ping`"), "{printed}");
+        assert!(printed.contains("`counterpart generate --handlers`"), "{printed}");
+        assert!(run(&root, "generate --handlers --dry-run", 0).contains("async fn ping("));
+        assert_eq!(read(&root, "src/main.rs"), code);
+
+        run(&root, "generate --handlers", 0);
+        let added = "\n    /// `GET /ping`\n    \
+                     async fn ping(&self, _call: Call, _request: PingRequest) -> PingResult {\n        \
+                     todo!()\n    }\n";
+        assert_eq!(
+            read(&root, "src/main.rs"),
+            format!("{head}{added}{tail}").replace('\n', line_end)
+        );
+        assert!(run(&root, "generate --handlers", 0).contains("no handler is missing"));
+    }
+}
+
+#[test]
+fn names_are_written_as_the_module_can_resolve_them() {
+    for (imports, name, signature) in [
+        ("", "api::server::Api", "_request: api::operations::PingRequest"),
+        (
+            "use api::{operations as ops, server::Api as Pets};",
+            "Pets",
+            "_request: ops::PingRequest",
+        ),
+        ("use api::prelude::*; struct Call;", "Api", "_call: api::counterpart::server::Call"),
+        ("use ::api::server::Api; mod api {}", "Api", "_request: ::api::operations::PingRequest"),
+        ("use crate::all::*;", "Api", "_request: api::operations::PingRequest"),
+    ] {
+        let root =
+            project("handlers-names", &format!("{imports}\nimpl {name} for App {{\n{HANDLER}}}\n"));
+        run(&root, "generate --handlers", 0);
+        assert!(read(&root, "src/main.rs").contains(signature), "{}", read(&root, "src/main.rs"));
+    }
+}
+
+#[test]
+fn code_that_is_not_understood_stays_as_it_is() {
+    for (code, message) in [
+        ("use api::prelude::*;\nimpl Api for App {\n    fn (\n}\n", "no valid Rust"),
+        ("use api::prelude::*;\nimpl Api for App {\n    all!();\n}\n", "no handler is missing"),
+        (
+            "use api::prelude::*;\nimpl Api for App { fn list_pets() {} }\n",
+            "add the handler `ping`",
+        ),
+        (
+            "use other::prelude::*;\nimpl Api for App {\n    fn list_pets() {}\n}\n",
+            "no handlers for `api`",
+        ),
+    ] {
+        let root = project("handlers-kept", code);
+        let printed = run(&root, "generate --handlers", 0);
+        assert!(printed.contains(message), "{printed}");
+        assert_eq!(read(&root, "src/main.rs"), code);
+    }
+}

@@ -1,0 +1,270 @@
+//! `counterpart init`: what it creates and changes. `tests/toolkit` compiles its projects.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::command::{DOCUMENT, counterpart, folder, text};
+use crate::workspace::run;
+
+const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
+const API: &str = "api = { path = \"api\", features = [\"reqwest\", \"serve\"] }\n";
+const TOKIO: &str =
+    "tokio = { version = \"1\", features = [\"macros\", \"net\", \"rt-multi-thread\"] }\n";
+
+/// A folder with `openapi.yaml`, above which no project is looked for.
+pub(crate) fn empty(name: &str) -> PathBuf {
+    let root = folder(name);
+    fs::create_dir(root.join(".git")).unwrap();
+    root
+}
+
+pub(crate) fn package(name: &str) -> PathBuf {
+    let root = empty(name);
+    write_if_changed(&root.join("Cargo.toml"), PACKAGE);
+    write_if_changed(&root.join("src/main.rs"), "fn main() {}\n");
+    root
+}
+
+pub(crate) fn read(root: &Path, file: &str) -> String {
+    fs::read_to_string(root.join(file)).unwrap()
+}
+
+/// Each file with its content, and each folder.
+fn contents(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let mut all = BTreeMap::new();
+    for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+        if path.is_dir() {
+            all.extend(contents(&path));
+        }
+        all.insert(path.clone(), fs::read(path).unwrap_or_default());
+    }
+    all
+}
+
+#[test]
+fn a_package_gets_the_crate_and_what_a_program_needs() {
+    let root = package("init-package");
+    let printed = run(&root.join("src"), "init ../openapi.yaml", 0);
+    assert!(printed.contains("use api::prelude::*;"), "{printed}");
+    assert_eq!(read(&root, "Cargo.toml"), format!("{PACKAGE}\n[dependencies]\n{API}{TOKIO}"));
+    assert_eq!(read(&root, "src/main.rs"), "fn main() {}\n");
+
+    let options = read(&root, "api/counterpart.toml");
+    assert!(
+        options.ends_with("document = \"../openapi.yaml\"\nname = \"api\"\ninterface = \"v4\"\n")
+    );
+    for command in ["generate --check", "generate --check --output api", "check"] {
+        run(&root, command, 0);
+    }
+    assert!(run(&root, "init openapi.yaml", 2).contains("`counterpart generate` updates it"));
+}
+
+#[test]
+fn a_manifest_keeps_its_layout() {
+    let all = r#"["macros", "net", "rt-multi-thread"]"#;
+    let cases = [
+        (
+            "[dependencies]\nanyhow = '1'\nserde = '1'   # wire\nzip = '9'\n\n# last\n[lints]\n".to_owned(),
+            format!("[dependencies]\nanyhow = '1'\n{API}serde = '1'   # wire\n{TOKIO}zip = '9'\n\n# last\n[lints]\n"),
+        ),
+        (
+            "[dependencies]\n# storage\nsqlx = '1'\ntokio = \"1.40\" # pinned\n".to_owned(),
+            format!("[dependencies]\n# storage\nsqlx = '1'\ntokio = {{ version = \"1.40\", features = {all} }} # pinned\n{API}"),
+        ),
+        (
+            "[dependencies]\nzip = '9'\ntokio = { version = '1' }\n".to_owned(),
+            format!("[dependencies]\nzip = '9'\ntokio = {{ version = '1', features = {all} }}\n{API}"),
+        ),
+        (
+            "[dependencies]\ntokio = { version = '1', features = ['full'] }\n".to_owned(),
+            format!("[dependencies]\n{API}tokio = {{ version = '1', features = ['full'] }}\n"),
+        ),
+        (
+            "[dependencies]\n[dependencies.tokio]\nversion = '1'\nfeatures = [\n  'macros',\n  'net', # ours\n]\n".to_owned(),
+            format!("[dependencies]\n{API}[dependencies.tokio]\nversion = '1'\nfeatures = [\n  'macros',\n  'net', # ours\n  \"rt-multi-thread\",\n]\n"),
+        ),
+    ];
+    for (before, after) in cases {
+        let on_windows = |text: &str| format!("\u{feff}{PACKAGE}{text}").replace('\n', "\r\n");
+        let forms = [
+            (format!("{PACKAGE}{before}"), format!("{PACKAGE}{after}")),
+            (on_windows(&before), on_windows(&after)),
+        ];
+        for (before, after) in forms {
+            let root = package("init-layout");
+            write_if_changed(&root.join("Cargo.toml"), &before);
+            run(&root, "init openapi.yaml", 0);
+            assert_eq!(read(&root, "Cargo.toml"), after);
+        }
+    }
+}
+
+#[test]
+fn a_workspace_gets_a_member_and_each_name_once() {
+    let root = empty("init-workspace");
+    let manifest = "[workspace]\nmembers = [\n    \"crates/*\",\n]\n\n[workspace.dependencies]\ntokio = \"1\"\n";
+    write_if_changed(&root.join("Cargo.toml"), manifest);
+    assert!(run(&root, "init openapi.yaml", 0).contains("cargo add api --package MEMBER"));
+    let expected =
+        manifest.replace("]\n\n", "    \"api\",\n]\n\n").replace("tokio", &format!("{API}tokio"));
+    assert_eq!(read(&root, "Cargo.toml"), expected);
+
+    let member = root.join("crates/shop");
+    write_if_changed(&member.join("Cargo.toml"), &format!("{PACKAGE}version.workspace = true\n"));
+    run(&member, "init ../../openapi.yaml --only server", 0);
+    let added =
+        "shop-api = { path = \"api\", features = [\"serve\"] }\ntokio = { workspace = true, ";
+    assert!(read(&member, "Cargo.toml").contains(added), "{}", read(&member, "Cargo.toml"));
+
+    let service = root.join("crates/orders");
+    fs::create_dir(&service).unwrap();
+    run(&service, "init ../../openapi.yaml", 0);
+    let own = read(&service, "Cargo.toml");
+    assert!(own.contains("orders-api = ") && !own.contains("[workspace]"), "{own}");
+    assert_eq!(read(&service, "contract/openapi.yaml"), DOCUMENT);
+    assert_eq!(read(&root, "Cargo.toml"), expected);
+    run(&root, "generate --check", 0);
+}
+
+#[test]
+fn a_second_contract_is_named_after_its_document() {
+    let root = package("init-second");
+    for file in ["billing.yaml", "stock/openapi.yaml", "swagger.yaml"] {
+        write_if_changed(&root.join(file), DOCUMENT);
+    }
+    run(&root, "init openapi.yaml", 0);
+    run(&root, "init billing.yaml --only client", 0);
+    run(&root, "init stock/openapi.yaml", 0);
+    assert!(run(&root, "init swagger.yaml", 2).contains("`--name billing`"));
+    run(&root, "init swagger.yaml --name pets", 0);
+
+    let manifest = read(&root, "Cargo.toml");
+    assert!(
+        manifest.contains("billing-api = { path = \"billing-api\", features = [\"reqwest\"] }")
+    );
+    assert!(manifest.contains("stock-api = ") && manifest.contains("pets = { path = \"pets\""));
+    assert!(read(&root, "billing-api/counterpart.toml").contains("tolerant = true"));
+    assert!(!read(&root, "pets/counterpart.toml").contains("tolerant"));
+}
+
+#[test]
+fn rules_for_pages_are_comments_that_work() {
+    let root = package("init-pages");
+    let parameter = "listPets\n      parameters: [{ name: page, in: query, schema: { type: integer, default: 1 } }]";
+    write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("listPets", parameter));
+    assert!(run(&root, "init openapi.yaml --only client", 0).contains("look paged"));
+    run(&root, "generate --check", 0);
+
+    let options = read(&root, "api/counterpart.toml");
+    let (head, rules) = options.split_once("\n\n# # ").unwrap();
+    write_if_changed(
+        &root.join("api/counterpart.toml"),
+        &format!("{head}\n# {}", rules.replace("\n# ", "\n")),
+    );
+    assert!(run(&root, "generate --check", 1).contains("stale "));
+    assert!(!run(&root, "check", 0).contains("paged"));
+}
+
+#[test]
+fn a_folder_without_a_project_gets_one() {
+    let root = empty("init-service");
+    write_if_changed(&root.join("README.md"), "mine");
+    assert!(run(&root, "init openapi.yaml", 0).contains("created the service `init-service`"));
+    assert!(read(&root, "src/handlers.rs").contains("async fn list_pets("));
+    assert_eq!(read(&root, "README.md"), "mine");
+    assert!(!root.join("contract").exists(), "the user's document stays the only one");
+    run(&root, "generate --check", 0);
+
+    let root = empty("init-client");
+    run(&root, "init openapi.yaml --only client", 0);
+    assert!(read(&root, "src/main.rs").contains("client.list_pets().await?"));
+
+    let root = empty("init-sdk");
+    run(&root, "init openapi.yaml --sdk", 0);
+    assert!(read(&root, "Cargo.toml").contains("name = \"init-sdk\""));
+    run(&root, "generate --check", 0);
+
+    let root = empty("init-kinds");
+    let definition = include_str!("../../templates/provider/crds/greetings.yaml");
+    write_if_changed(&root.join("crds/greetings.yaml"), definition);
+    run(&root, "init crds", 0);
+    let version = |manifest: &str, table: &str| {
+        let manifest: toml::Value = toml::from_str(manifest).unwrap();
+        let owner = manifest.get(table).unwrap_or(&manifest);
+        owner["dependencies"]["kube"]["version"].clone()
+    };
+    let ours = read(&counterpart_test_support::root(), "Cargo.toml");
+    assert_eq!(version(&read(&root, "Cargo.toml"), "none"), version(&ours, "workspace"));
+}
+
+#[test]
+fn a_failure_leaves_nothing_behind() {
+    let check = |root: &Path, arguments: &str, code: i32, reason: &str| {
+        let before = contents(root);
+        let printed = run(root, arguments, code);
+        assert!(printed.contains(reason), "{printed}");
+        assert!(contents(root) == before, "`{arguments}` has changed the folder");
+    };
+    let root = package("init-failure");
+    write_if_changed(&root.join("broken.yaml"), "openapi: 9.0.0\n");
+    check(&root, "init broken.yaml", 1, "nothing was written");
+    check(&root, "init openapi.yaml --dry-run", 0, "change Cargo.toml");
+    check(&root, "init openapi.yaml --tag none", 2, "none");
+    check(&root, "init openapi.yaml --name fn", 2, "cannot name a crate");
+    check(&root, "init openapi.yaml --name shop", 2, "another crate `shop`");
+    check(&root, "init openapi.yaml --output .", 2, "already exists");
+
+    write_if_changed(&root.join("api/src/lib.rs"), "// mine\n");
+    check(&root, "init openapi.yaml", 2, "`--output`");
+
+    // The manifest is written last, so all other files have to be removed again.
+    let mut permissions = fs::metadata(root.join("Cargo.toml")).unwrap().permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(root.join("Cargo.toml"), permissions).unwrap();
+    check(&root, "init openapi.yaml --output crates/pets", 2, "read-only");
+
+    let root = empty("init-failure-new");
+    write_if_changed(&root.join(".github"), "a file");
+    check(&root, "init openapi.yaml", 2, "nothing was written");
+    write_if_changed(&root.join("Cargo.toml"), "[package\n");
+    check(&root, "init openapi.yaml", 2, "Cargo.toml");
+}
+
+#[test]
+fn released_commands_keep_their_interface_and_name_init() {
+    const NOTE: &str = "`counterpart init` gives the present one";
+    let root = empty("init-note");
+    for (arguments, options) in [
+        ("generate openapi.yaml --output one", "one/counterpart.toml"),
+        ("new two --from openapi.yaml", "two/api/counterpart.toml"),
+    ] {
+        let output = counterpart(&root, &arguments.split(' ').collect::<Vec<_>>());
+        assert!(output.stdout.is_empty() && text(&output).contains(NOTE), "{}", text(&output));
+        assert!(read(&root, options).contains("interface = \"v2\""));
+    }
+    for arguments in [
+        "generate --output one",
+        "generate openapi.yaml --output json --format json",
+        "generate openapi.yaml --output present --interface v4",
+        "generate openapi.yaml --output unwritten --dry-run",
+    ] {
+        assert!(!run(&root, arguments, 0).contains(NOTE), "{arguments}");
+    }
+    assert!(run(&root, "--help", 0).contains("Commands:\n  init "));
+}
+
+#[test]
+fn other_commands_read_the_document_as_its_crate_does() {
+    let root = package("init-tools");
+    let cookie = "listPets\n      parameters: [{ name: id, in: cookie, style: cookie, schema: { type: string } }]";
+    let document = DOCUMENT.replace("3.1.0", "3.2.0").replace("listPets", cookie);
+    write_if_changed(&root.join("openapi.yaml"), &document);
+    assert!(run(&root, "check openapi.yaml", 0).contains("0 of 1 operations"));
+    run(&root, "init openapi.yaml", 0);
+    assert!(run(&root, "check openapi.yaml", 0).contains("1 of 1 operations"));
+}

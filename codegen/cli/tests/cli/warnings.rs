@@ -1,0 +1,152 @@
+//! Warnings that can be accepted, and those about a runtime that does not fit.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use counterpart_build::generate_workspace;
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::command::text;
+use crate::init::{package, read};
+use crate::workspace::run;
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+const SHARED_RESPONSE: &str = "openapi: 3.1.0
+info: { title: Tickets, version: 1.0.0 }
+paths:
+  /a: { get: { operationId: A, responses: { '204': { description: Done. }, '400': { $ref: '#/components/responses/Bad' }, '409': { $ref: '#/components/responses/Taken' } } } }
+  /b: { get: { operationId: B, responses: { '204': { description: Done. }, '400': { $ref: '#/components/responses/Bad' }, '409': { $ref: '#/components/responses/Taken' } } } }
+components:
+  responses:
+    Bad:
+      description: Invalid.
+      content: { application/problem+json: { schema: { type: object, properties: { title: { type: string } } } } }
+    Taken:
+      description: Taken.
+      content: { application/problem+json: { schema: { type: object, required: [code], properties: { code: { const: taken } } } } }
+";
+
+#[test]
+fn a_place_has_one_warning_which_can_be_accepted() {
+    let root = package("warnings-accepted");
+    write_if_changed(&root.join("openapi.yaml"), SHARED_RESPONSE);
+    let printed = run(&root, "init openapi.yaml", 0);
+    assert_eq!(printed.matches("[CP2901]").count(), 1, "{printed}");
+    assert!(printed.contains("the same applies to `B`"), "{printed}");
+
+    let options = read(&root, "api/counterpart.toml");
+    let accept = |code: &str| {
+        write_if_changed(
+            &root.join("api/counterpart.toml"),
+            &format!("{options}accept = ['{code}']\n"),
+        );
+    };
+    accept("CP2901");
+    for command in ["generate", "check", "check openapi.yaml --format json"] {
+        assert!(!run(&root, command, 0).contains("CP2901"), "{command}");
+    }
+    accept("CP9999");
+    assert!(run(&root, "generate", 2).contains("`CP9999` in `accept`"));
+
+    accept("CP0001");
+    write_if_changed(&root.join("openapi.yaml"), "openapi: 9.0.0\n");
+    assert!(run(&root, "generate", 1).contains("CP0001"), "errors cannot be accepted");
+}
+
+/// The command in a folder `bin`, with cargo's record of where it came from.
+struct Installed {
+    home: PathBuf,
+}
+
+impl Installed {
+    fn new(name: &str) -> Self {
+        // Outside a checkout, whose runtime the command would find.
+        let home = std::env::temp_dir().join(format!("counterpart-{name}-{}", std::process::id()));
+        fs::create_dir_all(home.join("bin")).unwrap();
+        let installed = Self { home };
+        // Another program copies it: while this one has the file open, its children would have too.
+        let mut copy = Command::new("cp");
+        copy.arg(env!("CARGO_BIN_EXE_counterpart")).arg(installed.home.join("bin"));
+        assert!(copy.status().unwrap().success());
+        installed
+    }
+
+    fn record(&self, source: &str) {
+        let record =
+            format!("[v1]\n\"counterpart-cli {VERSION} ({source})\" = [\"counterpart\"]\n");
+        write_if_changed(&self.home.join(".crates.toml"), &record);
+    }
+
+    fn run(&self, folder: &Path, arguments: &str) -> String {
+        let mut command = Command::new(self.home.join("bin/counterpart"));
+        let output = command.args(arguments.split(' ')).current_dir(folder).output().unwrap();
+        assert!(output.status.success(), "{}", text(&output));
+        text(&output)
+    }
+}
+
+impl Drop for Installed {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.home);
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
+    const WARNING: &str = "may not be on crates.io";
+    let command = Installed::new("unknown-source");
+    let root = package("warnings-version");
+    assert_eq!(command.run(&root, "init openapi.yaml").matches(WARNING).count(), 1);
+    assert!(command.run(&root, "generate --workspace").contains(WARNING));
+
+    command.record("registry+https://github.com/rust-lang/crates.io-index");
+    assert!(!command.run(&root, "generate --output api").contains(WARNING));
+
+    let runtime = format!("[package]\nname = 'counterpart'\nversion = '{VERSION}'\n");
+    let manifest = command.home.join("My Code (1)/codegen/runtime/Cargo.toml");
+    write_if_changed(&manifest, &runtime);
+    command.record(&format!("path+file://{}/My%20Code%20(1)/codegen/cli", command.home.display()));
+    assert!(!command.run(&root, "generate --output api").contains("warning"));
+    assert!(read(&root, "api/Cargo.toml").contains("/My Code (1)/codegen/runtime\""));
+
+    write_if_changed(&manifest, &runtime.replace(VERSION, "0.1.0"));
+    assert!(command.run(&root, "generate --workspace").contains("but version 0.1.0 in "));
+}
+
+#[test]
+#[cfg(unix)]
+fn an_earlier_revision_of_the_runtime_is_reported() {
+    const URL: &str = "https://git.example/counterpart";
+    const WARNING: &str = "is not that of the generator, but the revision `aaaa`";
+    let command = Installed::new("revision");
+    let root = package("warnings-revision");
+    command.record(&format!("git+{URL}#aaaa"));
+    command.run(&root, "init openapi.yaml");
+    assert!(!command.run(&root, "generate --workspace").contains("warning"));
+
+    command.record(&format!("git+{URL}#bbbb"));
+    for arguments in ["generate --workspace", "generate --workspace --check"] {
+        let printed = command.run(&root, arguments);
+        assert!(printed.contains(WARNING) && printed.contains("rev = \"bbbb\""), "{printed}");
+    }
+    let lock = |commit: &str| {
+        let package = format!(
+            "name = 'counterpart-build'\nversion = '{VERSION}'\nsource = 'git+{URL}#{commit}'"
+        );
+        write_if_changed(&root.join("Cargo.lock"), &format!("[[package]]\n{package}\n"));
+        generate_workspace(&root).unwrap().diagnostics()
+    };
+    assert!(lock("bbbb").contains(WARNING));
+    assert_eq!(lock("aaaa"), "");
+
+    assert!(!command.run(&root, "generate --output api").contains("warning"));
+    let pinned = format!("{}runtime = '{URL}#aaaa'\n", read(&root, "api/counterpart.toml"));
+    write_if_changed(&root.join("api/counterpart.toml"), &pinned);
+    let printed = command.run(&root, "generate --output api");
+    assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
+}

@@ -85,6 +85,9 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
         &[
             Difference::OwnedCalls,
             Difference::HandlerResults,
+            Difference::PlainErrorEnums,
+            Difference::ClosedParts,
+            Difference::DecodedRequestLimit,
             Difference::Prelude,
             Difference::SignedIntegers,
             Difference::NullFromServers,

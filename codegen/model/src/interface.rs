@@ -83,6 +83,12 @@ pub enum Difference {
     /// A handler returns the body of its only success, and the router maps the application's
     /// errors.
     HandlerResults,
+    /// The error enum of an operation is declared in plain Rust, which the compiler then shows.
+    PlainErrorEnums,
+    /// A server refuses undeclared parts of a multipart body with `additionalProperties: false`.
+    ClosedParts,
+    /// A server limits the memory of one decoded request.
+    DecodedRequestLimit,
     /// The module `prelude` has all that a handler or a caller needs.
     Prelude,
     /// Integers are signed, unless their format or their `maximum` requires an unsigned type.

@@ -158,6 +158,8 @@ pub struct Media {
     /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the
     /// events excludes it.
     pub ends_with_done: bool,
+    /// True for a multipart body in which a server refuses undeclared parts.
+    pub refuses_other_parts: bool,
 }
 
 /// How the content of a media type is read and written.

@@ -52,7 +52,11 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     raise(media.iter().any(|media| media.media_type != "*/*"), Fault::MediaType, false);
     raise(!media.is_empty(), Fault::TooLarge, policy.body_limit.is_none());
     raise(media.iter().any(is_text), Fault::Unreadable, false);
-    raise(media.iter().any(|media| has_shape(&media.content)), Fault::Shape, false);
+    raise(
+        media.iter().any(|media| media.refuses_other_parts || has_shape(&media.content)),
+        Fault::Shape,
+        false,
+    );
     let mut walk = Walk { types, seen: BTreeSet::new(), waiting: Vec::new() };
     raise(
         media.iter().any(|media| walk.content(&media.content)) || walk.definitions(),

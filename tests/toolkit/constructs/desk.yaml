@@ -58,6 +58,16 @@ paths:
       responses:
         '200': { description: Letters., content: { text/event-stream: { schema: { type: string } } } }
         '404': { description: Missing. }
+  /notes:
+    post:
+      operationId: AddNotes
+      tags: [BareResult]
+      requestBody:
+        required: true
+        content:
+          application/json: { schema: { $ref: '#/components/schemas/Notes' } }
+          application/jsonl: { schema: { $ref: '#/components/schemas/Notes' } }
+      responses: { '204': { description: Added. } }
 webhooks:
   closed:
     post:
@@ -72,6 +82,13 @@ components:
   schemas:
     Reason: { type: object, required: [message], properties: { message: { type: string } } }
     Report: { type: object, required: [number], properties: { number: { type: integer, format: int32 } } }
+    Notes:
+      type: object
+      required: [notes]
+      properties: { notes: { type: array, items: { $ref: '#/components/schemas/Note' } } }
+    Note:
+      type: object
+      properties: { a: &text { type: string }, b: *text, c: *text, d: *text, e: *text, f: *text, g: *text, h: *text, i: *text, j: *text }
     Closed:
       type: object
       required: [code, message]

@@ -88,6 +88,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             rust: "Json".to_owned(),
             content: Content::Json(object),
             ends_with_done: false,
+            refuses_other_parts: false,
         }],
     };
     Operation {

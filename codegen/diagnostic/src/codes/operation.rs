@@ -392,8 +392,8 @@ crate::code::codes! {
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
     /// The parts of a multipart body are validated separately. Keywords that apply to all parts
     /// together, such as `minProperties` and `oneOf`, are not enforced, nor are those of a list of
-    /// parts, such as `maxItems`. Parts that `properties` does not list are dropped, whatever
-    /// `additionalProperties` specifies.
+    /// parts, such as `maxItems`. Parts that `properties` does not list are dropped. Only with
+    /// `additionalProperties: false` and the interface `v4` does a server refuse them.
     ///
     /// Check the keywords in the handler, and list each part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";

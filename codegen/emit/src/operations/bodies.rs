@@ -24,8 +24,9 @@ pub(super) fn declare_body_types(
     let mut declarations = Vec::new();
     for one in media {
         if let Content::Multipart(parts) = &one.content {
-            let declaration =
+            let mut declaration =
                 declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
+            declaration.head.push_str(if one.refuses_other_parts { ", closed" } else { "" });
             let mut attributes = traits::derives("Clone, PartialEq", [one], scope);
             attributes.extend(scope.non_exhaustive());
             declarations.push(Declaration { attributes, ..declaration });

@@ -51,7 +51,9 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         let mut sheet = Sheet::default();
         for operation in part.operations {
             for declaration in declarations(&others, operation, part.operations, &mut scope) {
-                scope.import_macro(declaration.keyword);
+                if !declaration.keyword.is_empty() {
+                    scope.import_macro(declaration.keyword);
+                }
                 declaration.print(&mut sheet);
             }
             results::print_result(operation, modules, &mut scope, &mut sheet);
@@ -104,7 +106,7 @@ fn declarations<'c>(
             scope.module("super", &other.names.error);
         }
     }
-    all.push(problems::declare_errors(operation, &smaller, scope));
+    all.extend(problems::declare_errors(operation, &smaller, scope));
     for case in &operation.errors {
         if let ErrorKind::Codeless { media, choice, .. } = &case.kind {
             let stem = format!("{stem}{}", case.rust);

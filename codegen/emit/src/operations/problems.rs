@@ -19,7 +19,7 @@ pub(super) fn declare_errors(
     operation: &Operation,
     smaller: &[&Operation],
     scope: &mut Scope<'_>,
-) -> Declaration {
+) -> Vec<Declaration> {
     let names = &operation.names;
     let entries: Vec<Entry> =
         operation.errors.iter().map(|case| error_entry(&names.stem, case, scope)).collect();
@@ -40,15 +40,52 @@ pub(super) fn declare_errors(
     });
     let mut attributes = traits::derives("Clone, PartialEq", media, scope);
     attributes.extend(scope.non_exhaustive());
-    Declaration {
-        keyword: "problems",
-        attributes,
-        docs: Paragraphs::sentence(format!("Errors of `{}`.", names.wire)),
-        head: format!("pub enum {}{by}", names.error),
-        entries: Some(entries),
-        clauses,
-        ..Declaration::default()
+    let docs = Paragraphs::sentence(format!("Errors of `{}`.", names.wire));
+    let call = Declaration { keyword: "problems", clauses, ..Declaration::default() };
+    if !scope.interface.has(Difference::PlainErrorEnums) {
+        let head = format!("pub enum {}{by}", names.error);
+        return vec![Declaration { attributes, docs, head, entries: Some(entries), ..call }];
     }
+
+    if entries.len() > 1 {
+        attributes.push(VARIANTS_ALLOWANCE.to_owned());
+    }
+    let variants = operation.errors.iter().zip(&entries).map(plain_variant).collect();
+    let head = format!("pub enum {}", names.error);
+    let plain =
+        Declaration { attributes, docs, head, entries: Some(variants), ..Declaration::default() };
+    let head = format!("impl for {}{by}", names.error);
+    let entries = entries.into_iter().map(undocumented).collect();
+    vec![plain, Declaration { head, entries: Some(entries), ..call }]
+}
+
+/// Clippy finds variants too large or too much alike.
+const VARIANTS_ALLOWANCE: &str = "#[allow(clippy::all, reason = \"the contract decides\")]";
+
+/// The variant as plain Rust, without its status, its code and its place in the message.
+fn plain_variant((case, entry): (&ErrorCase, &Entry)) -> Entry {
+    let variant = match case.kind {
+        // A code can contain spaces, but the type of its problem cannot.
+        ErrorKind::Coded(_) => entry.left.rsplit_once(' '),
+        ErrorKind::Codeless { .. } | ErrorKind::Bare { .. } => entry.left.split_once(' '),
+    };
+    let variant = variant.map_or("", |(_, variant)| variant);
+    let left = match variant.split_once(" as ") {
+        Some((without_view, _)) => format!("{without_view})"),
+        None => variant.to_owned(),
+    };
+
+    let field = |field: &Entry| {
+        let (name, ty) = field.field()?;
+        Some(Entry::new(field.docs.clone(), format!("{name}: {ty}"), String::new()))
+    };
+    let inner = entry.inner.iter().filter_map(field).collect();
+    Entry { docs: entry.docs.clone(), left, inner, ..Entry::default() }
+}
+
+fn undocumented(entry: Entry) -> Entry {
+    let inner = entry.inner.into_iter().map(undocumented).collect();
+    Entry { docs: Paragraphs::default(), inner, ..entry }
 }
 
 pub(super) fn problem<'a>(id: ProblemId, scope: &Scope<'a>) -> Option<&'a Problem> {

@@ -6,7 +6,7 @@ use super::docs::Paragraphs;
 /// One invocation, such as `object! { /// Docs. pub struct Name, closed { ... } }`.
 #[derive(Debug, Default)]
 pub(crate) struct Declaration {
-    /// The macro: `object`.
+    /// The macro: `object`. Without one, the declaration is plain Rust.
     pub keyword: &'static str,
     /// Documentation of the declared type.
     pub docs: Paragraphs,
@@ -50,7 +50,15 @@ impl Declaration {
     /// Prints the invocation behind an empty line.
     pub(crate) fn print(&self, sheet: &mut Sheet) {
         sheet.blank();
+        if self.keyword.is_empty() {
+            return self.print_item(sheet);
+        }
         sheet.open(format!("{}! {{", self.keyword));
+        self.print_item(sheet);
+        sheet.close("}");
+    }
+
+    fn print_item(&self, sheet: &mut Sheet) {
         sheet.docs(&self.docs);
         self.attributes.iter().for_each(|attribute| sheet.line(attribute));
         let head = self.print_rules(sheet);
@@ -69,7 +77,6 @@ impl Declaration {
             self.setters.iter().for_each(|setter| setter.print(sheet));
             sheet.close("}");
         }
-        sheet.close("}");
     }
 
     /// Prints the head and the rules, except for the last line, which the entries follow.

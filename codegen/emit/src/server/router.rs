@@ -63,7 +63,9 @@ pub(super) fn print_router(
     } else {
         ""
     };
-    sheet.line(format!("{service}::new(&SURFACE, self){scopes}{leniency}"));
+    let is_limited = modules.interface.has(Difference::DecodedRequestLimit);
+    let limit = if is_limited { ".limit_decoded_size()" } else { "" };
+    sheet.line(format!("{service}::new(&SURFACE, self){scopes}{limit}{leniency}"));
     sheet.close("}");
     mapping::print_map_error(contract, scope, sheet);
     sheet.close("}");

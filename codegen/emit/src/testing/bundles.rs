@@ -241,6 +241,7 @@ pub(crate) fn media(media_type: &str, rust: &str, content: Content) -> Media {
         rust: rust.to_owned(),
         content,
         ends_with_done: false,
+        refuses_other_parts: false,
     }
 }
 

@@ -21,12 +21,24 @@ pub struct PartRule {
     pub(crate) repeated: bool,
     is_never_empty: bool,
     takes_lists: bool,
+    /// Set for [`NO_OTHERS`](Self::NO_OTHERS), which describes no part.
+    pub(crate) refuses_others: bool,
 }
 
 impl PartRule {
+    /// Follows the rules of a body in which a server refuses undeclared parts.
+    pub const NO_OTHERS: Self = Self { refuses_others: true, ..Self::new("", Format::Empty) };
+
     /// A required part with this name and format.
     pub const fn new(name: &'static str, format: Format) -> Self {
-        Self { name, format, repeated: false, is_never_empty: false, takes_lists: false }
+        Self {
+            name,
+            format,
+            repeated: false,
+            is_never_empty: false,
+            takes_lists: false,
+            refuses_others: false,
+        }
     }
 
     /// Allows the part to occur several times.
@@ -74,8 +86,16 @@ impl PartRule {
 /// The rule for the part with this name. Some clients append `[]` to the name of each item of a
 /// list.
 pub(crate) fn rule_of(name: &str, rules: &'static [PartRule]) -> Option<&'static PartRule> {
-    let named = |name: &str| rules.iter().find(|rule| rule.name == name);
+    let named = |name: &str| of_parts(rules).iter().find(|rule| rule.name == name);
     named(name).or_else(|| named(name.strip_suffix("[]")?).filter(|rule| rule.repeated))
+}
+
+/// The rules without [`PartRule::NO_OTHERS`].
+fn of_parts(rules: &'static [PartRule]) -> &'static [PartRule] {
+    match rules {
+        [parts @ .., last] if last.refuses_others => parts,
+        all => all,
+    }
 }
 
 /// A type that is sent as a multipart body.
@@ -140,6 +160,7 @@ pub(super) fn read(
 
 /// Assigns parts to their rules. Those without one are ignored.
 pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Fields {
+    let rules = of_parts(rules);
     let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
     let encoding = form_charset(&raws);

@@ -2,7 +2,7 @@
 
 use super::context::Context;
 use super::phase_groups::Phase;
-use super::receive::overloaded;
+use super::receive::no_room;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::{Fault, Operation, Reject};
 use crate::json::decoding::meter::Meter;
@@ -28,7 +28,7 @@ pub(super) fn check_content(
     }
     let faults = message.visit_metered(context.mode, Some(meter), read);
     if meter.is_refused() {
-        return Some(overloaded());
+        return Some(no_room(meter.exceeded_limit()));
     }
     if faults.is_empty() && operation.reject.is_empty() {
         return None;

@@ -28,6 +28,7 @@ pub struct Context {
     pub(super) deadline: Option<Instant>,
     pub(super) checks_responses: bool,
     pub(super) mode: Mode,
+    pub(super) decoded_limit: Option<usize>,
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
     pub(super) skipped_router: Option<SkippedRouter>,
@@ -55,6 +56,33 @@ impl Room for Context {
         if let Some(reservation) = self.reservation() {
             reservation.give_back(bytes);
         }
+    }
+
+    fn limit(&self) -> Option<usize> {
+        self.decoded_limit
+    }
+}
+
+/// The room for the items of a stream. The context holds it, so it cannot be the context itself.
+#[derive(Debug)]
+pub(super) struct ItemRoom {
+    reservation: Option<Arc<Reservation>>,
+    limit: Option<usize>,
+}
+
+impl Room for ItemRoom {
+    fn grant(&self, bytes: usize) -> bool {
+        self.reservation.as_ref().is_none_or(|reservation| reservation.grant(bytes))
+    }
+
+    fn give_back(&self, bytes: usize) {
+        if let Some(reservation) = &self.reservation {
+            reservation.give_back(bytes);
+        }
+    }
+
+    fn limit(&self) -> Option<usize> {
+        self.limit
     }
 }
 
@@ -89,6 +117,12 @@ impl Context {
             let usage = self.usage()?;
             Some(self.reservation.get_or_init(|| Arc::new(Reservation::empty(usage.clone()))))
         })
+    }
+
+    /// `None` if nothing limits the items.
+    pub(super) fn room_for_items(&self) -> Option<ItemRoom> {
+        let room = ItemRoom { reservation: self.reservation().cloned(), limit: self.decoded_limit };
+        (room.reservation.is_some() || room.limit.is_some()).then_some(room)
     }
 
     fn usage(&self) -> Option<&Arc<ConnectionUsage>> {

@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+/// 64 times the default `body_limit`, and a quarter of the memory that `serve` has for all requests.
+pub(super) const DECODED_LIMIT: usize = 128 << 20;
+
 /// Settings of a service that the contract does not specify.
 ///
 /// ```
@@ -16,6 +19,12 @@ use std::time::Duration;
 pub struct Options {
     /// The maximum size of request bodies in bytes, for operations whose contract sets none.
     pub body_limit: u64,
+    /// The maximum memory in bytes for the arrays, maps and boxes of one decoded request, or of one
+    /// item of a stream. A short text can need much: each `{}` in a list takes the size of its Rust
+    /// type. Beyond the limit, the status is 413.
+    ///
+    /// With `None`, it is 128 MiB. Code with an interface before `v4` then has no limit.
+    pub decoded_limit: Option<usize>,
     /// The time in which a request body must arrive. For streamed and multipart bodies it is the
     /// longest pause between two chunks.
     pub body_timeout: Duration,
@@ -41,6 +50,7 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             body_limit: 2 << 20,
+            decoded_limit: None,
             body_timeout: Duration::from_secs(30),
             heartbeat: Some(Duration::from_secs(15)),
             deadline: None,

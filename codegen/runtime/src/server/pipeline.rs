@@ -276,7 +276,7 @@ impl<'a> Pipeline<'a> {
         self.message.received = content;
 
         if meter.is_refused() {
-            return Err(receive::overloaded());
+            return Err(receive::no_room(meter.exceeded_limit()));
         }
         check_parameters(operation, &faults).map_or(Ok(()), Err)
     }
@@ -411,9 +411,9 @@ impl<'a> Pipeline<'a> {
             format if format.is_streamed() => {
                 if let Some(body) = self.take_stream()? {
                     if !matches!(format, Format::Bytes)
-                        && let Some(reservation) = self.context.reservation()
+                        && let Some(room) = self.context.room_for_items()
                     {
-                        self.context.watch_body().set_room(reservation.clone());
+                        self.context.watch_body().set_room(Arc::new(room));
                     }
                     self.set_content(Received::streamed(body, Some(sent)));
                 }

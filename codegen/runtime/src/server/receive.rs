@@ -144,8 +144,11 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
         }
         BodyError::Decode(error) => Rejection::unreadable(&error.to_string()),
         BodyError::Malformed(sentence) => Rejection::fault(Fault::Unreadable, sentence),
-        BodyError::Failed(cause) if cause.is::<NoRoom>() => overloaded(),
-        BodyError::Sent | BodyError::Failed(_) => incomplete(&error),
+        BodyError::Failed(ref cause) => match cause.downcast_ref::<NoRoom>() {
+            Some(refusal) => no_room(refusal.exceeded_limit),
+            None => incomplete(&error),
+        },
+        BodyError::Sent => incomplete(&error),
     }
 }
 
@@ -168,6 +171,13 @@ pub(super) fn overloaded() -> Rejection {
     Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED)
 }
 
+/// The rejection of a request whose decoded values a meter has refused.
+pub(super) fn no_room(exceeded_limit: Option<usize>) -> Rejection {
+    let Some(limit) = exceeded_limit else { return overloaded() };
+    tracing::warn!(limit, "a decoded request exceeds `decoded_limit` of the service's options");
+    Rejection::fault(Fault::TooLarge, response_text::decoded_too_large(limit))
+}
+
 /// Converts a whole body to JSON.
 #[inline]
 pub(super) fn convert(
@@ -184,7 +194,7 @@ pub(super) fn convert(
     let meter = Meter::new(context);
     let received = Received::whole_metered(bytes, media, sent, Some(&meter));
     if meter.is_refused() {
-        return Err(overloaded());
+        return Err(no_room(meter.exceeded_limit()));
     }
     meter.clear();
     hold_converted(context, received.map_err(|why| Rejection::unreadable(&why))?, length)
@@ -198,7 +208,7 @@ pub(super) fn hold_converted(
 ) -> Result<Received, Rejection> {
     let meter = Meter::new(context);
     if !meter.add(received.json().map_or(0, <[u8]>::len).saturating_sub(counted)) {
-        return Err(overloaded());
+        return Err(no_room(meter.exceeded_limit()));
     }
     meter.keep();
     Ok(received)

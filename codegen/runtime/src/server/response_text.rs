@@ -45,6 +45,10 @@ pub(super) fn body_too_large(limit: u64) -> String {
     format!("the request body exceeds {limit} bytes")
 }
 
+pub(super) fn decoded_too_large(limit: usize) -> String {
+    format!("the decoded request exceeds {limit} bytes of memory")
+}
+
 pub(super) fn rejected_property(name: &str) -> String {
     format!("the request body must not contain `{name}`")
 }

@@ -8,7 +8,7 @@ use super::error_response::ErrorContext;
 use super::guard::{Guarded, guarded};
 use super::handler::Handler;
 use super::layers::{self, Entered, Layers};
-use super::options::Options;
+use super::options::{DECODED_LIMIT, Options};
 use super::phase_groups::Plan;
 use super::pipeline::Pipeline;
 use super::receiver::SelectedPath;
@@ -47,6 +47,8 @@ pub(super) struct Inner {
     /// The type of the router, by which `counterpart coverage` recognizes test doubles.
     router_type: &'static str,
     pub(super) options: Options,
+    /// Applies if the options have none, so that replacing them does not remove it.
+    default_decoded_limit: Option<usize>,
     /// Only receivers of webhooks are not strict.
     pub(super) mode: Mode,
     /// True if a caller whose scopes are not stated has none.
@@ -94,6 +96,7 @@ impl Service {
             handler,
             router_type,
             options,
+            default_decoded_limit: None,
             mode: Mode::Strict,
             requires_scopes,
             has_explained_scopes,
@@ -128,6 +131,13 @@ impl Service {
     #[must_use]
     pub fn read_as_tolerant_client(self) -> Self {
         self.change(|inner| inner.mode = Mode::Tolerant)
+    }
+
+    /// Gives [`Options::decoded_limit`] its default. Generated routers call this.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn limit_decoded_size(self) -> Self {
+        self.change(|inner| inner.default_decoded_limit = Some(DECODED_LIMIT))
     }
 
     /// Replaces the default options.
@@ -320,6 +330,7 @@ impl Service {
                 .and_then(|duration| Instant::now().checked_add(duration)),
             checks_responses: inner.options.checks_responses,
             mode: inner.mode,
+            decoded_limit: inner.options.decoded_limit.or(inner.default_decoded_limit),
             body_watch: OnceLock::new(),
             reservation: OnceLock::new(),
             skipped_router,

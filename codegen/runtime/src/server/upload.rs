@@ -5,8 +5,11 @@
 
 use super::context::Context;
 use super::receive;
-use super::rejection::Rejection;
+use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::spool::{BLOCK, Spool};
+use super::surface::Fault;
+use crate::json::violation::step;
+use crate::json::{Mode, error_text};
 use crate::message::InternalCause;
 use crate::message::body::Body;
 use crate::message::parts::{Raw, fields_of, part, rule_of};
@@ -67,6 +70,11 @@ pub(super) async fn receive_parts(
     receive::hold_converted(context, Received::Parts(fields_of(upload.parts, rules)), in_memory)
 }
 
+fn undeclared(name: &str) -> Rejection {
+    let violation = RequestViolation::in_body(&step(name), error_text::UNDECLARED);
+    Rejection::invalid(RejectionKind::Fault(Fault::Shape), (vec![violation], 0))
+}
+
 struct Upload<'c> {
     context: &'c Context,
     rules: &'static [PartRule],
@@ -98,6 +106,9 @@ impl Upload<'_> {
                 let is_file = rule.is_some_and(|rule| matches!(rule.format, Format::Bytes));
                 let is_declared = rule.is_some();
                 let is_needed = is_declared || raw.is_charset();
+                if !is_needed && self.refuses_others() {
+                    return Err(undeclared(&raw.name));
+                }
                 self.current = is_needed.then(|| Part {
                     raw,
                     is_file,
@@ -118,6 +129,12 @@ impl Upload<'_> {
             }
         }
         Ok(())
+    }
+
+    /// A receiver of webhooks that reads as a client accepts what the sender has added.
+    fn refuses_others(&self) -> bool {
+        self.context.mode == Mode::Strict
+            && self.rules.last().is_some_and(|rule| rule.refuses_others)
     }
 
     async fn end_part(&mut self) -> Result<(), Rejection> {

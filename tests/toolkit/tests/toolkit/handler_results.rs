@@ -1,4 +1,5 @@
-//! Results of handlers, `map_error` and the prelude, in the code of `constructs/desk.yaml`.
+//! Servers with the interface `v4`, in the code of `constructs/desk.yaml`: results of handlers,
+//! `map_error`, the prelude, and the requests that only this interface refuses.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,7 +11,9 @@ use anyhow::Context as _;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response};
 use counterpart::message::InternalCause;
+use counterpart::server::Options;
 use counterpart::webhooks::Receiver;
+use futures_util::StreamExt as _;
 use generated::prelude::*;
 use generated::types::{Reason, Report};
 use tower_service::Service as _;
@@ -134,6 +137,13 @@ impl BareResultService for App {
         load(&request.case)?;
         Ok(counterpart::Events::new(futures_util::stream::iter([request.body.name.into()])))
     }
+
+    async fn add_notes(&self, _: Call, request: AddNotesRequest) -> AddNotesResult {
+        if let AddNotesBody::Jsonl(mut lines) = request.body {
+            while lines.next().await.transpose()?.is_some() {}
+        }
+        Ok(())
+    }
 }
 
 impl Authenticator for App {
@@ -152,7 +162,11 @@ fn service() -> Service {
 }
 
 async fn send(request: Request<Body>) -> Response<String> {
-    let Ok(response) = service().handle(request).await;
+    send_to(&service(), request).await
+}
+
+async fn send_to(service: &Service, request: Request<Body>) -> Response<String> {
+    let Ok(response) = service.handle(request).await;
     let (parts, body) = response.into_parts();
     let body = to_bytes(body, 1000).await.unwrap();
     Response::from_parts(parts, String::from_utf8(body.to_vec()).unwrap())
@@ -252,6 +266,42 @@ async fn convert(case: &str, parts: &[&str]) -> Response<String> {
 async fn parts_and_events_have_plain_results_and_mapped_errors() {
     assert_eq!(convert("a", &["name"]).await.body(), "data: Ada\n\n");
     assert_eq!(convert("missing", &["name"]).await.status(), 404);
+}
+
+#[tokio::test]
+async fn a_closed_body_has_no_other_parts() {
+    assert_eq!(convert("a", &["_charset_", "name"]).await.status(), 200);
+
+    let refused = convert("a", &["name", "nick"]).await;
+    assert_eq!(refused.status(), 400);
+    assert!(refused.body().contains("/nick is not a property of this object"), "{refused:?}");
+}
+
+/// Sends empty notes, each of which takes 240 bytes when it is decoded.
+async fn add_notes(limit: Option<usize>, media_type: &str, count: usize) -> Response<String> {
+    let mut options = Options::default();
+    options.decoded_limit = limit;
+    let body = format!(r#"{{"notes":[{}{{}}]}}"#, "{},".repeat(count - 1));
+    let request = Request::post("/notes").header("content-type", media_type);
+    send_to(&service().with_options(options), request.body(body.into()).unwrap()).await
+}
+
+#[tokio::test]
+async fn a_decoded_request_or_item_has_a_limit() {
+    for media_type in ["application/json", "application/jsonl"] {
+        assert_eq!(add_notes(Some(100_000), media_type, 400).await.status(), 204);
+
+        let refused = add_notes(Some(100_000), media_type, 420).await;
+        assert_eq!(refused.status(), 413);
+        assert!(refused.body().contains("exceeds 100000 bytes of memory"), "{refused:?}");
+    }
+}
+
+#[tokio::test]
+async fn other_options_keep_the_default_of_that_limit() {
+    let refused = add_notes(None, "application/json", 600_000).await;
+    assert_eq!(refused.status(), 413);
+    assert!(refused.body().contains("exceeds 134217728 bytes of memory"), "{refused:?}");
 }
 
 #[tokio::test]

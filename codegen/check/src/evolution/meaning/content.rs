@@ -84,11 +84,14 @@ impl<'c> Builder<'c, '_> {
 
     /// Adds the media types of a request body, response or error.
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
-        for Media { media_type, content, ends_with_done, rust: _ } in media {
+        for Media { media_type, content, ends_with_done, refuses_other_parts, rust: _ } in media {
             let mut content =
                 Node { role: Role::Media(media_type.clone()), ..self.content(content) };
             if *ends_with_done {
                 content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
+            }
+            if *refuses_other_parts {
+                content.value(Topic::Content, Some("multipart without other parts"));
             }
             node.part(Part::Media(self.media_type(media_type)), self.graph.add(content));
         }

@@ -128,6 +128,7 @@ fn json_field(name: &str, ty: &Type) -> Field {
         rust: "Json".to_owned(),
         content: Content::Json(ty.clone()),
         ends_with_done: false,
+        refuses_other_parts: false,
     };
     Field {
         wire: name.to_owned(),

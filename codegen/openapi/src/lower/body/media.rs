@@ -84,7 +84,10 @@ fn lower_each<'a>(
             let rust = pascal(&words(&essence.unwrap_or_default()));
             let ends_with_done = matches!(content, Content::EventStream(_))
                 && events::ends_with_done(lowering, node);
-            media.push(Media { media_type: member.name.to_owned(), rust, content, ends_with_done });
+            let refuses_other_parts = matches!(content, Content::Multipart(_))
+                && multipart::refuses_other_parts(lowering, &medium);
+            let media_type = member.name.to_owned();
+            media.push(Media { media_type, rust, content, ends_with_done, refuses_other_parts });
         }
     }
     // `Json`, or `ApplicationJsonCharsetUtf8` if there are several kinds of JSON.
@@ -259,6 +262,7 @@ pub(in super::super) fn of_parameter<'a>(
             rust: pascal(&words(&essence)),
             content,
             ends_with_done: false,
+            refuses_other_parts: false,
         },
         ty,
     ))

@@ -10,6 +10,7 @@ use super::header;
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Name, Part, Presence, Text, Type};
 
 pub(super) fn content<'a>(
@@ -44,6 +45,28 @@ pub(super) fn content<'a>(
     Ok(Content::Multipart(parts))
 }
 
+/// Returns true if the schema of a request allows no parts but its `properties`.
+pub(super) fn refuses_other_parts<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+) -> bool {
+    let applies = medium.direction.request && lowering.options.has(Difference::ClosedParts);
+    let Some(schema) = medium.node.get("schema").filter(|_| applies) else { return false };
+    let conjuncts = lowering.conjuncts(schema);
+    let any = |keywords: &[&str], holds: fn(Node<'a>) -> bool| {
+        let values =
+            |conjunct: &Node<'a>| keywords.iter().filter_map(|key| conjunct.get(key)).any(holds);
+        conjuncts.iter().any(values)
+    };
+
+    // These keywords can allow parts that have no field.
+    let declares_more =
+        any(&["patternProperties", "oneOf", "anyOf", "if", "dependentSchemas"], |_| true);
+    !declares_more && any(OTHER_PROPERTIES, |value| value.as_bool() == Some(false))
+}
+
+const OTHER_PROPERTIES: &[&str] = &["additionalProperties", "unevaluatedProperties"];
+
 /// Reports keywords that apply to the object as a whole, and cannot be validated for single parts.
 fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     const KEYWORDS: &[&str] = &[
@@ -59,6 +82,7 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
         "propertyNames",
     ];
     let Some(schema) = medium.node.get("schema") else { return };
+    let is_closed = refuses_other_parts(lowering, medium);
     let conjuncts = lowering.conjuncts(schema);
     let with = |keywords: &[&str]| -> Vec<Node<'a>> {
         conjuncts
@@ -70,9 +94,9 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     let restricts =
         |node: &Node<'a>| node.as_bool() == Some(false) || node.members().next().is_some();
     let mut found = with(KEYWORDS);
-    found.extend(
-        with(&["additionalProperties", "unevaluatedProperties"]).into_iter().filter(restricts),
-    );
+    if !is_closed {
+        found.extend(with(OTHER_PROPERTIES).into_iter().filter(restricts));
+    }
     report_unenforced(lowering, found);
 }
 

@@ -141,6 +141,7 @@ pub(crate) fn media(media_type: &str, content: Content) -> Media {
         rust: "Body".to_owned(),
         content,
         ends_with_done: false,
+        refuses_other_parts: false,
     }
 }
 

@@ -23,6 +23,11 @@ pub(crate) trait Room: Debug + Send + Sync {
     fn grant(&self, bytes: usize) -> bool;
 
     fn give_back(&self, bytes: usize);
+
+    /// The most that one message may take, however much is available.
+    fn limit(&self) -> Option<usize> {
+        None
+    }
 }
 
 impl<R: Room + ?Sized> Room for &R {
@@ -33,6 +38,10 @@ impl<R: Room + ?Sized> Room for &R {
     fn give_back(&self, bytes: usize) {
         R::give_back(self, bytes);
     }
+
+    fn limit(&self) -> Option<usize> {
+        R::limit(self)
+    }
 }
 
 impl<R: Room + ?Sized> Room for Arc<R> {
@@ -42,6 +51,10 @@ impl<R: Room + ?Sized> Room for Arc<R> {
 
     fn give_back(&self, bytes: usize) {
         R::give_back(self, bytes);
+    }
+
+    fn limit(&self) -> Option<usize> {
+        R::limit(self)
     }
 }
 
@@ -59,6 +72,7 @@ pub(crate) struct Meter<R: Room + ?Sized> {
     /// The value up to which `used` can rise without asking the room.
     ceiling: Cell<usize>,
     is_refused: Cell<bool>,
+    is_over_limit: Cell<bool>,
     room: R,
 }
 
@@ -72,6 +86,7 @@ impl<R: Room> Meter<R> {
             taken: Cell::new(0),
             ceiling: Cell::new(FREE),
             is_refused: Cell::new(false),
+            is_over_limit: Cell::new(false),
             room,
         }
     }
@@ -80,6 +95,11 @@ impl<R: Room> Meter<R> {
     #[inline]
     pub(crate) fn is_refused(&self) -> bool {
         self.is_refused.get()
+    }
+
+    /// The limit of the room, if that is the reason for the refusal.
+    pub(crate) fn exceeded_limit(&self) -> Option<usize> {
+        self.room.limit().filter(|_| self.is_over_limit.get())
     }
 
     /// Gives back all memory, for a new message.
@@ -118,8 +138,13 @@ impl<R: Room + ?Sized> Meter<R> {
     #[inline(never)]
     fn ask(&self) -> bool {
         let needed = self.used.get().saturating_add(self.scratch.get());
+        let left = self.room.limit().unwrap_or(usize::MAX).checked_sub(needed);
+        if left.is_none() && !self.is_refused.replace(true) {
+            self.is_over_limit.set(true);
+        }
+
         // The room is shared between threads, so it is not asked for each small array.
-        let advance = (needed / 8).clamp(FREE, LARGEST_ADVANCE);
+        let advance = (needed / 8).clamp(FREE, LARGEST_ADVANCE).min(left.unwrap_or(0));
         let more = needed.saturating_add(advance).saturating_sub(FREE + self.taken.get());
         if self.is_refused.get() || !self.room.grant(more) {
             self.is_refused.set(true);

@@ -69,8 +69,11 @@ impl Error for BodyError {
 }
 
 /// The cause of [`BodyError::Failed`] if the server has no memory for an item of a stream.
-#[derive(Debug)]
-pub(crate) struct NoRoom;
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct NoRoom {
+    /// Set if the item exceeds the limit for one message.
+    pub(crate) exceeded_limit: Option<usize>,
+}
 
 impl NoRoom {
     pub(crate) fn into_error(self) -> BodyError {
@@ -80,7 +83,10 @@ impl NoRoom {
 
 impl fmt::Display for NoRoom {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("other requests hold the memory of the server")
+        match self.exceeded_limit {
+            Some(limit) => write!(f, "a decoded item exceeds {limit} bytes, the `decoded_limit`"),
+            None => f.write_str("other requests hold the memory of the server"),
+        }
     }
 }
 

@@ -48,8 +48,10 @@ impl Watch {
                 BodyError::Sent => BodyError::Sent,
                 BodyError::Decode(error) => BodyError::Decode(error.clone()),
                 BodyError::Malformed(sentence) => BodyError::Malformed(sentence),
-                BodyError::Failed(error) if error.is::<NoRoom>() => NoRoom.into_error(),
-                BodyError::Failed(error) => BodyError::Failed(error.to_string().into()),
+                BodyError::Failed(error) => match error.downcast_ref::<NoRoom>() {
+                    Some(no_room) => no_room.into_error(),
+                    None => BodyError::Failed(error.to_string().into()),
+                },
             }
         });
     }

@@ -76,7 +76,7 @@ impl LineReader {
         while !self.ended {
             let (length, line_end) = self.find_line_end();
             if self.meter.as_ref().is_some_and(|meter| !meter.add(length)) {
-                return self.fail(NoRoom.into_error());
+                return self.fail(self.no_room());
             }
             self.rest.extend_from_slice(&self.unread.split_to(length));
             if let Some(line_end) = line_end {
@@ -115,7 +115,11 @@ impl LineReader {
     /// sender's fault.
     pub(super) fn blame(&self, error: BodyError) -> BodyError {
         let is_refused = self.meter.as_ref().is_some_and(Meter::is_refused);
-        self.body.blame(if is_refused { NoRoom.into_error() } else { error })
+        self.body.blame(if is_refused { self.no_room() } else { error })
+    }
+
+    fn no_room(&self) -> BodyError {
+        NoRoom { exceeded_limit: self.meter.as_ref().and_then(Meter::exceeded_limit) }.into_error()
     }
 
     /// The number of unread bytes that belong to the current line. If they complete it, also the

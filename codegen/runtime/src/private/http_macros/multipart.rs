@@ -1,10 +1,10 @@
 //! The macro for multipart bodies.
 
-/// Declares a struct with a field for each part.
+/// Declares a struct with a field for each part. With `closed`, a server refuses other parts.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! multipart {
-    ($(#[$meta:meta])* pub struct $name:ident {
+    ($(#[$meta:meta])* pub struct $name:ident $(, $closed:ident)? {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident())*
             => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
@@ -15,7 +15,7 @@ macro_rules! multipart {
         $($crate::__setters!($name $setters);)?
         impl $crate::message::Multipart for $name {
             const PARTS: &'static [$crate::message::PartRule] =
-                &[$($crate::__part!($presence $format $part $(.$how())*)),*];
+                &[$($crate::__part!($presence $format $part $(.$how())*),)* $($crate::__part!($closed))?];
         }
         impl $crate::message::Read for $name {
             #[allow(unused_variables, reason = "a body may have no parts")]
@@ -44,6 +44,7 @@ macro_rules! __parts_constructor {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __part {
+    (closed) => { $crate::message::PartRule::NO_OTHERS };
     (repeated $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (some $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (required $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };

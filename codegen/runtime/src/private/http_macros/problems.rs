@@ -3,13 +3,16 @@
 /// Declares an enum with the problems that an operation documents. `?` converts these problems, and
 /// no others.
 ///
+/// With `impl for` in place of `pub enum`, the enum is declared next to the call. The compiler then
+/// shows that declaration, and not this macro, when a `match` lacks a variant.
+///
 /// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are
 /// the body of a single variant, into which they convert. `status` lists the variants that have the
 /// name of a type in `server::status`, and convert from it.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! problems {
-    ($(#[$meta:meta])* pub enum $name:ident $(by $discriminator:literal)? {
+    ($(#[$meta:meta])* $first:ident $second:ident $name:ident $(by $discriminator:literal)? {
         $($(#[$doc:meta])* $status:literal
             $($code:literal $coded:ident($problem:ty))?
             $($variant:ident
@@ -22,11 +25,13 @@ macro_rules! problems {
     $(body $body_variant:ident($body:ty);)*
     $(status $($named:ident $(($named_body:ty))?),+;)?
     $(legacy $legacy:tt)?) => {
+        $crate::__unless_declared! { $first $second;
         $(#[$meta])*
         pub enum $name {
             $($(#[$doc])*
             $($coded($problem))?
             $($variant $({ $($(#[$field_doc])* #[allow(missing_docs, reason = "the contract may say nothing")] $field: $field_type,)* })? $(($type))?)?,)*
+        }
         }
         $($(impl From<$problem> for $name {
             fn from(problem: $problem) -> Self { Self::$coded(problem) }
@@ -120,6 +125,13 @@ macro_rules! problems {
             }
         }
     };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __unless_declared {
+    (pub enum; $($declaration:tt)*) => { $($declaration)* };
+    (impl for; $($declaration:tt)*) => {};
 }
 
 #[cfg(feature = "server")]

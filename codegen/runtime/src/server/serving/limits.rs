@@ -57,6 +57,18 @@ pub struct ConnectionLimits {
 }
 
 impl ConnectionLimits {
+    /// The default limits, changed so that a balancer in front of the server loses no requests.
+    ///
+    /// Idle connections stay open for 75 s, since nginx and the balancers of AWS keep theirs for
+    /// 60 s. The shutdown begins after 5 s, since Kubernetes still routes requests after SIGTERM.
+    pub fn behind_balancer() -> Self {
+        Self {
+            idle_timeout: Duration::from_secs(75),
+            shutdown_delay: Duration::from_secs(5),
+            ..Self::default()
+        }
+    }
+
     /// Other servers take zero for "unlimited", so it is a likely mistake.
     pub(super) fn warn_of_zeros(&self) {
         for (setting, is_zero, effect) in [

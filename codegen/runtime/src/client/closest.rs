@@ -16,7 +16,7 @@ type Match = (Candidate, usize);
 
 /// The types of the responses of an operation.
 #[derive(Debug)]
-pub(super) struct ResponseTypes {
+pub(crate) struct ResponseTypes {
     reads_success: fn(&mut Reader<'_>) -> Option<()>,
     reads_problem: fn(&mut Reader<'_>) -> Option<()>,
     /// See [`Response::FIELD_TYPES`].

@@ -90,7 +90,7 @@ pub(super) struct Timeouts {
 pin_project! {
     /// An exchange with a timeout, which starts when the future is first polled, and again whenever
     /// an upload advances.
-    pub(super) struct Timed<'c> {
+    pub(crate) struct Timed<'c> {
         exchange: Exchange<'c>,
         timeouts: Timeouts,
         upload: Option<Arc<Watch>>,

@@ -12,6 +12,10 @@ impl Transport for Service {
             Ok(response.map(Body::from_http))
         })
     }
+
+    fn is_in_process(&self) -> bool {
+        true
+    }
 }
 
 impl Transport for axum::Router {
@@ -22,5 +26,9 @@ impl Transport for axum::Router {
             let Ok(response) = tower_service::Service::call(&mut router, request).await;
             Ok(response.map(Body::from_http))
         })
+    }
+
+    fn is_in_process(&self) -> bool {
+        true
     }
 }

@@ -1,7 +1,7 @@
 //! Matching an HTTP response with the responses of the contract.
 
 use super::closest::{ResponseTypes, Unlisted};
-use super::error::{CallError, DecodeFailure, TransportError, UndocumentedResponse};
+use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::{Body, BodyError};
 use crate::message::fields::{Fields, Sources};
@@ -17,27 +17,27 @@ use std::sync::Mutex;
 
 /// Whether a response is a success or a problem.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Side {
+pub(crate) enum Side {
     Response,
     Problem,
 }
 
 /// A response that the contract documents.
 #[derive(Debug)]
-pub(super) struct Incoming {
-    pub(super) side: Side,
-    pub(super) spec: &'static ResponseSpec,
-    pub(super) head: Head,
-    pub(super) message: Message,
+pub(crate) struct Incoming {
+    pub(crate) side: Side,
+    pub(crate) spec: &'static ResponseSpec,
+    pub(crate) head: Head,
+    pub(crate) message: Message,
     /// The body as received, unless it is a stream.
-    pub(super) body: Bytes,
+    pub(crate) body: Bytes,
 }
 
 /// Status code and header fields.
 #[derive(Debug)]
-pub(super) struct Head {
-    pub(super) status: StatusCode,
-    pub(super) headers: HeaderMap,
+pub(crate) struct Head {
+    pub(crate) status: StatusCode,
+    pub(crate) headers: HeaderMap,
     /// True if the media type is exactly [`JSON`]. This saves 400 instructions for looking it up
     /// and checking its bytes.
     is_json: bool,
@@ -51,29 +51,18 @@ impl Head {
         Self { status, headers, is_json }
     }
 
-    pub(super) fn media_type(&self) -> Option<&str> {
+    pub(crate) fn media_type(&self) -> Option<&str> {
         if self.is_json { Some(JSON) } else { field_text(self.headers.get(CONTENT_TYPE)?) }
     }
 }
 
 /// The reason why there is no documented response.
 #[derive(Debug)]
-pub(super) enum Failure {
+pub(crate) enum Failure {
     Undocumented(Box<UndocumentedResponse>),
     Transport(TransportError),
     Decode(Box<DecodeFailure>),
     InvalidRequest(Vec<String>),
-}
-
-impl<E> From<Failure> for CallError<E> {
-    fn from(failure: Failure) -> Self {
-        match failure {
-            Failure::Undocumented(answer) => Self::Undocumented(answer),
-            Failure::Transport(error) => Self::Transport(error),
-            Failure::Decode(failure) => Self::Decode(failure),
-            Failure::InvalidRequest(sentences) => Self::InvalidRequest(sentences),
-        }
-    }
 }
 
 impl From<BodyError> for Failure {
@@ -84,32 +73,32 @@ impl From<BodyError> for Failure {
 
 /// The documented responses of an operation.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct ExpectedResponses {
-    pub(super) responses: &'static [ResponseSpec],
-    pub(super) problems: &'static [ResponseSpec],
+pub(crate) struct ExpectedResponses {
+    pub(crate) responses: &'static [ResponseSpec],
+    pub(crate) problems: &'static [ResponseSpec],
     /// Set for a tolerant client, which needs the types to find the closest response.
-    pub(super) tolerated: Option<&'static ResponseTypes>,
+    pub(crate) tolerated: Option<&'static ResponseTypes>,
 }
 
 /// The index of a documented response.
 #[derive(Clone, Copy)]
-pub(super) struct Candidate {
-    pub(super) side: Side,
-    pub(super) variant: usize,
-    pub(super) spec: &'static ResponseSpec,
+pub(crate) struct Candidate {
+    pub(crate) side: Side,
+    pub(crate) variant: usize,
+    pub(crate) spec: &'static ResponseSpec,
     /// Greater for `404` than for `4XX` and `default`.
-    pub(super) fit: u8,
+    pub(crate) fit: u8,
 }
 
 impl Candidate {
     /// The most specific responses come first, and among those the coded ones.
-    pub(super) fn rank(&self) -> impl Ord + use<> {
+    pub(crate) fn rank(&self) -> impl Ord + use<> {
         (Reverse(self.fit), self.spec.code.is_none())
     }
 }
 
 impl ExpectedResponses {
-    pub(super) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
+    pub(crate) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
         let types: &'static ResponseTypes = const { &ResponseTypes::of::<R, E>() };
         Self {
             responses: R::SPECS,
@@ -119,12 +108,12 @@ impl ExpectedResponses {
     }
 
     /// Whether any problem allows a retry.
-    pub(super) fn may_be_retried(self) -> bool {
+    pub(crate) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
     }
 
     /// The responses that cover a status, in the order of the contract.
-    pub(super) fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
+    pub(crate) fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
         let side = move |side, list: &'static [ResponseSpec]| {
             let candidate = move |(variant, spec): (usize, &'static ResponseSpec)| Candidate {
                 side,
@@ -145,7 +134,7 @@ impl ExpectedResponses {
     clippy::large_enum_variant,
     reason = "it is moved once, and a box would cost each call an allocation"
 )]
-pub(super) enum Arrived {
+pub(crate) enum Arrived {
     /// The body is passed on as a stream.
     Streamed(Box<Incoming>),
     /// The body has to arrive before the response can be matched.
@@ -153,7 +142,7 @@ pub(super) enum Arrived {
 }
 
 /// The part of a match that is known before the body has arrived.
-pub(super) struct Awaited {
+pub(crate) struct Awaited {
     head: Head,
     expected: ExpectedResponses,
     /// The response and the index of its media type, unless they depend on a code in the body.
@@ -161,7 +150,7 @@ pub(super) struct Awaited {
 }
 
 /// Matches a response by status and media type.
-pub(super) fn arrived(
+pub(crate) fn arrived(
     response: http::Response<Body>,
     expected: ExpectedResponses,
     head_only: bool,
@@ -187,7 +176,7 @@ pub(super) fn arrived(
 
 impl Awaited {
     /// Completes the match with the body.
-    pub(super) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
+    pub(crate) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
         let mut found = self.settled.or_else(|| self.chosen(&body));
         if let Some(types) = self.expected.tolerated
             && found.is_none_or(|(candidate, _)| candidate.spec.statuses == Statuses::Default)
@@ -268,7 +257,7 @@ fn incoming(
 }
 
 #[inline]
-pub(super) fn message(
+pub(crate) fn message(
     candidate: Candidate,
     head: &Head,
     media: usize,
@@ -291,7 +280,7 @@ fn undecoded(
 
 impl Incoming {
     /// Decodes the response.
-    pub(super) fn read<T: Read>(mut self, mode: Mode) -> Result<T, Failure> {
+    pub(crate) fn read<T: Read>(mut self, mode: Mode) -> Result<T, Failure> {
         if self.spec.fields.first().is_some_and(|field| field.is_passed) {
             self.keep_whole();
         }
@@ -323,7 +312,7 @@ impl Incoming {
     }
 
     /// The retry policy, if the response is a problem with one.
-    pub(super) fn retry(&self) -> Option<Retry> {
+    pub(crate) fn retry(&self) -> Option<Retry> {
         self.spec.retry.filter(|_| self.side == Side::Problem)
     }
 }

@@ -1,34 +1,47 @@
 //! The client: building requests, sending them, and decoding responses.
 //!
-//! A generated crate has a `Client` with a method for each operation. It sends over a
-//! [`Transport`], has [`ClientOptions`], and returns a [`CallFuture`]. Lists have a [`Pager`].
+//! A generated crate has a `Client` for a URL or a [`Transport`], with a method for each operation.
+//! The method takes the required inputs, and returns a call with setters for the others:
+//!
+//! ```text
+//! let client = Client::new("https://pets.example");
+//! let pet = client.get_pet(id).await?;
+//! let cats = client.list_pets().tag("cat").items().collect_all().await?;
+//! ```
+//!
+//! Awaiting a call gives the body of the response or an [`Error`], and its method `reply` gives a
+//! [`Reply`] with the status and the header fields. The call of a list has [`ListItems`].
 
 // How the files fit together, in the order of a call:
 //
-// - This file has the part of the client that generated clients wrap. It encodes the request, and
-//   `outgoing.rs` converts that to HTTP.
-// - `call_future.rs` is what the caller awaits; `detailed.rs` is the same with the whole response.
+// - This file has the part of the client that generated clients wrap, and `settings.rs` its
+//   setters. `into_transport.rs` turns a URL into a transport.
+// - `call.rs` is what the caller awaits, with the settings of `call_options.rs`. It encodes the
+//   request, and `outgoing.rs` converts that to HTTP.
 // - `send.rs` is the loop of attempts. It adds credentials (`credential.rs`, and `renewal.rs` for
 //   tokens from `token_source.rs` or `oauth2/`). `retry.rs` decides about another attempt and its
 //   delay, by the settings of `repetition.rs`.
 // - `exchange.rs` is one attempt, over a `transport.rs`: `reqwest/`, `plain_http.rs`,
 //   `in_process.rs` or `test_double.rs`.
 // - `incoming.rs` matches the response with those of the contract, and `closest.rs` does so for a
-//   tolerant client. A failure is an `error.rs`, and `verdict.rs` says what it means for the
-//   caller.
+//   tolerant client.
+// - `ended.rs` decodes it into a value, a `reply.rs` or an `error/`. `verdict.rs` says what a
+//   failure means for the caller.
 //
 // `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
 
-mod call_future;
+mod call;
+mod call_options;
 mod closest;
 mod credential;
-mod detailed;
-mod error;
+mod ended;
+pub(crate) mod error;
 mod exchange;
 mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;
-mod incoming;
+pub(crate) mod incoming;
+mod into_transport;
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
 mod misconfiguration;
 #[cfg(feature = "oauth2")]
@@ -40,18 +53,20 @@ pub(crate) mod paging;
 mod plain_http;
 mod renewal;
 mod repetition;
+pub(crate) mod reply;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
 mod retry;
-mod send;
+pub(crate) mod send;
 mod server_message;
 mod servers;
-mod span;
+mod settings;
+pub(crate) mod span;
 mod test_double;
 mod token_source;
 mod transport;
 mod validation;
-mod verdict;
+pub(crate) mod verdict;
 mod wait;
 
 #[cfg(feature = "oauth2")]
@@ -62,27 +77,34 @@ pub use self::reqwest::MiddlewareTransport;
 pub use self::reqwest::ReqwestTransport;
 #[cfg(feature = "reqwest-no-tls")]
 pub(crate) use self::reqwest::build_client;
-#[doc(inline)]
+#[doc(hidden)]
 pub use crate::message::ProblemStatus;
-pub use call_future::CallFuture;
+pub use call::Operation;
+pub use call::ReplyFuture;
+pub use call_options::CallOptions;
 pub use credential::{Credential, OAuth2Flows};
-pub use detailed::{DetailedError, DetailedFuture, Reply};
-pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
+pub use error::{
+    AnyProblem, DecodeFailure, Error, ErrorKind, TransportError, UndocumentedResponse,
+};
+pub use into_transport::IntoTransport;
 pub use options::{ClientOptions, Tolerance};
-pub use paging::{Page, PageError, PageErrorKind, PageStream, Pager, PagingError};
+pub use paging::{ListItems, ListPages, Page, PageError, PageErrorKind};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
+pub(crate) use repetition::TEMPORARY_STATUSES;
 pub use repetition::{IdempotencyKeys, Repetition};
+pub use reply::Reply;
 pub use servers::OperationServer;
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
 pub use verdict::Verdict;
-pub use wait::{WaitFuture, WaitOutcome};
+pub use wait::{Wait, WaitOutcome};
 
 // Only generated code uses these.
 #[doc(hidden)]
 pub use {
+    call::PendingCall,
     paging::{PageInput, Paging},
     wait::Polling,
 };
@@ -90,21 +112,23 @@ pub use {
 #[doc(hidden)]
 pub use crate::legacy::client::*;
 
-use self::call_future::CallName;
-use self::incoming::ExpectedResponses;
-use self::outgoing::Outgoing;
 use self::retry::RepetitionBudget;
-use self::send::UnsentCall;
 use crate::json::Mode;
-use crate::message::{Draft, Read, Request, RequestSpec, Response, Write};
+use crate::message::{Draft, Request, Write};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 #[derive(Clone)]
 struct Inner {
     transport: Arc<dyn Transport>,
     options: ClientOptions,
+    defaults: Defaults,
+    /// The time for all attempts of a call, if the program has set it.
+    deadline: Option<Duration>,
+    /// The reasons why no request can be sent, such as an invalid header field.
+    faults: Vec<String>,
     /// It is not among the options, because those are replaced as a whole.
     generated_mode: Mode,
     /// Credentials by scheme name.
@@ -118,6 +142,15 @@ struct Inner {
     budget: Arc<RepetitionBudget>,
 }
 
+/// The behavior of a client where the program has chosen none.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Defaults {
+    /// Calls have a deadline, and are repeated without a delay if the server is in this process.
+    Recommended,
+    /// Those of the interfaces before `v4`.
+    Legacy,
+}
+
 /// The part that all generated clients share. A generated client wraps it and adds a method for
 /// each operation.
 #[doc(hidden)]
@@ -127,9 +160,16 @@ pub struct Client(Arc<Inner>);
 impl Client {
     /// Creates a client that sends its requests through `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
+        Self::over(Arc::new(transport))
+    }
+
+    fn over(transport: Arc<dyn Transport>) -> Self {
         Self(Arc::new(Inner {
-            transport: Arc::new(transport),
+            transport,
             options: ClientOptions::default(),
+            defaults: Defaults::Legacy,
+            deadline: None,
+            faults: Vec::new(),
             generated_mode: Mode::Response,
             credentials: BTreeMap::new(),
             contract: None,
@@ -146,7 +186,7 @@ impl Client {
         self.change(|inner| inner.contract = Some(contract))
     }
 
-    /// Declares operations [idempotent](CallFuture::idempotent), by the names of their request
+    /// Declares operations [idempotent](CallOptions::idempotent), by the names of their request
     /// types.
     #[must_use]
     pub fn with_idempotent_requests(self, names: &'static [&'static str]) -> Self {
@@ -154,13 +194,13 @@ impl Client {
     }
 
     /// Names the properties that the contract marks as secret. The
-    /// [message](DetailedError::server_message) of an error is never taken from them.
+    /// [message](Error::server_message) of an error is never taken from them.
     #[must_use]
     pub fn with_secret_properties(self, names: &'static [&'static str]) -> Self {
         self.change(|inner| inner.secret_properties = names)
     }
 
-    /// Makes the client tolerant, unless its [options](ClientOptions::tolerance) state otherwise.
+    /// Makes the client tolerant, unless its options state otherwise.
     #[must_use]
     pub fn tolerant(self) -> Self {
         self.change(|inner| inner.generated_mode = Mode::Tolerant)
@@ -193,50 +233,22 @@ impl Client {
         Self(Arc::new(inner))
     }
 
-    /// Calls an operation. The request is encoded immediately and sent when the future is awaited.
-    pub fn call<Q, R, E>(&self, request: &Q) -> CallFuture<'_, R, E>
-    where
-        Q: Request + Write,
-        R: Response + Read,
-        E: Response + Read,
-    {
+    pub(crate) fn transport(&self) -> &dyn Transport {
+        &*self.0.transport
+    }
+
+    pub(crate) fn encode<Q: Request + Write>(&self, request: &Q) -> Draft {
         let mut draft = Draft::request(Q::SPEC.fields);
         draft.keeps_percent_signs = self.mode().is_tolerant();
         request.write(&mut draft);
-        self.call_encoded::<Q, R, E>(draft)
+        draft
     }
 
+    /// Records how a request violates the contract, if this client checks that.
     #[inline]
-    fn call_encoded<Q, R, E>(&self, mut draft: Draft) -> CallFuture<'_, R, E>
-    where
-        Q: Request,
-        R: Response + Read,
-        E: Response + Read,
-    {
+    pub(crate) fn validate<Q: Request>(&self, draft: &mut Draft) {
         if self.0.options.validates_requests && draft.faults.is_empty() {
-            draft.faults = validation::violations(Q::SPEC, &draft, Q::check);
-        }
-        let client = Q::SERVER.map_or(self, |url| self.routed_to(url));
-        CallFuture::new(client.prepare(Q::SPEC, draft, ExpectedResponses::of::<R, E>(self.mode())))
-    }
-
-    fn prepare(
-        &self,
-        spec: &'static RequestSpec,
-        draft: Draft,
-        expected: ExpectedResponses,
-    ) -> UnsentCall<'_> {
-        let outgoing = Outgoing::new(self, spec, draft, expected);
-        let name = CallName { contract: self.0.contract, spec };
-        let timeout = self.0.options.timeout;
-        UnsentCall {
-            client: self,
-            name,
-            outgoing,
-            expected,
-            timeout,
-            deadline: None,
-            is_declared_idempotent: false,
+            draft.faults = validation::violations(Q::SPEC, draft, Q::check);
         }
     }
 }

@@ -6,7 +6,9 @@ use crate::message::show::HeaderNames;
 use std::fmt;
 use std::time::Duration;
 
-/// Settings of a client that the contract does not specify.
+/// Settings of a client that the contract does not specify. Before the interface `v4`, programs
+/// replaced them as a whole.
+#[doc(hidden)]
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct ClientOptions {
@@ -108,6 +110,6 @@ pub enum Tolerance {
     ///   hold its body.
     ///
     /// Values that an enumeration does not list need open enumerations, which `--tolerant`
-    /// generates. New variants of unions also need the interface `v3`.
+    /// generates.
     Tolerant,
 }

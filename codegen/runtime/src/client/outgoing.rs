@@ -3,7 +3,7 @@
 use super::Client;
 use super::credential::{Credential, RenewableHeader, WITHOUT_SCHEME};
 use super::incoming::{ExpectedResponses, Failure};
-use crate::message::body::Body;
+use crate::message::body::{Body, LARGE};
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::encoded_template::{Digits, encoded};
 use crate::message::template::{fits, misread};
@@ -14,7 +14,7 @@ use http::{HeaderName, HeaderValue, Method, Uri};
 use std::borrow::Cow;
 
 /// A complete request that has not been sent.
-pub(super) struct Outgoing {
+pub(crate) struct Outgoing {
     method: Method,
     pub(super) uri: Uri,
     headers: http::HeaderMap,
@@ -33,6 +33,7 @@ impl Outgoing {
         let tokens = client.authenticate(spec, &mut draft);
         let target = target(spec, &mut draft);
         let mut faults = std::mem::take(&mut draft.faults);
+        faults.extend_from_slice(&client.0.faults);
         let target = match target {
             Cow::Borrowed(path) => Bytes::from_static(path.as_bytes()),
             Cow::Owned(target) => Bytes::from(target),
@@ -70,7 +71,7 @@ impl Outgoing {
         Ok(Self { method, uri, headers, payload, tokens })
     }
 
-    pub(super) fn into_request(mut self) -> http::Request<Body> {
+    pub(crate) fn into_request(mut self) -> http::Request<Body> {
         correct_length(&mut self.headers, self.payload.length());
         let body = match self.payload {
             Payload::None => Body::empty(),
@@ -132,6 +133,15 @@ impl Outgoing {
         !matches!(self.payload, Payload::Stream(_))
     }
 
+    /// Whether sending the body takes a time that no timeout can foresee.
+    pub(super) fn is_upload(&self) -> bool {
+        match &self.payload {
+            Payload::None => false,
+            Payload::Whole(bytes) => bytes.len() > LARGE,
+            Payload::Stream(_) => true,
+        }
+    }
+
     pub(super) fn method(&self) -> &Method {
         &self.method
     }
@@ -166,6 +176,20 @@ impl Client {
         }
         let credentials = chosen.unwrap_or(otherwise).iter().filter_map(|scheme| all.get(scheme));
         credentials.filter_map(|credential| credential.apply(draft)).collect()
+    }
+}
+
+/// A header field that the caller has set. `None` stands for an invalid name or value.
+pub(super) fn header_field(
+    name: Option<HeaderName>,
+    value: Option<HeaderValue>,
+) -> Result<(HeaderName, HeaderValue), String> {
+    match (name, value) {
+        (Some(name), Some(value)) => Ok((name, value)),
+        (Some(name), None) => {
+            Err(format!("header `{name}` contains characters that are not allowed in headers"))
+        }
+        (None, _) => Err("a header has an invalid name".to_owned()),
     }
 }
 

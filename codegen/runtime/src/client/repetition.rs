@@ -3,10 +3,12 @@
 use std::time::Duration;
 
 /// The statuses that count as temporary, unless a [`Repetition`] has others.
-pub(super) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
+pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 
 /// Repeats calls after temporary failures: a broken connection, a timeout, a failed request for a
 /// token, or a response with one of the [statuses](Self::statuses).
+///
+/// Every client has one, which its method `with_repetition` replaces.
 ///
 /// A request is only repeated if that cannot do the work twice. It must meet one of these
 /// conditions:
@@ -14,7 +16,7 @@ pub(super) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 /// - Its method is idempotent: `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` or `TRACE`.
 /// - It has an `Idempotency-Key`, which the client can [generate](Self::idempotency_keys).
 /// - Its operation is declared idempotent, in `counterpart.toml` or [for one
-///   call](super::CallFuture::idempotent).
+///   call](super::CallOptions::idempotent).
 /// - The failed attempt certainly had no effect, for example because it was never sent or got 429.
 ///
 /// A problem with `retry` in the contract is repeated as the contract specifies, within the budget
@@ -22,11 +24,12 @@ pub(super) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 ///
 /// ```
 /// # use std::time::Duration;
-/// use counterpart::client::{Client, ClientOptions, Repetition, TestDouble};
+/// # use counterpart::client::{Client, TestDouble};
+/// use counterpart::client::Repetition;
 ///
-/// # let transport = TestDouble::default();
-/// let repetition = Repetition::default().attempts(5).deadline(Duration::from_secs(20));
-/// let client = Client::new(transport).with_options(ClientOptions::default().with_repetition(repetition));
+/// # let client = Client::new(TestDouble::default());
+/// let patient = Repetition::default().attempts(5);
+/// let client = client.with_repetition(patient).with_deadline(Duration::from_secs(20));
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Repetition {
@@ -82,8 +85,7 @@ impl Repetition {
     /// to `longest`. The delay is chosen at random below the limit, so that clients do not return
     /// all at once. Default: 500 ms and 20 s.
     ///
-    /// `Retry-After` can extend a delay, up to
-    /// [`longest_delay`](super::ClientOptions::longest_delay) of the options.
+    /// `Retry-After` can extend a delay, up to the limit of the client's `with_longest_delay`.
     #[must_use]
     pub fn backoff(self, first: Duration, longest: Duration) -> Self {
         Self { first_delay: first, longest_delay: longest, ..self }
@@ -106,8 +108,8 @@ impl Repetition {
         Self { budget: repetitions, ..self }
     }
 
-    /// Limits the time of each call, as [`with_deadline`](super::CallFuture::with_deadline) does
-    /// for one. Default: none.
+    /// The predecessor of the client's `with_deadline`.
+    #[doc(hidden)]
     #[must_use]
     pub fn deadline(self, deadline: Duration) -> Self {
         Self { deadline: Some(deadline), ..self }

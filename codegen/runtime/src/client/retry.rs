@@ -146,11 +146,14 @@ fn random_part(longest: Duration) -> Duration {
     Duration::from_millis(random() % longest.saturating_add(1))
 }
 
-/// `Retry-After`: seconds, or a date.
-fn retry_after(headers: &HeaderMap, now: SystemTime) -> Option<Duration> {
+/// `Retry-After`: seconds, or a date. Some servers send a fraction, which HTTP does not allow.
+pub(super) fn retry_after(headers: &HeaderMap, now: SystemTime) -> Option<Duration> {
     let text = headers.get(RETRY_AFTER)?.to_str().ok()?.trim();
     if let Ok(seconds) = text.parse() {
         return Some(Duration::from_secs(seconds));
+    }
+    if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        return Some(Duration::try_from_secs_f64(text.parse().ok()?).unwrap_or(Duration::MAX));
     }
     let date = httpdate::parse_http_date(text).ok()?;
     Some(date.duration_since(now).unwrap_or_default())
@@ -169,11 +172,19 @@ mod tests {
     #[test]
     fn retry_after_is_seconds_or_a_date() {
         assert_eq!(after("120"), Some(120));
+        assert_eq!(after("2.0"), Some(2));
+        assert_eq!(after("99999999999999999999999"), Some(u64::MAX));
         assert_eq!(after("Sun, 06 Nov 1994 08:49:37 GMT"), Some(60));
         assert_eq!(after("Sun, 06 Nov 1983 08:49:37 GMT"), Some(0));
-        for hostile in
-            ["", "-1", "soon", "Sun, 06 Nov 0000 08:49:37 GMT", "Sun, 99 Nov 1994 08:49:37 GMT"]
-        {
+        for hostile in [
+            "",
+            ".",
+            "1.2.3",
+            "-1",
+            "soon",
+            "Sun, 06 Nov 0000 08:49:37 GMT",
+            "Sun, 99 Nov 1994 08:49:37 GMT",
+        ] {
             assert_eq!(after(hostile), None, "{hostile}");
         }
     }

@@ -1,43 +1,41 @@
 //! The part of a call that does not depend on the operation: from the encoded request to a
 //! documented response.
 
-use super::call_future::CallName;
 use super::error::TransportError;
 use super::exchange::{Exchange, Timed, Timeouts};
 use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
-use super::outgoing::Outgoing;
+use super::outgoing::{Outgoing, header_field};
 use super::repetition::TEMPORARY_STATUSES;
+use super::span::CallName;
 use super::verdict::{Attempt, History, Idempotence};
-use super::{Client, idempotency_key, retry};
+use super::{Client, Defaults, idempotency_key, retry};
 use crate::clock::Instant;
-use crate::message::Effect;
 use crate::message::body::Body;
+use crate::message::{Draft, Effect, RequestSpec};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use std::pin::Pin;
+use std::borrow::Cow;
+use std::pin::pin;
 use std::time::Duration;
 
-/// A response that is not decoded yet, or the reason why there is none.
-pub(super) type Outcome = Result<Incoming, Failure>;
+/// The default deadline leaves room for the three attempts of the default repetition.
+const TIMEOUTS_IN_A_DEADLINE: u32 = 3;
 
-/// The future of a call that has been started.
-pub(super) enum Sending<'c> {
-    Once(Pin<Box<dyn Future<Output = Outcome> + Send + 'c>>),
-    Repeatedly(Pin<Box<dyn Future<Output = (Outcome, History)> + Send + 'c>>),
-}
+/// A response that is not decoded yet, or the reason why there is none.
+pub(crate) type Outcome = Result<Incoming, Failure>;
 
 /// A call that has not been sent, so that its settings can still change.
-pub(super) struct UnsentCall<'c> {
-    pub(super) client: &'c Client,
-    pub(super) name: CallName,
+pub(crate) struct UnsentCall<'c> {
+    pub(crate) client: Cow<'c, Client>,
+    pub(crate) name: CallName,
     /// The request, or the reasons why it cannot be sent.
-    pub(super) outgoing: Result<Outgoing, Vec<String>>,
-    pub(super) expected: ExpectedResponses,
+    pub(crate) outgoing: Result<Outgoing, Vec<String>>,
+    pub(crate) expected: ExpectedResponses,
     /// The timeout of each attempt.
-    pub(super) timeout: Option<Duration>,
+    pub(crate) timeout: Option<Duration>,
     /// The time for all attempts, if the caller has set it for this call.
-    pub(super) deadline: Option<Duration>,
+    pub(crate) deadline: Option<Duration>,
     /// True if the caller has declared this call idempotent.
-    pub(super) is_declared_idempotent: bool,
+    pub(crate) is_declared_idempotent: bool,
 }
 
 /// The time at which a call ends, if there is one.
@@ -45,28 +43,35 @@ pub(super) struct UnsentCall<'c> {
 struct Deadline(Option<Instant>);
 
 impl<'c> UnsentCall<'c> {
+    pub(crate) fn new(
+        client: Cow<'c, Client>,
+        spec: &'static RequestSpec,
+        draft: Draft,
+        expected: ExpectedResponses,
+    ) -> Self {
+        Self {
+            name: CallName { contract: client.0.contract, spec },
+            outgoing: Outgoing::new(&client, spec, draft, expected),
+            expected,
+            timeout: client.0.options.timeout,
+            deadline: None,
+            is_declared_idempotent: false,
+            client,
+        }
+    }
+
     /// Sets a header field. `None` stands for an invalid name or value.
-    pub(super) fn set_header(&mut self, name: Option<HeaderName>, value: Option<HeaderValue>) {
-        let fault = match (name, value) {
-            (Some(name), Some(value)) => {
-                return self
-                    .outgoing
-                    .iter_mut()
-                    .for_each(|outgoing| outgoing.set_header(name.clone(), value.clone()));
-            }
-            (Some(name), None) => {
-                format!("header `{name}` contains characters that are not allowed in headers")
-            }
-            (None, _) => "a header has an invalid name".to_owned(),
-        };
-        match &mut self.outgoing {
-            Ok(_) => self.outgoing = Err(vec![fault]),
-            Err(faults) => faults.push(fault),
+    pub(crate) fn set_header(&mut self, name: Option<HeaderName>, value: Option<HeaderValue>) {
+        match (header_field(name, value), &mut self.outgoing) {
+            (Ok((name, value)), Ok(outgoing)) => outgoing.set_header(name, value),
+            (Ok(_), Err(_)) => {}
+            (Err(fault), Ok(_)) => self.outgoing = Err(vec![fault]),
+            (Err(fault), Err(faults)) => faults.push(fault),
         }
     }
 
     /// Judges a request that has no generated key yet.
-    pub(super) fn idempotence(&self, outgoing: &Outgoing) -> Idempotence {
+    pub(crate) fn idempotence(&self, outgoing: &Outgoing) -> Idempotence {
         if outgoing.method().is_safe() {
             Idempotence::ReadOnly
         } else if self.is_idempotent(outgoing) {
@@ -78,32 +83,26 @@ impl<'c> UnsentCall<'c> {
         }
     }
 
-    pub(super) fn send(mut self) -> Sending<'c> {
+    pub(crate) fn take_outgoing(&mut self) -> Result<Outgoing, Vec<String>> {
+        std::mem::replace(&mut self.outgoing, Err(Vec::new()))
+    }
+
+    /// Returns false if a single attempt, which needs no copy of the request, is all there can be.
+    pub(crate) fn may_be_repeated(&self, outgoing: &Outgoing) -> bool {
         let options = &self.client.0.options;
-        match std::mem::replace(&mut self.outgoing, Err(Vec::new())) {
-            Err(sentences) => {
-                Sending::Once(Box::pin(std::future::ready(Err(Failure::InvalidRequest(sentences)))))
-            }
-            Ok(outgoing)
-                if options.repetition.is_some()
-                    || options.retry_policy.is_some()
-                    || options.retries && self.expected.may_be_retried()
-                    || self.deadline.is_some()
-                    || outgoing.has_renewable_tokens() =>
-            {
-                Sending::Repeatedly(Box::pin(self.repeatedly(outgoing)))
-            }
-            // a request that is sent only once needs no copy
-            Ok(outgoing) => Sending::Once(Box::pin(self.once(outgoing.into_request()))),
-        }
+        options.repetition.is_some()
+            || options.retry_policy.is_some()
+            || options.retries && self.expected.may_be_retried()
+            || self.deadline.is_some()
+            || outgoing.has_renewable_tokens()
     }
 
     /// Sends the request until it succeeds or may not be repeated.
-    async fn repeatedly(self, mut outgoing: Outgoing) -> (Outcome, History) {
+    pub(crate) async fn repeatedly(&self, mut outgoing: Outgoing) -> (Outcome, History) {
         let repetition = self.client.0.options.repetition.as_ref();
         let statuses =
             repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
-        let deadline = Deadline::after(self.deadline.or_else(|| repetition?.deadline));
+        let deadline = Deadline::after(self.time_for_all_attempts(&outgoing));
         if self.needs_key(&outgoing) {
             let (name, key) = idempotency_key::generate();
             outgoing.set_header(name, key);
@@ -114,7 +113,11 @@ impl<'c> UnsentCall<'c> {
         // 401 keeps its variant.
         let mut may_have_effect = false;
         let outcome = loop {
-            let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens()).await;
+            let tokens = if outgoing.has_renewable_tokens() {
+                within(deadline.cut(self.timeout), outgoing.set_tokens()).await
+            } else {
+                Ok(())
+            };
             let outcome = if let Err(failure) = tokens {
                 history = history.after(Attempt::unsent(&failure));
                 if repetition.is_none() {
@@ -122,7 +125,8 @@ impl<'c> UnsentCall<'c> {
                 }
                 Err(failure)
             } else {
-                let outcome = within(deadline.remaining(), self.once(outgoing.request())).await;
+                let exchange = pin!(self.once(&self.client, outgoing.request()));
+                let outcome = within(self.deadline_of_attempt(&outgoing, deadline), exchange).await;
                 let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
                 may_have_effect |= attempt.effect != Effect::None;
                 history = history.after(attempt.over(&*self.client.0.transport));
@@ -144,9 +148,35 @@ impl<'c> UnsentCall<'c> {
             let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else {
                 break outcome;
             };
-            crate::clock::sleep(delay).await;
+            if !self.skips_delays() {
+                crate::clock::sleep(delay).await;
+            }
         };
         (if may_have_effect { outcome.map_err(after_sending) } else { outcome }, history)
+    }
+
+    /// The first one that is set of the deadlines of the call, of the client and of its repetition.
+    /// Otherwise a multiple of the timeout, except for an upload, which that would cut off.
+    fn time_for_all_attempts(&self, outgoing: &Outgoing) -> Option<Duration> {
+        let Client(inner) = &*self.client;
+        let of_repetition = inner.options.repetition.as_ref().and_then(|it| it.deadline);
+        let stated = self.deadline.or(inner.deadline).or(of_repetition);
+        if stated.is_some() || inner.defaults == Defaults::Legacy || outgoing.is_upload() {
+            return stated;
+        }
+        self.timeout?.checked_mul(TIMEOUTS_IN_A_DEADLINE)
+    }
+
+    /// The time that is left, unless the timeout ends the attempt sooner. That saves a timer.
+    fn deadline_of_attempt(&self, outgoing: &Outgoing, deadline: Deadline) -> Option<Duration> {
+        let remaining = deadline.remaining()?;
+        let ends_sooner = self.timeout.is_some_and(|timeout| timeout < remaining);
+        (!ends_sooner || outgoing.is_upload()).then_some(remaining)
+    }
+
+    /// A test that prepares a failure should not wait for the repetitions.
+    fn skips_delays(&self) -> bool {
+        self.client.0.defaults == Defaults::Recommended && self.client.0.transport.is_in_process()
     }
 
     /// The delay before the next attempt, which is charged to the budget; `None` if the call ends.
@@ -157,7 +187,7 @@ impl<'c> UnsentCall<'c> {
         history: History,
         deadline: Deadline,
     ) -> Option<Duration> {
-        let Client(inner) = self.client;
+        let Client(inner) = &*self.client;
         if !outgoing.is_repeatable() {
             return None;
         }
@@ -196,8 +226,9 @@ impl<'c> UnsentCall<'c> {
             && !outgoing.has_idempotency_key()
     }
 
-    fn once(&self, request: http::Request<Body>) -> Timed<'c> {
-        let Client(inner) = self.client;
+    /// One attempt. `client` is that of this call, borrowed for as long as the attempt needs it.
+    pub(crate) fn once<'a>(&self, client: &'a Client, request: http::Request<Body>) -> Timed<'a> {
+        let Client(inner) = client;
         let timeouts = Timeouts { call: self.timeout, items: inner.options.stream_timeout };
         Timed::new(
             Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit),
@@ -253,7 +284,7 @@ fn after_sending(failure: Failure) -> Failure {
 }
 
 /// Status code and header fields, if a response arrived.
-pub(super) fn head(outcome: &Outcome) -> Option<(StatusCode, &HeaderMap)> {
+pub(crate) fn head(outcome: &Outcome) -> Option<(StatusCode, &HeaderMap)> {
     match outcome {
         Ok(incoming) => Some((incoming.head.status, &incoming.head.headers)),
         Err(Failure::Undocumented(response)) => Some((response.status, &response.headers)),

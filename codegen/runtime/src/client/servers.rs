@@ -82,7 +82,7 @@ impl Client {
     }
 
     /// The client for the operations of the server with this URL.
-    pub(super) fn routed_to(&self, url: &str) -> &Self {
+    pub(crate) fn routed_to(&self, url: &str) -> &Self {
         self.0.routes.iter().find(|route| route.server.0 == url).map_or(self, |route| &route.client)
     }
 }

@@ -1,17 +1,56 @@
-//! Describes the span of a call to the propagator.
+//! The span of a call, and its description for the propagator.
 
 use super::error::TransportError;
 use super::incoming::Failure;
 use super::send::{Outcome, UnsentCall, head};
 use super::verdict::History;
+use crate::message::RequestSpec;
 use crate::message::body::BodyError;
 use crate::propagation;
 use crate::propagation::{CallEnd, OutgoingCall};
+use std::error::Error;
+use std::fmt;
 use tracing::Span;
+
+/// Identifies the operation of a call in errors and spans.
+#[derive(Clone, Copy)]
+pub(crate) struct CallName {
+    pub(crate) contract: Option<&'static str>,
+    pub(crate) spec: &'static RequestSpec,
+}
+
+impl CallName {
+    /// The name with which the generated types of the operation begin.
+    fn operation(&self) -> &'static str {
+        self.spec.name.strip_suffix("Request").unwrap_or(self.spec.name)
+    }
+
+    pub(crate) fn span(&self) -> Span {
+        tracing::info_span!(
+            "call",
+            otel.kind = "client",
+            contract = self.contract,
+            operation = self.operation(),
+            method = self.spec.method,
+            path = self.spec.path,
+            status = tracing::field::Empty
+        )
+    }
+}
+
+/// `pets: DeletePet (DELETE /pets/{id})`
+impl fmt::Display for CallName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(contract) = self.contract {
+            write!(f, "{contract}: ")?;
+        }
+        write!(f, "{} ({} {})", self.operation(), self.spec.method, self.spec.path)
+    }
+}
 
 /// Makes the server continue the trace.
 #[inline]
-pub(super) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
+pub(crate) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
     let Some(propagator) = propagation::installed() else { return };
     if !span.is_disabled() {
         let spec = call.name.spec;
@@ -24,8 +63,18 @@ pub(super) fn begin(span: &Span, call: &mut UnsentCall<'_>) {
     }
 }
 
+/// Records the outcome. The span has to be entered.
 #[inline]
-pub(super) fn end(span: &Span, outcome: &Outcome, history: Option<&History>) {
+pub(crate) fn end(span: &Span, outcome: &Outcome, history: Option<&History>) {
+    match outcome {
+        Err(Failure::Transport(error)) => {
+            tracing::debug!(%error, cause = error.source(), "the call failed");
+        }
+        outcome => {
+            span.record("status", head(outcome).map(|(status, _)| status.as_u16()));
+        }
+    }
+
     let Some(propagator) = propagation::installed().filter(|_| !span.is_disabled()) else { return };
     let end = CallEnd {
         status: head(outcome).map(|(status, _)| status),

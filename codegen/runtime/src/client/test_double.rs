@@ -1,11 +1,12 @@
 //! Responses without a network, for tests of code that calls an API.
 
+use super::call::Operation;
 use super::error::TransportError;
 use super::transport::{Transport, TransportFuture};
 use crate::json::Encode;
 use crate::message::body::Body;
 use crate::message::draft::{Draft, Payload};
-use crate::message::{Request, RequestSpec, Response, Write, template};
+use crate::message::{Format, Request, RequestSpec, Response, Statuses, Write, template};
 use bytes::Bytes;
 use http::{HeaderMap, Method, StatusCode};
 use std::collections::VecDeque;
@@ -14,19 +15,17 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// A transport that responds without a network, for tests of code that calls an API.
 ///
-/// ```
-/// use counterpart::client::TestDouble;
-/// use provisioner::client::Client;
-/// use provisioner::operations::{GetOperationError, GetOperationRequest};
-///
-/// # async fn test() {
+/// ```text
 /// let double = TestDouble::default();
-/// double.respond_with::<GetOperationRequest>(&GetOperationError::NotFound);
-/// let client = Client::new(double.clone(), provisioner::version::V0_2_0);
+/// double.succeed::<GetPetRequest>(pet);
+/// double.respond_with::<DeletePetRequest>(&DeletePetError::NotFound);
+///
+/// let client = Client::new(double.clone());
 /// // ... call the code that uses `client`
-/// assert_eq!(double.requests::<GetOperationRequest>().len(), 1);
-/// # }
+/// assert_eq!(double.requests::<GetPetRequest>().len(), 1);
 /// ```
+///
+/// The client repeats a call after a prepared failure as usual, but without a delay.
 ///
 /// The client checks responses as usual, so a response that violates the contract fails the test.
 /// To test against handlers, use a service as the transport instead.
@@ -47,8 +46,41 @@ enum Step {
 }
 
 impl TestDouble {
-    /// Adds a response with a JSON body for the operation with the request type `Q`. Several are
-    /// sent one after the other; the last one is repeated. For responses without a body, the value
+    /// Adds a success for the operation with the request type `Q`, whose call then gives `body`.
+    /// Several responses are sent one after the other; the last one is repeated.
+    ///
+    /// For a success with required header fields or a stream, use
+    /// [`respond_with`](Self::respond_with).
+    ///
+    /// # Panics
+    ///
+    /// If the value cannot be sent in the media type of the response.
+    pub fn succeed<Q: Operation<Output: Encode>>(&self, body: Q::Output) {
+        let first = Q::Response::SPECS.first();
+        let mut draft = Draft::default();
+        draft.status(match first.map(|spec| spec.statuses) {
+            Some(Statuses::Exact(status)) => status,
+            Some(Statuses::Range(hundreds)) => u16::from(hundreds) * 100,
+            Some(Statuses::Default) | None => 200,
+        });
+
+        if let Some(media) = first.and_then(|spec| spec.media().first()) {
+            let media_type = media.written();
+            match media.format {
+                Format::Text(_) => draft.text(media_type, &body),
+                Format::Form(fields) => draft.form(media_type, fields, &body),
+                #[cfg(feature = "xml")]
+                Format::Xml(document) => draft.xml(media_type, document, &body),
+                Format::Empty => draft.nothing(media_type),
+                _ => draft.json(media_type, &body),
+            }
+        }
+        // The test has no further use for the value, so it needs no `&`.
+        drop(body);
+        self.respond_with_draft::<Q>(draft);
+    }
+
+    /// Adds a response with any status and any JSON body. For responses without a body, the value
     /// does not matter.
     ///
     /// # Panics
@@ -72,6 +104,10 @@ impl TestDouble {
     pub fn respond_with<Q: Request>(&self, response: &(impl Response + Write)) {
         let mut draft = Draft::default();
         response.write(&mut draft);
+        self.respond_with_draft::<Q>(draft);
+    }
+
+    fn respond_with_draft<Q: Request>(&self, mut draft: Draft) {
         assert!(
             draft.faults.is_empty(),
             "the response cannot be sent: {}",
@@ -172,6 +208,10 @@ impl Transport for TestDouble {
             let body = body.collect(u64::MAX).await.map_err(TransportError::Body)?;
             self.receive(http::Request::from_parts(parts, body))
         })
+    }
+
+    fn is_in_process(&self) -> bool {
+        true
     }
 }
 

@@ -21,7 +21,7 @@ pub trait Transport: Send + Sync {
     /// The scheme, host, port and path that precede every request target, without credentials and
     /// query.
     ///
-    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager
+    /// A [list](super::ListItems) compares the URL of the next page with it. Without it, a list
     /// only takes the query from an absolute URL, and refuses one with another path. A transport
     /// that wraps another one should pass it on.
     fn base_url(&self) -> Option<http::Uri> {
@@ -43,6 +43,12 @@ pub trait Transport: Send + Sync {
     #[doc(hidden)]
     fn destination_of_url(&self, _url: &str) -> Option<Destination> {
         None
+    }
+
+    /// Returns true if requests stay in this process, where a delay between attempts has no use.
+    #[doc(hidden)]
+    fn is_in_process(&self) -> bool {
+        false
     }
 }
 
@@ -70,6 +76,10 @@ impl<T: Transport + ?Sized> Transport for Arc<T> {
     fn may_send_again(&self) -> bool {
         (**self).may_send_again()
     }
+
+    fn is_in_process(&self) -> bool {
+        (**self).is_in_process()
+    }
 }
 
 impl<T: Transport + ?Sized> Transport for Box<T> {
@@ -87,5 +97,9 @@ impl<T: Transport + ?Sized> Transport for Box<T> {
 
     fn may_send_again(&self) -> bool {
         (**self).may_send_again()
+    }
+
+    fn is_in_process(&self) -> bool {
+        (**self).is_in_process()
     }
 }

@@ -32,7 +32,7 @@ pub enum Verdict {
 
 /// The effect of making a call a second time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Idempotence {
+pub(crate) enum Idempotence {
     /// The method only reads.
     ReadOnly,
     /// The method, a declaration or the caller's key makes two calls equal to one.
@@ -46,7 +46,7 @@ pub(super) enum Idempotence {
 
 /// The chance that the same request succeeds later.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Prospect {
+pub(crate) enum Prospect {
     /// The contract allows to send it again.
     Invited,
     /// The connection or the status points to a passing trouble.
@@ -59,25 +59,25 @@ pub(super) enum Prospect {
 
 /// The conclusions from one attempt.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Attempt {
-    pub(super) effect: Effect,
-    pub(super) prospect: Prospect,
+pub(crate) struct Attempt {
+    pub(crate) effect: Effect,
+    pub(crate) prospect: Prospect,
 }
 
 /// The conclusions from all attempts of a call.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct History {
-    pub(super) attempts: u32,
+pub(crate) struct History {
+    pub(crate) attempts: u32,
     /// The least certain effect among the attempts.
-    pub(super) effect: Effect,
+    pub(crate) effect: Effect,
     /// True if the contract invited a repetition after each attempt that may have had an effect.
     is_invited: bool,
-    pub(super) last: Attempt,
+    pub(crate) last: Attempt,
 }
 
 impl Attempt {
     /// Judges the outcome of sending a request. `problems` are those of its operation.
-    pub(super) fn new(
+    pub(crate) fn new(
         outcome: &Outcome,
         problems: &[ResponseSpec],
         temporary_statuses: &[u16],
@@ -87,12 +87,12 @@ impl Attempt {
 
     /// Allows for earlier requests that the transport has made, such as a `POST` that was
     /// redirected to a missing page.
-    pub(super) fn over(self, transport: &dyn Transport) -> Self {
+    pub(crate) fn over(self, transport: &dyn Transport) -> Self {
         if transport.may_send_again() { Self { effect: Effect::Unknown, ..self } } else { self }
     }
 
     /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
-    pub(super) fn unsent(failure: &Failure) -> Self {
+    pub(crate) fn unsent(failure: &Failure) -> Self {
         let prospect = match failure {
             #[cfg(feature = "oauth2")]
             Failure::Transport(TransportError::Token(cause))
@@ -110,14 +110,14 @@ impl Attempt {
 }
 
 impl History {
-    pub(super) const EMPTY: Self = Self {
+    pub(crate) const EMPTY: Self = Self {
         attempts: 0,
         effect: Effect::None,
         is_invited: true,
         last: Attempt { effect: Effect::None, prospect: Prospect::Lasting },
     };
 
-    pub(super) fn after(self, last: Attempt) -> Self {
+    pub(crate) fn after(self, last: Attempt) -> Self {
         let effect = match (self.effect, last.effect) {
             (Effect::Unknown, _) | (_, Effect::Unknown) => Effect::Unknown,
             (Effect::Partial, _) | (_, Effect::Partial) => Effect::Partial,
@@ -128,7 +128,7 @@ impl History {
         Self { attempts: self.attempts.saturating_add(1), effect, is_invited, last }
     }
 
-    pub(super) fn verdict(self, idempotence: Idempotence) -> Verdict {
+    pub(crate) fn verdict(self, idempotence: Idempotence) -> Verdict {
         let is_repetition_harmless = match idempotence {
             Idempotence::ReadOnly | Idempotence::Idempotent => true,
             Idempotence::GeneratedKey => self.effect == Effect::None,

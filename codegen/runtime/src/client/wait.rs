@@ -1,10 +1,12 @@
 //! Waiting for long-running work.
 
-use super::Client;
-use super::call_future::CallFuture;
-use super::error::WaitError;
+use super::call::{Operation, PendingCall, begin};
+use super::call_options::CallSettings;
+use super::ended::Sending;
+use super::span::CallName;
+use super::{Client, Error};
 use crate::clock::{Instant, Sleep, sleep};
-use crate::message::{Read, Request, Response, Write};
+use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
@@ -27,151 +29,140 @@ pub enum WaitOutcome<R, S> {
     Finished(S),
 }
 
-/// Creates the progress request from the response that accepted the work.
-type PollRequestOf<R, Q> = fn(&R) -> Option<Q>;
-/// Whether a progress response says that the work is still running.
-type IsRunning<S> = fn(&S) -> bool;
-
-enum State<'c, R, E, S, P> {
-    Starting(CallFuture<'c, R, E>),
-    Pausing(Pin<Box<Sleep>>),
-    Polling(CallFuture<'c, S, P>),
-}
-
-/// The future of long-running work.
+/// The future of long-running work. `Q` is the request that starts the work, and `P` the one that
+/// asks for its progress.
 ///
-/// After a failed progress request or a timeout, the work may go on. Await a reference to the
-/// future in order to keep track of it:
+/// After an error with [`Verdict::OutcomeUnknown`](super::Verdict::OutcomeUnknown), the work may go
+/// on. Await a reference to the future in order to keep track of it, and await it again to continue:
 ///
-/// ```
-/// use provisioner::client::Client;
-/// use provisioner::operations::ApplyRequest;
-///
-/// async fn apply(client: &Client, request: ApplyRequest) {
-///     let mut waiting = client.apply_wait(&request);
-///     if let Err(error) = (&mut waiting).await
-///         && let Some(poll) = waiting.poll_request()
-///     {
-///         println!("the operation {:?} may still be running: {error}", poll.operation_id);
-///     }
+/// ```text
+/// let mut waiting = client.apply(resource).wait();
+/// if let Err(error) = (&mut waiting).await
+///     && let Some(poll) = waiting.poll_request()
+/// {
+///     println!("the operation {:?} may still be running: {error}", poll.operation_id);
+///     let outcome = waiting.await?;
 /// }
 /// ```
+///
+/// [`Error::problem`] has the problems of the first request. Those of a request for progress are in
+/// the [erased](Error::erase) error.
 #[must_use = "a call is sent when it is awaited"]
-pub struct WaitFuture<'c, R, E, Q, S, P> {
-    client: &'c Client,
-    state: State<'c, R, E, S, P>,
+pub struct Wait<Q: Operation, P: Operation> {
+    client: Client,
+    settings: CallSettings,
     polling: Polling,
-    poll_request_of: PollRequestOf<R, Q>,
-    is_running: IsRunning<S>,
-    poll_request: Option<Q>,
+    /// Creates the request for progress from the response that accepted the work.
+    poll_request_of: fn(&Q::Response) -> Option<P>,
+    is_running: fn(&P::Response) -> bool,
+    poll_request: Option<P>,
+    /// The end of the wait, once the first pause has begun.
     until: Option<Instant>,
+    step: Step,
 }
 
-impl Client {
-    /// Calls an operation and waits until its work is finished.
-    pub fn wait<A, R, E, Q, S, P>(
-        &self,
-        request: &A,
+enum Step {
+    Starting(Sending),
+    Pausing(Pin<Box<Sleep>>),
+    Polling(Sending),
+    /// The future has returned. If the work may go on, it can be awaited again.
+    Stopped,
+}
+
+impl<Q: Operation> PendingCall<Q> {
+    /// Makes the call, and then asks for the progress of the work until it has ended.
+    pub fn into_wait<P: Operation>(
+        self,
         polling: Polling,
-        poll_request_of: PollRequestOf<R, Q>,
-        is_running: IsRunning<S>,
-    ) -> WaitFuture<'_, R, E, Q, S, P>
-    where
-        A: Request + Write,
-        R: Response + Read,
-        E: Response + Read,
-    {
-        let state = State::Starting(self.call(request));
-        WaitFuture {
-            client: self,
-            state,
+        poll_request_of: fn(&Q::Response) -> Option<P>,
+        is_running: fn(&P::Response) -> bool,
+    ) -> Wait<Q, P> {
+        let (client, request, settings) = self.into_unsent();
+        let step = Step::Starting(begin(&client, &request, &settings));
+        Wait {
+            client,
+            settings,
             polling,
             poll_request_of,
             is_running,
             poll_request: None,
             until: None,
+            step,
         }
     }
 }
 
-impl<R, E, Q, S, P> Unpin for WaitFuture<'_, R, E, Q, S, P> {}
-
-impl<R, E, Q, S, P> WaitFuture<'_, R, E, Q, S, P> {
+impl<Q: Operation, P: Operation> Wait<Q, P> {
     /// The request for the progress, which has the ID of the work; `None` until the server has
     /// accepted the work.
-    pub fn poll_request(&self) -> Option<&Q> {
+    pub fn poll_request(&self) -> Option<&P> {
         self.poll_request.as_ref()
     }
 
-    /// Waits again after an error, as long as the first time, without starting the work again;
-    /// `None` if the server has not accepted the work.
-    pub fn resume(self) -> Option<Self> {
-        self.poll_request.is_some().then(|| {
-            let pause = sleep(Duration::from_millis(self.polling.interval_ms));
-            Self { state: State::Pausing(Box::pin(pause)), until: None, ..self }
-        })
+    /// Begins the pause before the next request for progress, unless the time is up.
+    fn pause(&mut self) -> Result<(), Error<Q::Problem>> {
+        let interval = Duration::from_millis(self.polling.interval_ms);
+        let longest = Duration::from_millis(self.polling.wait_ms);
+        let until = *self.until.get_or_insert_with(|| Instant::now() + longest);
+        if Instant::now() + interval > until {
+            let start = CallName { contract: self.client.0.contract, spec: Q::SPEC };
+            return Err(Error::unfinished(start));
+        }
+        self.step = Step::Pausing(Box::pin(sleep(interval)));
+        Ok(())
     }
 
-    /// Starts the pause before the next progress request; `None` if the time is up.
-    fn pause(&mut self) -> Option<()> {
-        let interval = Duration::from_millis(self.polling.interval_ms);
-        let wait = Duration::from_millis(self.polling.wait_ms);
-        let until = *self.until.get_or_insert_with(|| Instant::now() + wait);
-        if Instant::now() + interval > until {
-            return None;
+    fn advance(&mut self, context: &mut Context<'_>) -> Poll<<Self as Future>::Output> {
+        loop {
+            match &mut self.step {
+                Step::Starting(sending) => {
+                    let response = ready!(sending.as_mut().poll(context)).into_value()?;
+                    self.poll_request = (self.poll_request_of)(&response);
+                    if self.poll_request.is_none() {
+                        return Poll::Ready(Ok(WaitOutcome::Immediate(Q::output(response))));
+                    }
+                    self.pause()?;
+                }
+                Step::Pausing(pause) => {
+                    ready!(pause.as_mut().poll(context));
+                    let request = self.poll_request.as_ref().expect(ENDED);
+                    self.step = Step::Polling(begin(&self.client, request, &self.settings));
+                }
+                Step::Polling(sending) => {
+                    let ended = ready!(sending.as_mut().poll(context));
+                    let response =
+                        ended.into_value::<_, P::Problem>().map_err(Error::while_waiting)?;
+                    if !(self.is_running)(&response) {
+                        return Poll::Ready(Ok(WaitOutcome::Finished(P::output(response))));
+                    }
+                    self.pause()?;
+                }
+                Step::Stopped => {
+                    assert!(self.poll_request.is_some(), "{ENDED}");
+                    self.until = None;
+                    self.pause()?;
+                }
+            }
         }
-        self.state = State::Pausing(Box::pin(sleep(interval)));
-        Some(())
     }
 }
 
-impl<R, E, Q, S, P> Future for WaitFuture<'_, R, E, Q, S, P>
-where
-    R: Read,
-    E: Read,
-    Q: Request + Write,
-    S: Response + Read,
-    P: Response + Read,
-{
-    type Output = Result<WaitOutcome<R, S>, WaitError<E, P>>;
+const ENDED: &str = "a wait is only awaited again if the server has accepted the work";
+
+impl<Q: Operation, P: Operation> Future for Wait<Q, P> {
+    type Output = Result<WaitOutcome<Q::Output, P::Output>, Error<Q::Problem>>;
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        let this = &mut *self;
-        loop {
-            match &mut this.state {
-                State::Starting(pending) => {
-                    let response =
-                        ready!(Pin::new(pending).poll(context)).map_err(WaitError::Call)?;
-                    let Some(poll_request) = (this.poll_request_of)(&response) else {
-                        return Poll::Ready(Ok(WaitOutcome::Immediate(response)));
-                    };
-                    this.poll_request = Some(poll_request);
-                }
-                State::Pausing(pause) => {
-                    ready!(pause.as_mut().poll(context));
-                    let Some(poll_request) = &this.poll_request else {
-                        return Poll::Ready(Err(WaitError::TimedOut));
-                    };
-                    this.state = State::Polling(this.client.call(poll_request));
-                    continue;
-                }
-                State::Polling(pending) => {
-                    let answer =
-                        ready!(Pin::new(pending).poll(context)).map_err(WaitError::Poll)?;
-                    if !(this.is_running)(&answer) {
-                        return Poll::Ready(Ok(WaitOutcome::Finished(answer)));
-                    }
-                }
-            }
-            if this.pause().is_none() {
-                return Poll::Ready(Err(WaitError::TimedOut));
-            }
-        }
+        let outcome = ready!(self.advance(context));
+        self.step = Step::Stopped;
+        Poll::Ready(outcome)
     }
 }
 
-impl<R, E, Q, S, P> std::fmt::Debug for WaitFuture<'_, R, E, Q, S, P> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("WaitFuture").field("polling", &self.polling).finish_non_exhaustive()
+impl<Q: Operation, P: Operation> Unpin for Wait<Q, P> {}
+
+impl<Q: Operation, P: Operation> fmt::Debug for Wait<Q, P> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Wait").field("polling", &self.polling).finish_non_exhaustive()
     }
 }

@@ -12,10 +12,6 @@ pub(crate) mod message;
 
 #[cfg(feature = "client")]
 pub(crate) mod client;
-#[cfg(feature = "client")]
-mod pages;
-#[cfg(feature = "client")]
-mod retry_policy;
 
 #[cfg(feature = "server")]
 pub(crate) mod server;

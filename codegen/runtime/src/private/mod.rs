@@ -41,6 +41,8 @@ pub mod names {
         OpenUnion, ReadOnAnyTape, ReadVariant, SchemaId, UnionRule, Variants,
     };
     pub use crate::types::named_event::{EventKind, NamedEvent, decode_event, encode_event};
+    #[cfg(feature = "client")]
+    pub use http::{HeaderName, HeaderValue};
 }
 
 /// The names that generated code expects at the root of the crate.

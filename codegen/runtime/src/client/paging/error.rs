@@ -1,20 +1,8 @@
 //! Errors of pagers.
 
-use crate::client::DetailedError;
 use crate::message::RequestSpec;
 use std::error::Error;
 use std::fmt;
-
-/// The reason why a pager stopped before the end of the list. `E` is the error enum of the
-/// operation.
-#[derive(Debug)]
-#[non_exhaustive]
-pub enum PagingError<E> {
-    /// The call for a page failed.
-    Call(DetailedError<E>),
-    /// The call succeeded, but its response does not lead to the rest of the list.
-    Page(PageError),
-}
 
 /// A response that does not fit the rule for pages.
 #[derive(Debug, Clone)]
@@ -42,6 +30,9 @@ pub enum PageErrorKind {
     /// The responses contradict the numbers of pages or items that the rule leads to, so items
     /// would be missing or repeated. Usually its `first` is wrong.
     Miscounted,
+    /// The server sent more empty pages in a row than the
+    /// [limit](super::ListItems::with_empty_page_limit) allows, so the list may never end.
+    EmptyPages,
 }
 
 impl PageError {
@@ -66,31 +57,3 @@ impl fmt::Display for PageError {
 }
 
 impl Error for PageError {}
-
-impl<E> PagingError<E> {
-    /// The documented problem that the server responded with, if that is the reason.
-    pub fn problem(&self) -> Option<&E> {
-        match self {
-            Self::Call(error) => error.problem(),
-            Self::Page(_) => None,
-        }
-    }
-}
-
-impl<E> fmt::Display for PagingError<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Call(error) => fmt::Display::fmt(error, f),
-            Self::Page(error) => fmt::Display::fmt(error, f),
-        }
-    }
-}
-
-impl<E: fmt::Debug> Error for PagingError<E> {
-    fn source(&self) -> Option<&(dyn Error + 'static)> {
-        match self {
-            Self::Call(error) => error.source(),
-            Self::Page(_) => None,
-        }
-    }
-}

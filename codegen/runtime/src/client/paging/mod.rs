@@ -5,13 +5,14 @@
 //!
 //! ```text
 //! let paging = Paging::cursor(PageInput::Query("after"), &["meta", "next"]).items(&["data"]);
-//! self.0.pager(request, paging, |v| v.value())
+//! self.0.into_pages(paging, |v| v.value())
 //! ```
 //!
 //! | file | job |
 //! |---|---|
 //! | `rule.rs` | the rule, as generated code states it |
 //! | `stream.rs` | makes the calls, and yields items or pages |
+//! | `page.rs` | takes the items from a response |
 //! | `progress.rs` | reads each response, and decides what to request next |
 //! | `numbering.rs` | counts pages and offsets, and notices if the server counts in another way |
 //! | `omitted.rs` | tells an empty page from a failure with the status 200 |
@@ -24,41 +25,32 @@ mod link;
 mod next_url;
 mod numbering;
 mod omitted;
+mod page;
 mod progress;
 mod rule;
 pub(crate) mod seen;
 mod stream;
 
-pub use error::{PageError, PageErrorKind, PagingError};
+pub use error::{PageError, PageErrorKind};
 pub use input::PageInput;
+pub use page::Page;
+pub(crate) use progress::{Next, Progress};
 pub use rule::Paging;
-pub use stream::{Page, PageStream, Pager};
+pub use stream::{ListItems, ListPages};
 
 use self::omitted::Declarations;
-use self::progress::Progress;
 use super::Client;
-use crate::json::Value;
-use crate::message::{Draft, Read, Request, Response, Write};
+use crate::message::{Read, Request, Response, Write};
 
 impl Client {
-    /// Creates a pager that starts with the page that `request` asks for. `read` decodes one item.
-    #[doc(hidden)]
-    pub fn pager<Q, R, E, I>(
-        &self,
-        request: &Q,
-        paging: Paging,
-        read: fn(Value<'_>) -> Option<I>,
-    ) -> Pager<'_, R, E, I>
+    /// The position before the page that `request` asks for.
+    pub(crate) fn begin_list<Q, R, E>(&self, request: &Q, paging: Paging) -> Progress
     where
         Q: Request + Write,
         R: Response + Read,
         E: Response + Read,
     {
-        let mut draft = Draft::request(Q::SPEC.fields);
-        draft.keeps_percent_signs = self.mode().is_tolerant();
-        request.write(&mut draft);
-        let progress = Progress::new(Q::SPEC, paging, draft, Declarations::of::<R, E>(self.mode()));
-        // Each page is an ordinary call, with the credentials, checks and retries of any other.
-        Pager::new(self, progress, Self::call_encoded::<Q, R, E>, read)
+        let declarations = Declarations::of::<R, E>(self.mode());
+        Progress::new(Q::SPEC, paging, self.encode(request), declarations)
     }
 }

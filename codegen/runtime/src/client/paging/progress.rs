@@ -19,7 +19,7 @@ use bytes::Bytes;
 use http::header::{ACCEPT, CONTENT_TYPE};
 use http::{HeaderMap, StatusCode};
 
-pub(super) struct Progress {
+pub(crate) struct Progress {
     spec: &'static RequestSpec,
     paging: Paging,
     /// The request for the next page, unless the server names a URL.
@@ -37,7 +37,7 @@ pub(super) struct Progress {
 }
 
 /// The next step of a pager.
-pub(super) enum Next {
+pub(crate) enum Next {
     /// Send the [draft](Progress::draft).
     Draft,
     /// Send the draft to [this URL](Progress::follow).
@@ -83,12 +83,12 @@ impl Progress {
     }
 
     /// Takes the next step. The list ends unless a page is [received](Self::receive) afterwards.
-    pub(super) fn take_next(&mut self) -> Next {
+    pub(crate) fn take_next(&mut self) -> Next {
         std::mem::replace(&mut self.next, Next::End)
     }
 
     /// A copy of the request for the next page.
-    pub(super) fn draft(&self) -> Draft {
+    pub(crate) fn draft(&self) -> Draft {
         let source = &self.draft;
         let mut copy = Draft::request(&[]);
         copy.path.clone_from(&source.path);
@@ -108,7 +108,7 @@ impl Progress {
     }
 
     /// Replaces the target of a call, which was built for the first page, with a URL.
-    pub(super) fn follow(&mut self, url: &str, call: &mut UnsentCall<'_>) -> Result<(), PageError> {
+    pub(crate) fn follow(&mut self, url: &str, call: &mut UnsentCall<'_>) -> Result<(), PageError> {
         // An invalid request fails when it is awaited.
         let Ok(outgoing) = &mut call.outgoing else { return Ok(()) };
         let base = call.client.0.transport.base_url();
@@ -234,7 +234,7 @@ impl Progress {
     ///
     /// Many servers refuse a position outside of their list. Beyond the total there may still be an
     /// item, so only such a refusal counts there, and no temporary failure.
-    pub(super) fn ends_despite(&self, status: Option<StatusCode>) -> bool {
+    pub(crate) fn ends_despite(&self, status: Option<StatusCode>) -> bool {
         let is_refusal =
             status.is_some_and(|status| matches!(status.as_u16(), 400 | 404 | 416 | 422));
         self.numbering
@@ -342,7 +342,7 @@ impl Progress {
         )
     }
 
-    fn error(&self, kind: PageErrorKind, reason: impl Into<String>) -> PageError {
+    pub(super) fn error(&self, kind: PageErrorKind, reason: impl Into<String>) -> PageError {
         PageError::new(self.spec, kind, reason)
     }
 }

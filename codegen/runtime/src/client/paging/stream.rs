@@ -1,128 +1,121 @@
 //! The streams of items and of pages.
 
-use super::error::{PageError, PageErrorKind, PagingError};
-use super::numbering::Treatment;
-use super::progress::{Next, Progress, RawPage};
-use crate::client::{CallFuture, Client, DetailedFuture, Reply};
+use super::error::{PageError, PageErrorKind};
+use super::page::Page;
+use super::progress::{Next, Progress};
+use super::rule::Paging;
+use crate::client::call::{Operation, PendingCall, prepare};
+use crate::client::call_options::CallSettings;
+use crate::client::ended::{EndedCall, Sending};
+use crate::client::send::UnsentCall;
+use crate::client::{Client, Error, Reply};
 use crate::json::Value;
-use crate::message::{Draft, Read, Response};
+use crate::message::Draft;
 use futures_core::Stream;
-use http::{HeaderMap, StatusCode};
 use std::fmt;
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
-type Call<'c, R, E> = fn(&'c Client, Draft) -> CallFuture<'c, R, E>;
-type Adjustment<'c, R, E> = Box<dyn Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R, E> + Send + 'c>;
+/// A server that filters a large table can send many empty pages before the next item.
+const MOST_EMPTY_PAGES: u32 = 1000;
 
 /// A stream over the items of all pages of a list. It requests a page when the items of the
 /// previous one are used up, and ends after the last page or the first error.
 ///
-/// A generated client has a method such as `list_orders_pager` for each operation that a rule in
-/// `[[pages]]` of `counterpart.toml` covers. `R` and `E` are the response and the error of the
-/// operation, and `I` is an item.
+/// A call has the method `items` if a rule in `[[pages]]` of `counterpart.toml` covers its
+/// operation. `I` is an item, and `E` the error enum of the operation.
 ///
 /// ```text
-/// let mut orders = client.list_orders_pager(&request);
+/// let mut orders = client.list_orders().status("open").items();
 /// while let Some(order) = orders.next().await {
 ///     println!("{}", order?.id);
 /// }
 /// ```
+///
+/// The timeout, the deadline and the header fields of the call apply to each page.
 #[must_use = "a stream does nothing unless it is polled"]
-pub struct Pager<'c, R, E, I> {
-    pages: PageStream<'c, R, E, I>,
+pub struct ListItems<I, E> {
+    pages: ListPages<(), I, E>,
     items: std::vec::IntoIter<I>,
 }
 
-/// A stream over the pages of a list, from [`Pager::pages`]. It ends after the last page, which can
-/// be empty, or the first error.
+/// A stream over the pages of a list, from the method `pages` of a call. It ends after the last
+/// page, which can be empty, or the first error. `R` is the response enum of the operation.
 #[must_use = "a stream does nothing unless it is polled"]
-pub struct PageStream<'c, R, E, I> {
-    client: &'c Client,
+pub struct ListPages<R, I, E> {
+    requests: Requests,
+    decode: fn(EndedCall) -> Result<Reply<R>, Error<E>>,
+    read_item: fn(Value<'_>) -> Option<I>,
+    pending: Option<Sending>,
+}
+
+/// The part of a list that does not depend on the types of the operation.
+struct Requests {
+    client: Client,
+    settings: CallSettings,
+    prepare: fn(&Client, Draft) -> UnsentCall<'static>,
     progress: Progress,
-    call: Call<'c, R, E>,
-    adjustments: Vec<Adjustment<'c, R, E>>,
-    read: fn(Value<'_>) -> Option<I>,
-    pending: Option<DetailedFuture<'c, R, E>>,
+    /// The number of pages since the last item.
+    empty_pages: u32,
+    most_empty_pages: u32,
 }
 
-/// The items of one page, and the response that contains them.
-pub struct Page<R, I> {
-    items: Vec<I>,
-    reply: Reply<R>,
-}
-
-impl<'c, R, E, I> Pager<'c, R, E, I> {
-    pub(super) fn new(
-        client: &'c Client,
-        progress: Progress,
-        call: Call<'c, R, E>,
-        read: fn(Value<'_>) -> Option<I>,
-    ) -> Self {
-        let pages =
-            PageStream { client, progress, call, adjustments: Vec::new(), read, pending: None };
-        Self { pages, items: Vec::new().into_iter() }
+impl<Q: Operation> PendingCall<Q> {
+    /// The pages, beginning with the one that the request asks for.
+    pub fn into_pages<I>(
+        self,
+        paging: Paging,
+        read_item: fn(Value<'_>) -> Option<I>,
+    ) -> ListPages<Q::Response, I, Q::Problem> {
+        let requests = Requests::new(self, paging);
+        ListPages { requests, decode: EndedCall::into_reply, read_item, pending: None }
     }
 
-    /// Changes the call for each page:
-    /// `with_each_call(|call| call.with_header("x-tenant", "acme"))`.
-    pub fn with_each_call(
-        mut self,
-        adjust: impl Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R, E> + Send + 'c,
-    ) -> Self {
-        self.pages.adjustments.push(Box::new(adjust));
-        self
-    }
-
-    /// Streams whole pages instead of items. The rest of a page whose first items were taken
-    /// already is dropped.
-    pub fn pages(self) -> PageStream<'c, R, E, I> {
-        self.pages
+    /// The items of these pages.
+    pub fn into_items<I>(
+        self,
+        paging: Paging,
+        read_item: fn(Value<'_>) -> Option<I>,
+    ) -> ListItems<I, Q::Problem> {
+        // The whole response is decoded too, since a wrong cursor or flag would end the list early.
+        let decode = |ended: EndedCall| Ok(ended.into_reply::<Q::Response, _>()?.without_value());
+        let requests = Requests::new(self, paging);
+        let pages = ListPages { requests, decode, read_item, pending: None };
+        ListItems { pages, items: Vec::new().into_iter() }
     }
 }
 
-impl<R: Response + Read, E: Response + Read, I> Pager<'_, R, E, I> {
+impl<I, E> ListItems<I, E> {
     /// The next item. Dropping the future loses nothing.
-    pub async fn next(&mut self) -> Option<Result<I, PagingError<E>>> {
+    pub async fn next(&mut self) -> Option<Result<I, Error<E>>> {
         poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
 
     /// All remaining items, or the first error.
-    pub async fn collect_all(mut self) -> Result<Vec<I>, PagingError<E>> {
+    pub async fn collect_all(mut self) -> Result<Vec<I>, Error<E>> {
         let mut items = Vec::new();
         while let Some(item) = self.next().await {
             items.push(item?);
         }
         Ok(items)
     }
-}
 
-impl<R: Response + Read, E: Response + Read, I> Stream for Pager<'_, R, E, I> {
-    type Item = Result<I, PagingError<E>>;
-
-    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        loop {
-            if let Some(item) = self.items.next() {
-                return Poll::Ready(Some(Ok(item)));
-            }
-            match ready!(Pin::new(&mut self.pages).poll_next(context)) {
-                Some(Ok(page)) => self.items = page.items.into_iter(),
-                Some(Err(error)) => return Poll::Ready(Some(Err(error))),
-                None => return Poll::Ready(None),
-            }
-        }
+    /// Sets the number of empty pages in a row after which the list fails with
+    /// [`PageErrorKind::EmptyPages`] instead of requesting another one. Default: 1,000.
+    pub fn with_empty_page_limit(self, pages: u32) -> Self {
+        Self { pages: self.pages.with_empty_page_limit(pages), ..self }
     }
 }
 
-impl<'c, R: Response + Read, E: Response + Read, I> PageStream<'c, R, E, I> {
+impl<R, I, E> ListPages<R, I, E> {
     /// The next page. Dropping the future loses nothing.
-    pub async fn next(&mut self) -> Option<Result<Page<R, I>, PagingError<E>>> {
+    pub async fn next(&mut self) -> Option<Result<Page<R, I>, Error<E>>> {
         poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await
     }
 
     /// All remaining pages, or the first error.
-    pub async fn collect_all(mut self) -> Result<Vec<Page<R, I>>, PagingError<E>> {
+    pub async fn collect_all(mut self) -> Result<Vec<Page<R, I>>, Error<E>> {
         let mut pages = Vec::new();
         while let Some(page) = self.next().await {
             pages.push(page?);
@@ -130,114 +123,118 @@ impl<'c, R: Response + Read, E: Response + Read, I> PageStream<'c, R, E, I> {
         Ok(pages)
     }
 
+    /// Like [`ListItems::with_empty_page_limit`].
+    pub fn with_empty_page_limit(mut self, pages: u32) -> Self {
+        self.requests.most_empty_pages = pages;
+        self
+    }
+
+    /// `None` if the response adds no page to the list.
+    fn receive(&mut self, ended: EndedCall) -> Result<Option<Page<R, I>>, Error<E>> {
+        let requests = &mut self.requests;
+        let reply = match (self.decode)(ended) {
+            Ok(reply) => reply,
+            Err(error) if requests.progress.ends_despite(error.status()) => return Ok(None),
+            Err(error) => return Err(error),
+        };
+
+        let mode = requests.client.mode();
+        let page = Page::read(reply, &mut requests.progress, mode, self.read_item)
+            .map_err(Error::from_page)?;
+        if let Some(page) = &page {
+            let is_empty = page.items().is_empty();
+            requests.empty_pages =
+                if is_empty { requests.empty_pages.saturating_add(1) } else { 0 };
+        }
+        Ok(page)
+    }
+}
+
+impl Requests {
+    fn new<Q: Operation>(call: PendingCall<Q>, paging: Paging) -> Self {
+        let (client, request, settings) = call.into_unsent();
+        Self {
+            progress: client.begin_list::<Q, Q::Response, Q::Problem>(&request, paging),
+            client,
+            settings,
+            // Each page is an ordinary call, with the credentials, checks and retries of any other.
+            prepare: prepare::<Q>,
+            empty_pages: 0,
+            most_empty_pages: MOST_EMPTY_PAGES,
+        }
+    }
+
     /// The call for the next page; `None` at the end of the list.
-    fn next_call(&mut self) -> Result<Option<DetailedFuture<'c, R, E>>, PageError> {
+    fn next_call(&mut self) -> Result<Option<Sending>, PageError> {
         let url = match self.progress.take_next() {
             Next::Draft => None,
             Next::Url(url) => Some(url),
             Next::Error(error) => return Err(error),
             Next::End => return Ok(None),
         };
-        let mut call = (self.call)(self.client, self.progress.draft());
-        if let Some((url, unsent)) = url.zip(call.unsent()) {
-            self.progress.follow(&url, unsent)?;
+        if self.empty_pages > 0 && self.empty_pages >= self.most_empty_pages {
+            let reason = format!(
+                "the server sent {} empty pages in a row, and announces more; \
+                 `with_empty_page_limit` raises this limit",
+                self.empty_pages
+            );
+            return Err(self.progress.error(PageErrorKind::EmptyPages, reason));
         }
-        Ok(Some(self.adjustments.iter().fold(call, |call, adjust| adjust(call)).detailed()))
-    }
 
-    /// `None` if the response is [discarded](Treatment::Discard).
-    fn page(&mut self, reply: Reply<R>) -> Result<Option<Page<R, I>>, PageError> {
-        let read = self.read;
-        let mut items = Vec::new();
-        let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
-        let treatment = self.progress.receive(&raw, self.client.mode(), &mut |array| {
-            items = array.array(0, usize::MAX, read)?;
-            Some(())
-        })?;
-        Ok((treatment == Treatment::Deliver).then_some(Page { items, reply }))
+        let mut call = (self.prepare)(&self.client, self.progress.draft());
+        if let Some(url) = url {
+            self.progress.follow(&url, &mut call)?;
+        }
+        self.settings.apply(&mut call);
+        Ok(Some(call.into_sending()))
     }
 }
 
-impl<R: Response + Read, E: Response + Read, I> Stream for PageStream<'_, R, E, I> {
-    type Item = Result<Page<R, I>, PagingError<E>>;
+impl<I, E> Stream for ListItems<I, E> {
+    type Item = Result<I, Error<E>>;
 
-    fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        let this = self.get_mut();
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
-            if this.pending.is_none() {
-                match this.next_call() {
-                    Ok(call) => this.pending = call,
-                    Err(error) => return Poll::Ready(Some(Err(PagingError::Page(error)))),
-                }
+            if let Some(item) = self.items.next() {
+                return Poll::Ready(Some(Ok(item)));
             }
-            let Some(call) = &mut this.pending else { return Poll::Ready(None) };
-            let outcome = ready!(Pin::new(call).poll(context));
-            this.pending = None;
-
-            let is_optional = this.progress.is_optional();
-            let page = match outcome.map(|reply| this.page(reply)) {
-                Ok(Err(error)) if is_optional && error.kind() != PageErrorKind::Miscounted => {
-                    Ok(None)
-                }
-                Err(error) if this.progress.ends_despite(error.status()) => Ok(None),
-                Ok(page) => page.map_err(PagingError::Page),
-                Err(error) => Err(PagingError::Call(error)),
-            };
-            if let Some(page) = page.transpose() {
-                return Poll::Ready(Some(page));
+            match ready!(Pin::new(&mut self.pages).poll_next(context)?) {
+                Some(page) => self.items = page.into_items().into_iter(),
+                None => return Poll::Ready(None),
             }
         }
     }
 }
 
-impl<R, I> Page<R, I> {
-    /// The items of the page.
-    pub fn items(&self) -> &[I] {
-        &self.items
-    }
+impl<R, I, E> Stream for ListPages<R, I, E> {
+    type Item = Result<Page<R, I>, Error<E>>;
 
-    /// Like [`items`](Self::items), by value.
-    pub fn into_items(self) -> Vec<I> {
-        self.items
-    }
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        loop {
+            if self.pending.is_none() {
+                self.pending = self.requests.next_call().map_err(Error::from_page)?;
+            }
+            let Some(sending) = &mut self.pending else { return Poll::Ready(None) };
+            let ended = ready!(sending.as_mut().poll(context));
+            self.pending = None;
 
-    /// The status code of the response.
-    pub fn status(&self) -> StatusCode {
-        self.reply.status()
-    }
-
-    /// All header fields of the response, including those that the contract does not document.
-    pub fn headers(&self) -> &HeaderMap {
-        self.reply.headers()
-    }
-
-    /// The whole response, with the properties next to the items, such as a total or a cursor to
-    /// resume from.
-    pub fn reply(&self) -> &Reply<R> {
-        &self.reply
+            if let Some(page) = self.receive(ended)? {
+                return Poll::Ready(Some(Ok(page)));
+            }
+        }
     }
 }
 
-impl<R, E, I> Unpin for Pager<'_, R, E, I> {}
-impl<R, E, I> Unpin for PageStream<'_, R, E, I> {}
+impl<I, E> Unpin for ListItems<I, E> {}
 
-impl<R, E, I> fmt::Debug for Pager<'_, R, E, I> {
+impl<I, E> fmt::Debug for ListItems<I, E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Pager").field("items", &self.items.len()).finish_non_exhaustive()
+        f.debug_struct("ListItems").field("items", &self.items.len()).finish_non_exhaustive()
     }
 }
 
-impl<R, E, I> fmt::Debug for PageStream<'_, R, E, I> {
+impl<R, I, E> fmt::Debug for ListPages<R, I, E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("PageStream").finish_non_exhaustive()
-    }
-}
-
-impl<R, I: fmt::Debug> fmt::Debug for Page<R, I> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Page")
-            .field("status", &self.status())
-            .field("items", &self.items)
-            .finish_non_exhaustive()
+        f.debug_struct("ListPages").finish_non_exhaustive()
     }
 }

@@ -5,6 +5,8 @@
 //! Parameters that some operations leave unused start with `_`.
 
 mod bodies;
+#[cfg(feature = "client")]
+mod client;
 mod field;
 mod indexed;
 mod multipart;

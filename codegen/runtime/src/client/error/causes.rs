@@ -1,47 +1,21 @@
-//! Errors of client calls.
+//! The causes of a failed call that are no problem of the contract.
 
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
-use super::misconfiguration::misconfiguration;
+use crate::client::misconfiguration::misconfiguration;
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::body::BodyError;
 use crate::message::media::essence;
+use crate::message::plain_text;
 use crate::message::show::{HeaderNames, Length};
-use crate::message::{ProblemStatus, plain_text};
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use std::error::Error;
 use std::fmt;
 
-/// The words in front of the violations of a request.
-pub(super) const UNSENDABLE: &str = "the request cannot be sent";
-
-/// The reason why a call did not succeed. `E` is the error enum of the operation.
-///
-/// ```text
-/// match client.sign(&request).await {
-///     Ok(response) => {}
-///     Err(CallError::Problem(SignError::AlreadySigned(problem))) => println!("{}", problem.message),
-///     Err(other) => return Err(other.into()),
-/// }
-/// ```
-#[derive(Debug)]
-pub enum CallError<E> {
-    /// One of the problems that the operation documents.
-    Problem(E),
-    /// A response that the contract does not document, for example from a newer server or a proxy.
-    Undocumented(Box<UndocumentedResponse>),
-    /// The server could not be reached, or the connection broke. [`is_not_sent`](Self::is_not_sent)
-    /// tells these apart.
-    Transport(TransportError),
-    /// A documented response whose content violates the contract.
-    Decode(Box<DecodeFailure>),
-    /// The request cannot be sent because it violates the contract.
-    InvalidRequest(Vec<String>),
-}
-
 /// A response that the contract does not document. `Debug` output omits the values of its header
 /// fields, and its body.
+#[doc(hidden)]
 #[derive(Clone)]
 pub struct UndocumentedResponse {
     /// The status code.
@@ -54,6 +28,7 @@ pub struct UndocumentedResponse {
 
 /// A response whose content violates the contract. `Debug` output omits the values of its header
 /// fields, and its body.
+#[doc(hidden)]
 pub struct DecodeFailure {
     /// The status code.
     pub status: StatusCode,
@@ -104,7 +79,7 @@ impl TransportError {
 
     /// Explains a fault in the settings of the transport, which every further attempt would have
     /// too.
-    pub(super) fn misconfiguration(&self) -> Option<&str> {
+    pub(crate) fn misconfiguration(&self) -> Option<&str> {
         std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| match cause
             .downcast_ref::<NotSent>(
         ) {
@@ -133,7 +108,7 @@ impl Error for NotSent {
 /// Errors of reqwest are not marked, so that programs can downcast them.
 #[cfg(feature = "reqwest-no-tls")]
 fn is_connect(error: &(dyn Error + 'static)) -> bool {
-    error.downcast_ref::<reqwest::Error>().is_some_and(super::reqwest::is_not_sent)
+    error.downcast_ref::<reqwest::Error>().is_some_and(crate::client::reqwest::is_not_sent)
 }
 
 #[cfg(not(feature = "reqwest-no-tls"))]
@@ -144,42 +119,6 @@ fn is_connect(_: &(dyn Error + 'static)) -> bool {
 #[cfg(not(any(feature = "plain-http", feature = "reqwest-no-tls")))]
 fn misconfiguration<'e>(_: &'e (dyn Error + 'static)) -> Option<&'e str> {
     None
-}
-
-impl<E> CallError<E> {
-    /// Returns true if it is certain that the server has not received the request, so that it is
-    /// safe to send it again. Earlier attempts that the server has refused without an effect do not
-    /// count.
-    pub fn is_not_sent(&self) -> bool {
-        match self {
-            Self::InvalidRequest(_) => true,
-            Self::Transport(error) => error.is_not_sent(),
-            Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) => false,
-        }
-    }
-
-    /// Returns true unless this error proves that the server has not done what was requested.
-    ///
-    /// No response proves that: a problem can be the 504 of a gateway, or the 404 for a repeated
-    /// `DELETE` whose first attempt succeeded. So the result is only false if the request [was not
-    /// sent](Self::is_not_sent). The error of a [detailed](super::CallFuture::detailed) call knows
-    /// the contract and all attempts, and tells these cases apart.
-    pub fn is_outcome_unknown(&self) -> bool {
-        !self.is_not_sent()
-    }
-}
-
-impl<E: ProblemStatus> CallError<E> {
-    /// The status code of the response; `None` if the request was not sent or no complete response
-    /// arrived.
-    pub fn status(&self) -> Option<StatusCode> {
-        match self {
-            Self::Problem(problem) => StatusCode::from_u16(problem.status_code()).ok(),
-            Self::Undocumented(response) => Some(response.status),
-            Self::Decode(failure) => Some(failure.status),
-            Self::Transport(_) | Self::InvalidRequest(_) => None,
-        }
-    }
 }
 
 impl fmt::Display for TransportError {
@@ -276,56 +215,3 @@ impl fmt::Display for DecodeFailure {
 }
 
 impl Error for DecodeFailure {}
-
-impl<E: fmt::Display> fmt::Display for CallError<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Problem(problem) => problem.fmt(f),
-            Self::Undocumented(response) => response.fmt(f),
-            Self::Transport(error) => error.fmt(f),
-            Self::Decode(failure) => failure.fmt(f),
-            Self::InvalidRequest(sentences) => write!(f, "{UNSENDABLE}: {}", sentences.join("; ")),
-        }
-    }
-}
-
-impl<E: fmt::Display + fmt::Debug> Error for CallError<E> {
-    fn source(&self) -> Option<&(dyn Error + 'static)> {
-        match self {
-            Self::Transport(error) => error.source(),
-            Self::Problem(_)
-            | Self::Undocumented(_)
-            | Self::Decode(_)
-            | Self::InvalidRequest(_) => None,
-        }
-    }
-}
-
-/// The reason why waiting for long-running work failed. The work may go on, and the future can
-/// [resume](super::WaitFuture::resume) waiting.
-#[derive(Debug)]
-pub enum WaitError<E, P> {
-    /// The call that starts the work failed.
-    Call(CallError<E>),
-    /// A call that asks for the progress failed.
-    Poll(CallError<P>),
-    /// The work took longer than the contract allows.
-    TimedOut,
-}
-
-impl<E: fmt::Display, P: fmt::Display> fmt::Display for WaitError<E, P> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Call(error) => error.fmt(f),
-            Self::Poll(error) => error.fmt(f),
-            Self::TimedOut => f.write_str("the work took longer than the contract allows"),
-        }
-    }
-}
-
-impl<E, P> Error for WaitError<E, P>
-where
-    E: fmt::Display + fmt::Debug,
-    P: fmt::Display + fmt::Debug,
-{
-}

@@ -1,15 +1,15 @@
-//! The future of a call.
+//! The future of a call before the interface `v4`. It borrows its client.
 
-use super::Client;
-use super::detailed::DetailedFuture;
-use super::error::CallError;
-use super::incoming::{Failure, Side};
-use super::send::{Outcome, Sending, UnsentCall, head};
-use super::verdict::{History, Idempotence};
+use super::{CallError, DetailedFuture};
+use crate::client::Client;
+use crate::client::incoming::{ExpectedResponses, Failure, Side};
+use crate::client::send::{Outcome, UnsentCall};
+use crate::client::span::{self, CallName};
+use crate::client::verdict::{History, Idempotence};
 use crate::json::Mode;
-use crate::message::{Read, RequestSpec};
+use crate::message::{Draft, Read, Request, Response, Write};
 use http::{HeaderName, HeaderValue};
-use std::error::Error;
+use std::borrow::Cow;
 use std::fmt;
 use std::marker::PhantomData;
 use std::pin::Pin;
@@ -30,6 +30,7 @@ use std::time::Duration;
 /// #   drop(outcome);
 /// }
 /// ```
+#[doc(hidden)]
 #[must_use = "a call is sent when it is awaited"]
 pub struct CallFuture<'c, R, E> {
     pub(super) call: Call<'c>,
@@ -50,23 +51,46 @@ enum State<'c> {
     Sent(Sending<'c>, tracing::Span),
 }
 
-/// Identifies the operation of a call in errors and spans.
-#[derive(Clone, Copy)]
-pub(super) struct CallName {
-    pub(super) contract: Option<&'static str>,
-    pub(super) spec: &'static RequestSpec,
+/// The future of a call that has been started.
+enum Sending<'c> {
+    Once(Pin<Box<dyn Future<Output = Outcome> + Send + 'c>>),
+    Repeatedly(Pin<Box<dyn Future<Output = (Outcome, History)> + Send + 'c>>),
+}
+
+impl Client {
+    /// Calls an operation. The request is encoded immediately and sent when the future is awaited.
+    pub fn call<Q, R, E>(&self, request: &Q) -> CallFuture<'_, R, E>
+    where
+        Q: Request + Write,
+        R: Response + Read,
+        E: Response + Read,
+    {
+        self.call_encoded::<Q, R, E>(self.encode(request))
+    }
+
+    #[inline]
+    pub(super) fn call_encoded<Q, R, E>(&self, mut draft: Draft) -> CallFuture<'_, R, E>
+    where
+        Q: Request,
+        R: Response + Read,
+        E: Response + Read,
+    {
+        self.validate::<Q>(&mut draft);
+        let client = Q::SERVER.map_or(self, |url| self.routed_to(url));
+        let expected = ExpectedResponses::of::<R, E>(self.mode());
+        CallFuture::new(client, UnsentCall::new(Cow::Borrowed(client), Q::SPEC, draft, expected))
+    }
 }
 
 impl<'c, R, E> CallFuture<'c, R, E> {
-    pub(super) fn new(call: UnsentCall<'c>) -> Self {
-        let client = call.client;
+    fn new(client: &'c Client, call: UnsentCall<'c>) -> Self {
         let name = call.name;
         let call = Call { client, name, state: State::Unsent(Some(Box::new(call))), history: None };
         Self { call, outcome: PhantomData }
     }
 
     /// Makes the call return the status, header fields and body next to the decoded response, and
-    /// errors with a [`Verdict`](super::Verdict) and the message of the server. Call it after the
+    /// errors with a [`Verdict`](crate::client::Verdict) and the message of the server. Call it after the
     /// methods that change settings.
     ///
     /// ```
@@ -108,14 +132,14 @@ impl<'c, R, E> CallFuture<'c, R, E> {
     /// for tokens. For a streamed response, the call ends when the header fields have arrived.
     ///
     /// An attempt that is still running then fails with
-    /// [`TimedOut`](super::TransportError::TimedOut). If a delay would last until the deadline, the
+    /// [`TimedOut`](crate::client::TransportError::TimedOut). If a delay would last until the deadline, the
     /// call fails at once with the error of its last attempt.
     pub fn with_deadline(self, deadline: Duration) -> Self {
         self.change(|call| call.deadline = Some(deadline))
     }
 
     /// Declares that receiving this request twice has the same effect as receiving it once, as for
-    /// a query that is sent with `POST`. A [`Repetition`](super::Repetition) then treats it like a
+    /// a query that is sent with `POST`. A [`Repetition`](crate::client::Repetition) then treats it like a
     /// `PUT`.
     pub fn idempotent(self) -> Self {
         self.change(|call| call.is_declared_idempotent = true)
@@ -160,8 +184,8 @@ impl Call<'_> {
             && let Some(mut call) = call.take()
         {
             let span = self.name.span();
-            super::span::begin(&span, &mut call);
-            self.state = State::Sent(call.send(), span);
+            span::begin(&span, &mut call);
+            self.state = State::Sent(send(self.client, *call), span);
         }
         let State::Sent(sending, span) = &mut self.state else { return Poll::Pending };
         let _entered = span.enter();
@@ -173,45 +197,21 @@ impl Call<'_> {
                 outcome
             }
         };
-        match &outcome {
-            Err(Failure::Transport(error)) => {
-                tracing::debug!(%error, cause = error.source(), "the call failed");
-            }
-            outcome => {
-                span.record("status", head(outcome).map(|(status, _)| status.as_u16()));
-            }
-        }
-        super::span::end(span, &outcome, self.history.as_ref());
+        span::end(span, &outcome, self.history.as_ref());
         Poll::Ready(outcome)
     }
 }
 
-impl CallName {
-    /// The name with which the generated types of the operation begin.
-    fn operation(&self) -> &'static str {
-        self.spec.name.strip_suffix("Request").unwrap_or(self.spec.name)
-    }
-
-    fn span(&self) -> tracing::Span {
-        tracing::info_span!(
-            "call",
-            otel.kind = "client",
-            contract = self.contract,
-            operation = self.operation(),
-            method = self.spec.method,
-            path = self.spec.path,
-            status = tracing::field::Empty
-        )
-    }
-}
-
-/// `pets: DeletePet (DELETE /pets/{id})`
-impl fmt::Display for CallName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(contract) = self.contract {
-            write!(f, "{contract}: ")?;
+fn send<'c>(client: &'c Client, mut call: UnsentCall<'c>) -> Sending<'c> {
+    match call.take_outgoing() {
+        Err(sentences) => {
+            Sending::Once(Box::pin(std::future::ready(Err(Failure::InvalidRequest(sentences)))))
         }
-        write!(f, "{} ({} {})", self.operation(), self.spec.method, self.spec.path)
+        Ok(outgoing) if call.may_be_repeated(&outgoing) => {
+            Sending::Repeatedly(Box::pin(async move { call.repeatedly(outgoing).await }))
+        }
+        // A request that is sent only once needs no copy.
+        Ok(outgoing) => Sending::Once(Box::pin(call.once(client, outgoing.into_request()))),
     }
 }
 

@@ -1,16 +1,32 @@
-//! Earlier names of the client, and waiting with the interface `legacy`.
+//! The client of the interfaces before `v4`, and earlier names.
+//!
+//! Their calls, pagers and waits borrow the client, and have an error type each. They send requests
+//! with the same code as the present ones.
+
+mod call_future;
+mod detailed;
+mod error;
+mod pager;
+mod pages;
+mod retry_policy;
+mod wait;
 
 use crate::client;
-use crate::client::{WaitError, WaitFuture, WaitOutcome};
+use crate::client::WaitOutcome;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-pub use super::pages::Pages;
-pub use super::retry_policy::RetryPolicy;
+pub use call_future::CallFuture;
+pub use detailed::{DetailedError, DetailedFuture};
+pub use error::{CallError, PagingError, WaitError};
+pub use pager::{PageStream, Pager};
+pub use pages::Pages;
+pub use retry_policy::RetryPolicy;
+pub use wait::WaitFuture;
 
 #[doc(hidden)]
 #[deprecated = "use `CallFuture`"]
-pub type Pending<'c, R, E> = client::CallFuture<'c, R, E>;
+pub type Pending<'c, R, E> = CallFuture<'c, R, E>;
 #[doc(hidden)]
 #[deprecated = "use `TransportFuture`"]
 pub type Sending<'t> = client::TransportFuture<'t>;

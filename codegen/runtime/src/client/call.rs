@@ -1,0 +1,182 @@
+//! A call that owns its request and a clone of its client, so that it can be spawned or returned.
+
+use super::call_options::{CallOptions, CallSettings};
+use super::ended::{EndedCall, Sending};
+use super::incoming::ExpectedResponses;
+use super::send::UnsentCall;
+use super::{Client, Error, Reply};
+use crate::message::{Draft, Read, Request, Response, Write};
+use http::{HeaderName, HeaderValue};
+use std::borrow::Cow;
+use std::fmt;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+/// Connects the request of an operation with its other types. Only generated code implements it.
+pub trait Operation: Request + Write + Send + Sized + 'static {
+    /// The generated client that has the operation.
+    type Client;
+    /// The type of its calls.
+    type Call;
+    /// The enum of its successful responses.
+    type Response: Response + Read;
+    /// The enum of its errors.
+    type Problem: Response + Read + Send + Sync + 'static;
+    /// What a call gives: the body, or the response if the successes have different bodies.
+    type Output;
+
+    #[doc(hidden)]
+    const INTO_CALL: fn(PendingCall<Self>) -> Self::Call;
+
+    #[doc(hidden)]
+    fn output(response: Self::Response) -> Self::Output;
+}
+
+/// The part that the generated call types of all operations wrap.
+pub struct PendingCall<Q>(State<Q>);
+
+enum State<Q> {
+    Unsent(Client, Q, CallSettings),
+    Sent(Sending),
+    Ended,
+}
+
+/// The future of a call's method `reply`. `R` is the response enum of the operation, and `E` its
+/// error enum.
+#[must_use = "a call is sent when it is awaited"]
+pub struct ReplyFuture<R, E> {
+    sending: Sending,
+    decode: fn(EndedCall) -> Result<Reply<R>, Error<E>>,
+}
+
+impl<Q: Operation> PendingCall<Q> {
+    /// Nothing is sent until the call is polled.
+    pub fn new(client: &Client, request: Q) -> Self {
+        Self(State::Unsent(client.clone(), request, CallSettings::default()))
+    }
+
+    /// The request, for a setter; `None` once it has been sent.
+    pub fn request(&mut self) -> Option<&mut Q> {
+        if let State::Unsent(_, request, _) = &mut self.0 { Some(request) } else { None }
+    }
+
+    /// Replaces the timeout of the client.
+    #[must_use]
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        self.change(|settings| settings.timeout = Some(timeout))
+    }
+
+    /// Replaces the deadline of the client.
+    #[must_use]
+    pub fn with_deadline(self, deadline: Duration) -> Self {
+        self.change(|settings| settings.deadline = Some(deadline))
+    }
+
+    /// An invalid name or value is reported when the call is awaited.
+    #[must_use]
+    pub fn with_header(
+        self,
+        name: impl TryInto<HeaderName>,
+        value: impl TryInto<HeaderValue>,
+    ) -> Self {
+        self.change(|settings| settings.headers.push((name.try_into().ok(), value.try_into().ok())))
+    }
+
+    /// Replaces the options of an earlier call of this method.
+    #[must_use]
+    pub fn with_options(self, options: CallOptions) -> Self {
+        self.change(|settings| settings.options = options)
+    }
+
+    /// Makes the call give the response as it arrived, next to the decoded one.
+    pub fn reply(mut self) -> ReplyFuture<Q::Response, Q::Problem> {
+        ReplyFuture { sending: self.take_sending(), decode: EndedCall::into_reply }
+    }
+
+    /// Sends the request the first time, and gives the output when the response has arrived.
+    pub fn poll(
+        &mut self,
+        context: &mut Context<'_>,
+    ) -> Poll<Result<Q::Output, Error<Q::Problem>>> {
+        loop {
+            if let State::Sent(sending) = &mut self.0 {
+                let ended = ready!(sending.as_mut().poll(context));
+                self.0 = State::Ended;
+                return Poll::Ready(ended.into_value().map(Q::output));
+            }
+            self.0 = State::Sent(self.take_sending());
+        }
+    }
+
+    /// The parts of the call, for a list or a wait, which make several requests.
+    pub(super) fn into_unsent(self) -> (Client, Q, CallSettings) {
+        let State::Unsent(client, request, settings) = self.0 else {
+            unreachable!("a call that has been polled cannot become a list or a wait")
+        };
+        (client, request, settings)
+    }
+
+    fn take_sending(&mut self) -> Sending {
+        match std::mem::replace(&mut self.0, State::Ended) {
+            State::Unsent(client, request, settings) => begin(&client, &request, &settings),
+            State::Sent(sending) => sending,
+            State::Ended => unreachable!("a future is not polled after it has returned"),
+        }
+    }
+
+    fn change(mut self, change: impl FnOnce(&mut CallSettings)) -> Self {
+        if let State::Unsent(_, _, settings) = &mut self.0 {
+            change(settings);
+        }
+        self
+    }
+}
+
+/// The future of a call with this request.
+pub(super) fn begin<Q: Operation>(
+    client: &Client,
+    request: &Q,
+    settings: &CallSettings,
+) -> Sending {
+    let mut call = prepare::<Q>(client, client.encode(request));
+    settings.apply(&mut call);
+    call.into_sending()
+}
+
+/// The call for an encoded request, with the credentials and the settings of the client.
+pub(super) fn prepare<Q: Operation>(client: &Client, mut draft: Draft) -> UnsentCall<'static> {
+    client.validate::<Q>(&mut draft);
+    let expected = ExpectedResponses::of::<Q::Response, Q::Problem>(client.mode());
+    let client = Q::SERVER.map_or(client, |url| client.routed_to(url));
+    UnsentCall::new(Cow::Owned(client.clone()), Q::SPEC, draft, expected)
+}
+
+// The request is never pinned: it is encoded before anything is awaited.
+impl<Q> Unpin for PendingCall<Q> {}
+
+/// The `Debug` output of a request hides its secrets.
+impl<Q: fmt::Debug> fmt::Debug for PendingCall<Q> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            State::Unsent(_, request, _) => request.fmt(f),
+            State::Sent(_) => f.write_str("sent"),
+            State::Ended => f.write_str("ended"),
+        }
+    }
+}
+
+impl<R, E> Future for ReplyFuture<R, E> {
+    type Output = Result<Reply<R>, Error<E>>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        let decode = self.decode;
+        self.sending.as_mut().poll(context).map(decode)
+    }
+}
+
+impl<R, E> fmt::Debug for ReplyFuture<R, E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ReplyFuture")
+    }
+}

@@ -1,0 +1,61 @@
+//! The settings of a single call.
+
+use super::send::UnsentCall;
+use http::{HeaderName, HeaderValue};
+use std::time::Duration;
+
+/// Settings that few calls need, for the method `with_options` of a call.
+///
+/// ```
+/// use counterpart::client::CallOptions;
+///
+/// let options = CallOptions::default().idempotent();
+/// ```
+#[derive(Debug, Clone, Default)]
+#[must_use]
+pub struct CallOptions {
+    is_idempotent: bool,
+    last_event_id: Option<String>,
+}
+
+impl CallOptions {
+    /// Declares that receiving this request twice has the same effect as receiving it once, as for
+    /// a query that is sent with `POST`. The client then [repeats](super::Repetition) it like a
+    /// `PUT`.
+    pub fn idempotent(self) -> Self {
+        Self { is_idempotent: true, ..self }
+    }
+
+    /// Resumes an event stream after the event with this id, which
+    /// [`Events::last_event_id`](crate::Events::last_event_id) returns. With `None`, the stream
+    /// starts as usual.
+    pub fn last_event_id(self, id: Option<&str>) -> Self {
+        Self { last_event_id: id.map(str::to_owned), ..self }
+    }
+}
+
+/// All that the caller has set on a call, besides the request. A list applies it to each page.
+#[derive(Default)]
+pub(super) struct CallSettings {
+    pub(super) timeout: Option<Duration>,
+    pub(super) deadline: Option<Duration>,
+    /// `None` stands for an invalid name or value.
+    pub(super) headers: Vec<(Option<HeaderName>, Option<HeaderValue>)>,
+    pub(super) options: CallOptions,
+}
+
+impl CallSettings {
+    pub(super) fn apply(&self, call: &mut UnsentCall<'_>) {
+        call.timeout = self.timeout.or(call.timeout);
+        call.deadline = self.deadline;
+        call.is_declared_idempotent = self.options.is_idempotent;
+
+        for (name, value) in &self.headers {
+            call.set_header(name.clone(), value.clone());
+        }
+        if let Some(id) = &self.options.last_event_id {
+            let name = HeaderName::from_static("last-event-id");
+            call.set_header(Some(name), HeaderValue::from_bytes(id.as_bytes()).ok());
+        }
+    }
+}

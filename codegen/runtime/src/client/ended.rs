@@ -1,0 +1,106 @@
+//! From the start of a call to its decoded result.
+
+use super::Client;
+use super::error::{Error, Report};
+use super::incoming::{Failure, Side};
+use super::reply::{RawResponse, Reply};
+use super::send::{Outcome, UnsentCall};
+use super::span::{self, CallName};
+use super::verdict::{Attempt, History, Idempotence};
+use crate::message::Read;
+use std::pin::Pin;
+use tracing::Instrument;
+
+/// The future of all attempts of a call. It does not depend on the types of the operation, so it is
+/// compiled once.
+pub(super) type Sending = Pin<Box<dyn Future<Output = EndedCall> + Send>>;
+
+/// A call whose last attempt is over, and whose response is not decoded yet.
+pub(super) struct EndedCall {
+    outcome: Outcome,
+    circumstances: Circumstances,
+}
+
+/// What an error needs besides the outcome.
+struct Circumstances {
+    client: Client,
+    name: CallName,
+    history: History,
+    idempotence: Idempotence,
+}
+
+impl UnsentCall<'static> {
+    /// The request is sent when the future is first polled.
+    pub(super) fn into_sending(mut self) -> Sending {
+        Box::pin(async move {
+            let span = self.name.span();
+            span::begin(&span, &mut self);
+
+            let (idempotence, (outcome, history)) = match self.take_outgoing() {
+                Ok(outgoing) => {
+                    let idempotence = self.idempotence(&outgoing);
+                    (idempotence, self.repeatedly(outgoing).instrument(span.clone()).await)
+                }
+                Err(sentences) => {
+                    let failure = Failure::InvalidRequest(sentences);
+                    let history = History::EMPTY.after(Attempt::unsent(&failure));
+                    (Idempotence::Absent, (Err(failure), history))
+                }
+            };
+            span.in_scope(|| span::end(&span, &outcome, Some(&history)));
+
+            let client = self.client.into_owned();
+            let circumstances = Circumstances { client, name: self.name, history, idempotence };
+            EndedCall { outcome, circumstances }
+        })
+    }
+}
+
+impl EndedCall {
+    /// Decodes a success as `R`, and a documented error as `E`.
+    pub(super) fn into_value<R, E>(self) -> Result<R, Error<E>>
+    where
+        R: Read,
+        E: Read + Send + Sync + 'static,
+    {
+        let Self { outcome, circumstances } = self;
+        let mode = circumstances.client.mode();
+        // Only an error keeps the header fields, so a success is spared their copy.
+        let failure = match outcome {
+            Ok(success) if success.side == Side::Response => match success.read(mode) {
+                Ok(value) => return Ok(value),
+                Err(failure) => failure,
+            },
+            Ok(problem) => {
+                let response = RawResponse::of_incoming(&problem);
+                match problem.read(mode) {
+                    Ok(problem) => {
+                        let report = circumstances.report(Some(response));
+                        return Err(Error::from_problem(problem, report));
+                    }
+                    Err(failure) => failure,
+                }
+            }
+            Err(failure) => failure,
+        };
+
+        let report = circumstances.report(RawResponse::of_failure(&failure));
+        Err(Error::from_failure(failure, report))
+    }
+
+    /// Like [`into_value`](Self::into_value), with the response as it arrived.
+    pub(super) fn into_reply<R, E>(self) -> Result<Reply<R>, Error<E>>
+    where
+        R: Read,
+        E: Read + Send + Sync + 'static,
+    {
+        let response = self.outcome.as_ref().ok().map(RawResponse::of_incoming);
+        Ok(Reply::new(self.into_value()?, response))
+    }
+}
+
+impl Circumstances {
+    fn report(&self, response: Option<RawResponse>) -> Report {
+        Report::new(&self.client, self.name, response, self.history, self.idempotence)
+    }
+}

@@ -1,0 +1,316 @@
+//! The error of a call, of a list and of waiting.
+
+mod causes;
+mod report;
+
+pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
+pub(crate) use report::{Reason, Report};
+
+use super::incoming::Failure;
+use super::paging::PageError;
+use super::retry::retry_after;
+use super::span::CallName;
+use super::verdict::Verdict;
+use crate::message::Response;
+use crate::message::body::BodyError;
+use bytes::Bytes;
+use http::{HeaderMap, StatusCode};
+use std::any::Any;
+use std::fmt;
+use std::marker::PhantomData;
+use std::time::Duration;
+
+/// The words in front of the violations of a request.
+pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
+
+/// The reason why a call did not succeed.
+///
+/// `E` is the error enum of the operation. A `match` over [`problem`](Self::problem) stops
+/// compiling when the contract gives the operation another error:
+///
+/// ```text
+/// match client.get_pet(id).await {
+///     Ok(pet) => println!("{}", pet.name),
+///     Err(error) => match error.problem() {
+///         Some(GetPetError::NotFound) => println!("there is no such pet"),
+///         None => return Err(error.into()),
+///     },
+/// }
+/// ```
+///
+/// Without its parameter, `Error` is the error of any operation, and `?` converts to it. So a
+/// function with several calls returns `Result<T, client::Error>`.
+///
+/// The text names the contract, the operation, the status and the [message of the
+/// server](Self::server_message):
+///
+/// ```text
+/// gitea: CreateRepo (POST /user/repos) failed: the server responded with 422 Unprocessable Entity: [Name]: AlphaDashDot
+/// ```
+///
+/// If the connection fails, it also names the scheme, host and port of the server. `Debug` output
+/// has this text too, but neither the values of header fields nor the body.
+pub struct Error<E = AnyProblem> {
+    details: Box<Details>,
+    problem: PhantomData<fn() -> E>,
+}
+
+/// The parameter of an [`Error`] that can come from any operation.
+#[derive(Debug)]
+pub enum AnyProblem {}
+
+/// The kinds of [`Error`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum ErrorKind {
+    /// The server responded with an error that the operation documents.
+    Problem,
+    /// The contract does not document the response, which can come from a newer server or a proxy.
+    Undocumented,
+    /// The content of a documented response violates the contract.
+    InvalidResponse,
+    /// The request was not sent, because it violates the contract.
+    InvalidRequest,
+    /// The response did not arrive in time, or long-running work did not end in time.
+    TimedOut,
+    /// The server could not be reached, or the connection broke.
+    Transport,
+    /// No token for the request could be obtained.
+    Token,
+    /// A response does not lead to the rest of its list.
+    Page,
+}
+
+enum Details {
+    Problem(Box<dyn Any + Send + Sync>, Report),
+    Failure(Failure, Report),
+    Page(PageError),
+    /// The work that this call has started took longer than the contract allows.
+    Unfinished(CallName),
+}
+
+impl<E: Response + 'static> Error<E> {
+    /// The problem, if the response is an error that the operation documents.
+    pub fn problem(&self) -> Option<&E> {
+        self.details.problem()
+    }
+
+    /// Like [`problem`](Self::problem), by value. Any other error is returned as it is.
+    pub fn into_problem(mut self) -> Result<E, Self> {
+        match *self.details {
+            Details::Problem(problem, report) => match problem.downcast() {
+                Ok(problem) => return Ok(*problem),
+                Err(other) => *self.details = Details::Problem(other, report),
+            },
+            other => *self.details = other,
+        }
+        Err(self)
+    }
+}
+
+impl Error {
+    /// The problem, if the response is a documented error of the operation whose enum is `E`.
+    pub fn problem<E: Response + 'static>(&self) -> Option<&E> {
+        self.details.problem()
+    }
+}
+
+impl<E> Error<E> {
+    /// Converts this into the error of any operation, as `?` does.
+    ///
+    /// `?` converts only once, so an error type of yours needs this to take every call:
+    ///
+    /// ```
+    /// use counterpart::client;
+    ///
+    /// enum AppError {
+    ///     Api(client::Error),
+    /// }
+    ///
+    /// impl<E> From<client::Error<E>> for AppError {
+    ///     fn from(error: client::Error<E>) -> Self {
+    ///         Self::Api(error.erase())
+    ///     }
+    /// }
+    /// ```
+    pub fn erase(self) -> Error {
+        self.retyped()
+    }
+
+    /// The kind of the error.
+    pub fn kind(&self) -> ErrorKind {
+        let failure = match &*self.details {
+            Details::Problem(..) => return ErrorKind::Problem,
+            Details::Page(_) => return ErrorKind::Page,
+            Details::Unfinished(_) => return ErrorKind::TimedOut,
+            Details::Failure(failure, _) => failure,
+        };
+        match failure {
+            Failure::Undocumented(_) => ErrorKind::Undocumented,
+            Failure::Decode(_) => ErrorKind::InvalidResponse,
+            Failure::InvalidRequest(_) => ErrorKind::InvalidRequest,
+            Failure::Transport(TransportError::Token(_)) => ErrorKind::Token,
+            Failure::Transport(
+                TransportError::TimedOut | TransportError::Body(BodyError::TimedOut),
+            ) => ErrorKind::TimedOut,
+            Failure::Transport(_) => ErrorKind::Transport,
+        }
+    }
+
+    /// The status code; `None` if the last attempt got no complete response.
+    pub fn status(&self) -> Option<StatusCode> {
+        self.details.report()?.status()
+    }
+
+    /// All header fields of the response, also those that the contract does not document.
+    pub fn headers(&self) -> Option<&HeaderMap> {
+        self.details.report()?.headers()
+    }
+
+    /// The body of the response as it arrived. It is empty if the problem has the body as a stream.
+    pub fn body(&self) -> Option<&Bytes> {
+        self.details.report()?.body()
+    }
+
+    /// The explanation in a response with a status of 400 or more, whether the contract documents
+    /// it or not.
+    ///
+    /// It comes from a JSON property such as `message`, `detail` or `error`, unless the contract
+    /// marks a property of that name as secret, or from the first line of plain text. It has no
+    /// control characters, and is cut after 200 characters.
+    pub fn server_message(&self) -> Option<&str> {
+        self.details.report()?.server_message()
+    }
+
+    /// The time from now that the server's `Retry-After` asks the caller to wait.
+    pub fn retry_after(&self) -> Option<Duration> {
+        retry_after(self.headers()?, crate::clock::system_time())
+    }
+
+    /// The ways in which the request or the response violates the contract, one sentence each.
+    pub fn violations(&self) -> &[String] {
+        match &*self.details {
+            Details::Failure(Failure::InvalidRequest(sentences), _) => sentences,
+            Details::Failure(Failure::Decode(failure), _) => &failure.sentences,
+            _ => &[],
+        }
+    }
+
+    /// The reason why a list cannot be continued, for the kind [`Page`](ErrorKind::Page).
+    pub fn page_error(&self) -> Option<&PageError> {
+        if let Details::Page(error) = &*self.details { Some(error) } else { None }
+    }
+
+    /// The advice on what to do next.
+    pub fn verdict(&self) -> Verdict {
+        match &*self.details {
+            Details::Problem(_, report) | Details::Failure(_, report) => report.verdict,
+            Details::Page(_) => Verdict::Final,
+            Details::Unfinished(_) => Verdict::OutcomeUnknown,
+        }
+    }
+
+    /// Returns true if it is certain that no attempt had an effect. Each was not sent, got a
+    /// problem with `effect: none`, or was refused with a status of the class 4xx other than 408
+    /// and 499, for which the contract states no effect.
+    pub fn is_not_done(&self) -> bool {
+        self.details.report().is_some_and(Report::is_not_done)
+    }
+
+    pub(super) fn from_problem(problem: E, report: Report) -> Self
+    where
+        E: Send + Sync + 'static,
+    {
+        Self::new(Details::Problem(Box::new(problem), report))
+    }
+
+    pub(super) fn from_failure(failure: Failure, report: Report) -> Self {
+        Self::new(Details::Failure(failure, report))
+    }
+
+    pub(super) fn from_page(error: PageError) -> Self {
+        Self::new(Details::Page(error))
+    }
+
+    pub(super) fn unfinished(start: CallName) -> Self {
+        Self::new(Details::Unfinished(start))
+    }
+
+    /// Makes the error of a request for progress that of the call which started the work. The work
+    /// goes on, however certain it is that this request had no effect.
+    pub(super) fn while_waiting<Start>(mut self) -> Error<Start> {
+        if let Details::Problem(_, report) | Details::Failure(_, report) = &mut *self.details {
+            report.leave_outcome_unknown();
+        }
+        self.retyped()
+    }
+
+    fn new(details: Details) -> Self {
+        Self { details: Box::new(details), problem: PhantomData }
+    }
+
+    fn retyped<Other>(self) -> Error<Other> {
+        Error { details: self.details, problem: PhantomData }
+    }
+}
+
+impl<E: Response> From<Error<E>> for Error {
+    fn from(error: Error<E>) -> Self {
+        error.erase()
+    }
+}
+
+impl Details {
+    fn problem<E: 'static>(&self) -> Option<&E> {
+        if let Self::Problem(problem, _) = self { problem.downcast_ref() } else { None }
+    }
+
+    fn report(&self) -> Option<&Report> {
+        match self {
+            Self::Problem(_, report) | Self::Failure(_, report) => Some(report),
+            Self::Page(_) | Self::Unfinished(_) => None,
+        }
+    }
+}
+
+fn reason(failure: &Failure) -> Reason<'_> {
+    match failure {
+        Failure::Undocumented(response) => Reason::Undocumented(response),
+        Failure::Transport(error) => Reason::Transport(error),
+        Failure::Decode(failure) => Reason::Decode(failure),
+        Failure::InvalidRequest(sentences) => Reason::InvalidRequest(sentences),
+    }
+}
+
+impl<E> fmt::Display for Error<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &*self.details {
+            Details::Problem(_, report) => report.write(Reason::Problem, f),
+            Details::Failure(failure, report) => report.write(reason(failure), f),
+            Details::Page(error) => fmt::Display::fmt(error, f),
+            Details::Unfinished(start) => {
+                write!(f, "{start} has started work that takes longer than the contract allows")
+            }
+        }
+    }
+}
+
+impl<E> std::error::Error for Error<E> {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        match &*self.details {
+            Details::Failure(failure, _) => reason(failure).source(),
+            _ => None,
+        }
+    }
+}
+
+impl<E> fmt::Debug for Error<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.details.report() {
+            Some(report) => report.show("Error", self, f),
+            None => {
+                f.debug_struct("Error").field("text", &self.to_string()).finish_non_exhaustive()
+            }
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! What is known about a failed call, and the text that says it.
+
+use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
+use crate::client::reply::RawResponse;
+use crate::client::server_message::{one_line, server_message};
+use crate::client::span::CallName;
+use crate::client::verdict::{History, Idempotence, Verdict};
+use crate::client::{Client, Transport};
+use crate::message::Effect;
+use bytes::Bytes;
+use http::{HeaderMap, StatusCode};
+use std::error::Error;
+use std::fmt;
+
+/// The maximum number of characters in a list of violations, which can quote names from the
+/// response.
+const LONGEST_VIOLATIONS: usize = 2000;
+
+/// The circumstances of a failed call.
+pub(crate) struct Report {
+    name: CallName,
+    /// The response to the last attempt.
+    response: Option<RawResponse>,
+    server_message: Option<String>,
+    /// The scheme, host and port of a server whose response did not arrive.
+    origin: Option<String>,
+    history: History,
+    pub(crate) verdict: Verdict,
+}
+
+/// The reason why a call has failed.
+#[derive(Clone, Copy)]
+pub(crate) enum Reason<'r> {
+    Problem,
+    Undocumented(&'r UndocumentedResponse),
+    Transport(&'r TransportError),
+    Decode(&'r DecodeFailure),
+    InvalidRequest(&'r [String]),
+}
+
+impl Report {
+    #[cold]
+    pub(crate) fn new(
+        client: &Client,
+        name: CallName,
+        response: Option<RawResponse>,
+        history: History,
+        idempotence: Idempotence,
+    ) -> Self {
+        let refusal = response.as_ref().filter(|response| response.status.as_u16() >= 400);
+        let server_message = refusal.and_then(|response| {
+            server_message(&response.headers, &response.body, client.0.secret_properties)
+        });
+        let origin = if response.is_none() { origin(client.transport()) } else { None };
+        let verdict = history.verdict(idempotence);
+        Self { name, response, server_message, origin, history, verdict }
+    }
+
+    pub(crate) fn status(&self) -> Option<StatusCode> {
+        self.response.as_ref().map(|response| response.status)
+    }
+
+    pub(crate) fn headers(&self) -> Option<&HeaderMap> {
+        self.response.as_ref().map(|response| &response.headers)
+    }
+
+    pub(crate) fn body(&self) -> Option<&Bytes> {
+        self.response.as_ref().map(|response| &response.body)
+    }
+
+    pub(crate) fn server_message(&self) -> Option<&str> {
+        self.server_message.as_deref()
+    }
+
+    pub(crate) fn is_not_done(&self) -> bool {
+        self.history.effect == Effect::None
+    }
+
+    pub(super) fn leave_outcome_unknown(&mut self) {
+        self.history.effect = Effect::Unknown;
+        self.verdict = Verdict::OutcomeUnknown;
+    }
+
+    /// Writes the text of the error.
+    pub(crate) fn write(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.name)?;
+        // Tokens can come from another server.
+        if let (Some(origin), Reason::Transport(error)) = (&self.origin, reason)
+            && !matches!(error, TransportError::Token(_))
+        {
+            write!(f, " at {origin}")?;
+        }
+
+        f.write_str(" failed")?;
+        if self.history.attempts > 1 {
+            write!(f, " after {} attempts", self.history.attempts)?;
+        }
+        if self.verdict == Verdict::OutcomeUnknown {
+            f.write_str(" with an unknown outcome")?;
+        }
+
+        f.write_str(": ")?;
+        self.write_reason(reason, f)?;
+        if let Some(message) = &self.server_message {
+            write!(f, ": {message}")?;
+        }
+        match reason {
+            Reason::Undocumented(response) if response.status.as_u16() >= 400 => {
+                write!(f, " ({response})")
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn write_reason(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match reason {
+            // The text of the problem itself can have any length and any characters.
+            Reason::Problem => self.response.iter().try_for_each(|response| {
+                write!(f, "the server responded with {}", response.status)?;
+                response.code.map_or(Ok(()), |code| write!(f, " and the code `{code}`"))
+            }),
+            Reason::Undocumented(response) if response.status.as_u16() >= 400 => {
+                write!(f, "the server responded with {}", response.status)
+            }
+            Reason::Undocumented(response) => write!(f, "{response}"),
+            Reason::Transport(error) => match error.misconfiguration() {
+                Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
+                None => write!(f, "{error}"),
+            },
+            Reason::Decode(failure) => {
+                f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
+            }
+            Reason::InvalidRequest(sentences) => {
+                write!(f, "{UNSENDABLE}: {}", sentences.join("; "))
+            }
+        }
+    }
+
+    /// Writes the `Debug` output of `error`, whose type has this name.
+    pub(crate) fn show(
+        &self,
+        name: &str,
+        error: &dyn Error,
+        f: &mut fmt::Formatter<'_>,
+    ) -> fmt::Result {
+        let mut output = f.debug_struct(name);
+        output.field("text", &error.to_string()).field("verdict", &self.verdict);
+        if let Some(response) = &self.response {
+            response.show(&mut output);
+        }
+        if let Some(source) = error.source() {
+            output.field("source", &source);
+        }
+        output.finish_non_exhaustive()
+    }
+}
+
+impl<'r> Reason<'r> {
+    pub(crate) fn source(self) -> Option<&'r (dyn Error + 'static)> {
+        match self {
+            // The text already has the cause of a misconfiguration.
+            Self::Transport(error) if error.misconfiguration().is_none() => error.source(),
+            _ => None,
+        }
+    }
+}
+
+/// Every other part of the base URL can contain a password or a key.
+fn origin(transport: &dyn Transport) -> Option<String> {
+    let url = transport.base_url()?;
+    let port = url.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
+    Some(format!("{}://{}{port}", url.scheme_str()?, url.host()?))
+}

@@ -1,0 +1,61 @@
+//! The first argument of a client's constructor.
+
+use super::Transport;
+use std::sync::Arc;
+
+/// The server of a client: its base URL, or any [`Transport`].
+///
+/// A URL selects `ReqwestTransport` if the feature `reqwest` or `reqwest-no-tls` is enabled, and
+/// otherwise `PlainHttpTransport` with the feature `plain-http`. An invalid URL is reported when a
+/// request is sent.
+#[diagnostic::on_unimplemented(
+    message = "a client cannot send its requests to `{Self}`",
+    label = "expected a URL as `&str` or `String`, or a transport",
+    note = "a URL needs the feature `reqwest` or `plain-http` of the generated crate"
+)]
+pub trait IntoTransport {
+    #[doc(hidden)]
+    fn into_target(self) -> Target;
+}
+
+/// The place to which a client sends its requests.
+#[doc(hidden)]
+pub enum Target {
+    /// The base URL, and the function that creates the transport for a URL.
+    Url(String, fn(String) -> Arc<dyn Transport>),
+    Transport(Arc<dyn Transport>),
+}
+
+#[diagnostic::do_not_recommend]
+impl<T: Transport + 'static> IntoTransport for T {
+    fn into_target(self) -> Target {
+        Target::Transport(Arc::new(self))
+    }
+}
+
+#[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
+mod urls {
+    use super::{Arc, IntoTransport, Target};
+    #[cfg(not(feature = "reqwest-no-tls"))]
+    use crate::client::PlainHttpTransport as DefaultTransport;
+    #[cfg(feature = "reqwest-no-tls")]
+    use crate::client::ReqwestTransport as DefaultTransport;
+
+    impl IntoTransport for String {
+        fn into_target(self) -> Target {
+            Target::Url(self, |url| Arc::new(DefaultTransport::new(url)))
+        }
+    }
+
+    impl IntoTransport for &String {
+        fn into_target(self) -> Target {
+            self.clone().into_target()
+        }
+    }
+
+    impl IntoTransport for &str {
+        fn into_target(self) -> Target {
+            self.to_owned().into_target()
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! One page of a list.
+
+use super::error::{PageError, PageErrorKind};
+use super::numbering::Treatment;
+use super::progress::{Progress, RawPage};
+use crate::client::Reply;
+use crate::json::{Mode, Value};
+use http::{HeaderMap, StatusCode};
+use std::fmt;
+
+/// The items of one page, and the response that contains them.
+pub struct Page<R, I> {
+    items: Vec<I>,
+    reply: Reply<R>,
+}
+
+impl<R, I> Page<R, I> {
+    /// Takes the items from a response, and lets `progress` decide on the next request. Returns
+    /// `None` if the response only served to make sure that the list is complete.
+    pub(crate) fn read(
+        reply: Reply<R>,
+        progress: &mut Progress,
+        mode: Mode,
+        read_item: fn(Value<'_>) -> Option<I>,
+    ) -> Result<Option<Self>, PageError> {
+        let is_optional = progress.is_optional();
+        let mut items = Vec::new();
+        let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
+        let treatment = progress.receive(&raw, mode, &mut |array| {
+            items = array.array(0, usize::MAX, read_item)?;
+            Some(())
+        });
+
+        match treatment {
+            Ok(treatment) => Ok((treatment == Treatment::Deliver).then_some(Self { items, reply })),
+            Err(error) if is_optional && error.kind() != PageErrorKind::Miscounted => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// The items of the page.
+    pub fn items(&self) -> &[I] {
+        &self.items
+    }
+
+    /// Like [`items`](Self::items), by value.
+    pub fn into_items(self) -> Vec<I> {
+        self.items
+    }
+
+    /// The status code of the response.
+    pub fn status(&self) -> StatusCode {
+        self.reply.status()
+    }
+
+    /// All header fields of the response, including those that the contract does not document.
+    pub fn headers(&self) -> &HeaderMap {
+        self.reply.headers()
+    }
+
+    /// The whole response, with the properties next to the items, such as a total or a cursor to
+    /// resume from.
+    pub fn reply(&self) -> &Reply<R> {
+        &self.reply
+    }
+}
+
+impl<R, I: fmt::Debug> fmt::Debug for Page<R, I> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Page")
+            .field("status", &self.status())
+            .field("items", &self.items)
+            .finish_non_exhaustive()
+    }
+}

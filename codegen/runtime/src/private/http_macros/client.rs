@@ -1,0 +1,172 @@
+//! The macros for a client and for the calls of its operations.
+
+/// Declares a client with the setters that all clients have. Generated code adds the constructor
+/// and the operations.
+///
+/// The generator reserves the names of these methods, so a later one needs a name that it gives to
+/// no operation.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! client {
+    ($(#[$meta:meta])* pub struct $name:ident;) => {
+        $(#[$meta])*
+        #[derive(Debug, Clone)]
+        pub struct $name($crate::client::Client);
+        impl $name {
+            /// Makes the call of an operation from its whole request.
+            pub fn call<Q: $crate::client::Operation<Client = Self>>(&self, request: Q) -> Q::Call {
+                Q::INTO_CALL($crate::client::PendingCall::new(&self.0, request))
+            }
+
+            /// Sets the timeout of each attempt, or removes it with `None`. Default: 30 seconds.
+            ///
+            /// It lasts until the response is complete, and for a stream until its header fields
+            /// have arrived. For uploads and downloads, it starts again with each chunk.
+            #[must_use]
+            pub fn with_timeout(self, timeout: impl $crate::Optional<::std::time::Duration>) -> Self {
+                Self(self.0.with_timeout($crate::Optional::into_option(timeout)))
+            }
+
+            /// Limits each call with all its attempts, delays and requests for tokens.
+            ///
+            /// The default is three times the timeout, and does not apply to uploads.
+            #[must_use]
+            pub fn with_deadline(self, deadline: ::std::time::Duration) -> Self {
+                Self(self.0.with_deadline(deadline))
+            }
+
+            /// Sets the longest pause in a stream of events or lines, or removes the limit with
+            /// `None`. A heartbeat ends a pause. Default: 5 minutes.
+            #[must_use]
+            pub fn with_stream_timeout(self, timeout: impl $crate::Optional<::std::time::Duration>) -> Self {
+                Self(self.0.with_stream_timeout($crate::Optional::into_option(timeout)))
+            }
+
+            /// Sets how calls are repeated after temporary failures. By default, a call has three
+            /// attempts, if repeating it cannot do the work twice.
+            #[must_use]
+            pub fn with_repetition(self, repetition: $crate::client::Repetition) -> Self {
+                Self(self.0.with_repetition(repetition))
+            }
+
+            /// Repeats no call after a failure, even if the contract allows it.
+            #[must_use]
+            pub fn without_repetition(self) -> Self {
+                Self(self.0.without_repetition())
+            }
+
+            /// Sets the longest delay before another attempt. If the server asks for more, the call
+            /// fails instead. Default: 1 minute.
+            #[must_use]
+            pub fn with_longest_delay(self, delay: ::std::time::Duration) -> Self {
+                Self(self.0.with_longest_delay(delay))
+            }
+
+            /// Sets the maximum size of a response body, except for streams. Default: 64 MiB.
+            #[must_use]
+            pub fn with_body_limit(self, bytes: u64) -> Self {
+                Self(self.0.with_body_limit(bytes))
+            }
+
+            /// Sets the treatment of responses that depart from the contract.
+            #[must_use]
+            pub fn with_tolerance(self, tolerance: $crate::client::Tolerance) -> Self {
+                Self(self.0.with_tolerance(tolerance))
+            }
+
+            /// Checks each request against limits such as `maximum`, and fails instead of sending
+            /// one that violates them. Streamed bodies are not checked.
+            #[must_use]
+            pub fn with_request_validation(self) -> Self {
+                Self(self.0.with_request_validation())
+            }
+
+            /// Sets a header field of every request that does not set it itself. An invalid name or
+            /// value is reported by each call.
+            #[must_use]
+            pub fn with_header(
+                self,
+                name: impl ::std::convert::TryInto<$crate::__private::HeaderName>,
+                value: impl ::std::convert::TryInto<$crate::__private::HeaderValue>,
+            ) -> Self {
+                Self(self.0.with_header(name, value))
+            }
+
+            /// Sets a credential that the document does not describe.
+            ///
+            /// It is sent with every operation except those with `security: []`, unless the
+            /// credential of a security scheme needs the same header field, parameter or cookie.
+            #[must_use]
+            pub fn with_credential(self, credential: $crate::client::Credential) -> Self {
+                Self(self.0.with_undocumented_credential(credential))
+            }
+        }
+    };
+}
+
+/// Declares the call type of an operation, with a setter for each optional input.
+///
+/// ```text
+/// call! {
+///     pub struct ListPetsCall for Client: ListPetsRequest => ListPetsResponse | ListPetsError {
+///         /// Returns only pets with this tag.
+///         tag(tag: String),
+///     }
+///     output Vec<types::Pet> = ListPetsResponse::into_inner;
+/// }
+/// ```
+///
+/// The function after a setter's type converts the value: `body(body: Pet => Unchecked::from)`.
+/// `Output` spells out the types, since rustdoc would show a projection unresolved.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! call {
+    ($(#[$meta:meta])* pub struct $name:ident for $client:ident: $request:ident => $response:ident | $error:ident {
+        $($(#[$doc:meta])* $setter:ident($field:ident: $type:ty $(=> $convert:path)? $(,)?),)*
+    } output $output:ty = $into_output:path;) => {
+        $(#[$meta])*
+        #[derive(Debug)]
+        #[must_use = "a call is sent when it is awaited"]
+        pub struct $name($crate::client::PendingCall<$request>);
+        impl $name {
+            $($(#[$doc])*
+            pub fn $setter(mut self, value: impl $crate::Optional<$type>) -> Self {
+                if let Some(request) = self.0.request() { request.$field = $crate::Optional::into_option(value)$(.map($convert))?; }
+                self
+            })*
+            /// Gives the status and the header fields of the response too, and not only its body.
+            #[inline]
+            pub fn reply(self) -> $crate::client::ReplyFuture<$response, $error> { self.0.reply() }
+            /// Replaces the client's timeout of each attempt.
+            #[inline]
+            pub fn with_timeout(self, timeout: ::std::time::Duration) -> Self { Self(self.0.with_timeout(timeout)) }
+            /// Limits the whole call, with all attempts. The default is three times the timeout.
+            #[inline]
+            pub fn with_deadline(self, deadline: ::std::time::Duration) -> Self { Self(self.0.with_deadline(deadline)) }
+            /// Sets a header field, in place of one with the same name.
+            pub fn with_header(self, name: impl ::std::convert::TryInto<$crate::__private::HeaderName>, value: impl ::std::convert::TryInto<$crate::__private::HeaderValue>) -> Self {
+                Self(self.0.with_header(name, value))
+            }
+            /// Sets what few calls need, such as the id of the last event.
+            #[inline]
+            pub fn with_options(self, options: $crate::client::CallOptions) -> Self { Self(self.0.with_options(options)) }
+        }
+        impl ::std::future::Future for $name {
+            type Output = ::std::result::Result<$output, $crate::client::Error<$error>>;
+            #[inline]
+            fn poll(self: ::std::pin::Pin<&mut Self>, context: &mut ::std::task::Context<'_>) -> ::std::task::Poll<Self::Output> {
+                self.get_mut().0.poll(context)
+            }
+        }
+        impl $crate::client::Operation for $request {
+            type Client = $client;
+            type Call = $name;
+            type Response = $response;
+            type Problem = $error;
+            type Output = $output;
+            const INTO_CALL: fn($crate::client::PendingCall<Self>) -> $name = $name;
+            #[inline]
+            fn output(response: $response) -> $output { $into_output(response) }
+        }
+    };
+}

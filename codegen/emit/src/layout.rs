@@ -116,7 +116,7 @@ impl<'a> Modules<'a> {
     }
 
     /// Declares the parts, and re-exports their items.
-    fn print_parts(&self, sheet: &mut Sheet) {
+    pub(crate) fn print_parts(&self, sheet: &mut Sheet) {
         self.print_modules(sheet);
         sheet.blank();
         self.sorted_names().for_each(|name| sheet.line(format!("pub use self::{name}::*;")));

@@ -4,17 +4,14 @@
 //! servers print them. They find `types` and `problem` in their parent module, which imports those
 //! of the crate.
 
-use std::collections::BTreeSet;
-
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
+use counterpart_model::{Contract, SchemeId, Webhooks};
 
-use crate::client::print_configuration_methods;
+use crate::client::sender_file;
 use crate::layout::Modules;
 use crate::options::{Enums, File, Layout, Options};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::scope::Scope;
 use crate::server::{self, ServerModule};
 use crate::{operations, surface};
 
@@ -107,49 +104,4 @@ fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
         }
     }
     File { path: "webhooks.rs".to_owned(), text: sheet.finish() }
-}
-
-fn sender_file(modules: &Modules<'_>) -> File {
-    let contract = modules.contract;
-    let names = contract.operations.iter().map(|operation| &operation.names);
-    let declared =
-        names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str);
-    let mut scope = Scope::beside_types(contract, declared.collect::<BTreeSet<_>>())
-        .with_interface(modules.interface);
-    scope.glob("super::operations");
-    let subscriber = scope.import("counterpart::webhooks::Subscriber");
-    let mut sheet = Sheet::default();
-    sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to one URL."));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.line("pub struct Sender(counterpart::client::Client);");
-    sheet.blank();
-    sheet.open("impl Sender {");
-    sheet.docs(&Paragraphs::sentence(
-        "Creates a sender for the URL of `subscriber`, which also signs the requests.",
-    ));
-    sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
-    sheet.line("Self(counterpart::client::Client::new(subscriber))");
-    sheet.close("}");
-    print_configuration_methods(contract, &mut scope, &mut sheet);
-    contract.operations.iter().for_each(|webhook| print_method(webhook, &mut scope, &mut sheet));
-    sheet.close("}");
-    let docs = Paragraphs::sentence("Sender of webhooks and callbacks.").and_line(modules.header);
-    File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
-}
-
-fn print_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &webhook.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let future = scope.import("counterpart::client::CallFuture");
-    let docs = Paragraphs::of(&webhook.docs);
-    sheet.blank();
-    sheet.docs(&if webhook.deprecated { docs.and("Deprecated.") } else { docs });
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
-    ));
-    sheet.line("self.0.call(request)");
-    sheet.close("}");
 }

@@ -9,14 +9,17 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
-const SELECTION: &str = "If an operation has `security`, only the first alternative whose \
-                         credentials are all set is sent, unless the client has \
-                         `ClientOptions::with_all_credentials`.";
 const OAUTH2: &str = "With the feature `oauth2`, `token` can be an `OAuth2`, which requests \
                       tokens as the document specifies.";
 
-pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let name = scheme.name.rust.trim_start_matches("r#");
+/// Prints the method `name`. The sentence `selection` says when the credential is sent.
+pub(super) fn print_credential_method(
+    scheme: &Scheme,
+    name: &str,
+    selection: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let wire = string(&scheme.name.wire);
     // Every flow with a URL gives one for refresh tokens.
     let has_flows = scheme.kind == SchemeKind::Bearer && scheme.flows.refresh_url.is_some();
@@ -44,11 +47,11 @@ pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sh
     };
     let ty = scope.import("counterpart::client::Credential");
     let lead = format!("Sets the credentials of the security scheme `{}`.", scheme.name.wire);
-    let docs = Paragraphs::sentence(lead).and(SELECTION).and_docs(&scheme.docs);
+    let docs = Paragraphs::sentence(lead).and(selection).and_docs(&scheme.docs);
     sheet.blank();
     sheet.docs(&if has_flows { docs.and(OAUTH2) } else { docs });
     sheet.line("#[must_use]");
-    sheet.open(format!("pub fn with_{name}(self{arguments}) -> Self {{"));
+    sheet.open(format!("pub fn {name}(self{arguments}) -> Self {{"));
     if has_flows {
         sheet.code(format!("let flows = {};", flows_value(scheme, scope)));
     }

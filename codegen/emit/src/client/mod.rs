@@ -1,18 +1,32 @@
-//! The module `client`: a method for each operation.
+//! The module `client`, and the sender of webhooks: a method and a call type for each operation.
+//!
+//! | file | prints |
+//! |---|---|
+//! | this one | the client and its constructor |
+//! | `call.rs` | the method and the call type of an operation |
+//! | `list.rs`, `wait.rs` | further methods of a call: `items`, `pages` and `wait` |
+//! | `credential.rs`, `servers.rs` | setters for security schemes, and for servers of operations |
+//! | `idempotent.rs`, `secrets.rs` | names that the constructor passes to the runtime |
+//!
+//! `names.rs` keeps the names of the document apart from those that every client or call has.
 
+mod call;
 mod credential;
 mod idempotent;
-mod pager;
-mod pages;
+mod legacy;
+mod list;
+mod names;
 mod secrets;
 mod servers;
 mod wait;
 
 pub use idempotent::unknown_idempotent_operations;
+pub(crate) use names::method_name;
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Docs, Operation};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Docs};
 
 use crate::layout::{Modules, Part};
 use crate::options::File;
@@ -20,114 +34,195 @@ use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
-use crate::server::operation_docs;
 
-/// `client.rs`, and a file with the methods of each part if there are many operations.
+const SELECTION: &str = "A request has every credential that the `security` of its operation \
+                         names, and all of them if it has no `security`.";
+
+/// `client.rs`, and a file with the operations of each part if there are many.
 pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let docs = Paragraphs::sentence(format!("Client of the contract `{}`.", contract.name.wire))
         .and_line(modules.header);
-    let mut scope = client_scope(contract).with_interface(modules.interface);
+    let has_calls = modules.interface.has(Difference::OwnedCalls);
+    let mut scope = client_scope("Client", modules);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     if modules.is_split() {
-        modules.print_modules(&mut sheet);
+        if has_calls {
+            modules.print_parts(&mut sheet);
+        } else {
+            modules.print_modules(&mut sheet);
+        }
         files = modules.part_files("client", &docs, |part, root| {
-            let mut scope = scope.for_another_file();
-            let mut sheet = Sheet::default();
-            scope.module("super", "Client");
-            sheet.open("impl Client {");
-            print_methods(part, root, &mut scope, &mut sheet);
-            sheet.close("}");
-            scope.file_text(&part.docs, sheet)
+            part_text(part, root, scope.for_another_file())
         });
     }
-    print_client(modules, &mut scope, &mut sheet);
+
+    if has_calls {
+        print_client(modules, &mut scope, &mut sheet);
+    } else {
+        legacy::print_client(modules, &mut scope, &mut sheet);
+    }
     let root = File { path: "client.rs".to_owned(), text: scope.file_text(&docs, sheet) };
     std::iter::once(root).chain(files).collect()
 }
 
-/// `with_options` and a method for each security scheme, for a type that wraps the client of the
-/// runtime.
-pub(crate) fn print_configuration_methods(
-    contract: &Contract,
-    scope: &mut Scope<'_>,
-    sheet: &mut Sheet,
-) {
-    let options = scope.import("counterpart::client::ClientOptions");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the options."));
-    sheet.line("#[must_use]");
-    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
-    sheet.line("Self(self.0.with_options(options))");
-    sheet.close("}");
-    contract
-        .schemes
-        .iter()
-        .for_each(|scheme| credential::print_credential_method(scheme, scope, sheet));
+/// `sender.rs`, for the contract whose operations are the webhooks.
+pub(crate) fn sender_file(modules: &Modules<'_>) -> File {
+    let contract = modules.contract;
+    let mut scope = client_scope("Sender", modules);
+    let mut sheet = Sheet::default();
+    scope.glob("super::operations");
+    if modules.interface.has(Difference::OwnedCalls) {
+        print_sender(contract, &mut scope, &mut sheet);
+    } else {
+        legacy::print_sender(contract, &mut scope, &mut sheet);
+    }
+    let docs = Paragraphs::sentence("Sender of webhooks and callbacks.").and_line(modules.header);
+    File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
 }
 
-fn client_scope(contract: &Contract) -> Scope<'_> {
-    let names = contract.operations.iter().map(|operation| &operation.names);
-    let mut declared: BTreeSet<&str> = ["Client"].into_iter().collect();
+fn client_scope<'c>(client: &'c str, modules: &Modules<'c>) -> Scope<'c> {
+    let names = modules.contract.operations.iter().map(|operation| &operation.names);
+    let mut declared = BTreeSet::from([client]);
     declared.extend(
-        names.flat_map(|names| {
-            [names.request.as_str(), names.response.as_str(), names.error.as_str()]
-        }),
+        names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str),
     );
-    Scope::beside_types(contract, declared)
+    Scope::beside_types(modules.contract, declared).with_interface(modules.interface)
+}
+
+fn part_text(part: &Part<'_, '_>, root: &str, mut scope: Scope<'_>) -> String {
+    let mut sheet = Sheet::default();
+    scope.module("super", "Client");
+    if scope.interface.has(Difference::OwnedCalls) {
+        print_part(part, root, &mut scope, &mut sheet);
+    } else {
+        sheet.open("impl Client {");
+        legacy::print_methods(part, root, &mut scope, &mut sheet);
+        sheet.close("}");
+    }
+    scope.file_text(&part.docs, sheet)
+}
+
+fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    scope.glob(&format!("{root}::operations"));
+    call::print_operations("Client", part.operations, scope, sheet);
+    if scope.names().next().is_some() {
+        scope.module(root, "types");
+    }
 }
 
 fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
-    let transport = scope.import("counterpart::client::Transport");
-    if modules.is_published {
-        scope.module(&modules.root(1), "version");
-    }
     sheet.blank();
+    if !modules.has_features() {
+        sheet.line("#[allow(unused_imports, reason = \"a program may not need to name it\")]");
+    }
+    sheet.line("pub use counterpart::client::Error;");
+    print_declaration("Client", &client_docs(contract), sheet);
+
+    let constants = servers::constants(contract);
+    let kind = if modules.is_tolerant { "tolerant " } else { "" };
+    let mut docs = Paragraphs::sentence(format!(
+        "Creates a {kind}client. `server` is the base URL, or a transport such as a service in \
+         the same process."
+    ));
+    let mut main = String::new();
+    if !constants.is_empty() {
+        let rules = servers::selection("server", contract);
+        docs = docs.and(format!("For a URL, it also uses the servers of operations. {rules}"));
+        main = contract.main_url();
+    }
+    let parameter = format!("server: impl {}", scope.import("counterpart::client::IntoTransport"));
+    let creation = format!("for_server(server, {}, {})", string(&main), servers::names(&constants));
+
+    sheet.blank();
+    sheet.open("impl Client {");
+    print_constructor(modules, docs, &parameter, &creation, scope, sheet);
+    print_credential_methods(contract, scope, sheet);
+    if !constants.is_empty() {
+        servers::print_setter("with_server", scope, sheet);
+    }
+    sheet.close("}");
+
+    servers::print_constants(&constants, scope, sheet);
+    if !modules.is_split() {
+        modules.whole(|part, root| print_part(part, root, scope, sheet));
+    }
+}
+
+fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let docs = Paragraphs::sentence("Sends webhooks and callbacks to one URL.");
+    print_declaration("Sender", &docs, sheet);
+
+    let subscriber = scope.import("counterpart::webhooks::Subscriber");
+    sheet.blank();
+    sheet.open("impl Sender {");
+    sheet.docs(&Paragraphs::sentence(
+        "Creates a sender for the URL of `subscriber`, which also signs the requests.",
+    ));
+    sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
+    sheet.line(r#"Self(counterpart::client::Client::for_server(subscriber, "", &[]))"#);
+    sheet.close("}");
+    print_credential_methods(contract, scope, sheet);
+    sheet.close("}");
+
+    call::print_operations("Sender", &Vec::from_iter(&contract.operations), scope, sheet);
+    if scope.names().next().is_some() {
+        scope.module("super", "types");
+    }
+}
+
+fn client_docs(contract: &Contract) -> Paragraphs {
     let title = Docs {
         summary: Some(format!("Client of {}.", one_line(&contract.title))),
         description: None,
     };
-    sheet.docs(&Paragraphs::of(&contract.docs).or(&title));
-    sheet.line("#[derive(Debug, Clone)]");
-    sheet.line("pub struct Client(counterpart::client::Client);");
-    sheet.blank();
-    sheet.open("impl Client {");
-    let kind = if modules.is_tolerant { "tolerant " } else { "" };
-    let lead = Paragraphs::sentence(format!(
-        "Creates a {kind}client that sends its requests over `transport`."
-    ));
-    if modules.is_published {
-        let docs = format!(
-            "`version` is the one that the calling code was written for: `version::{}`.",
-            contract.version.rust
-        );
-        sheet.docs(&lead.and(docs));
-        sheet.open(format!(
-            "pub fn new(transport: impl {transport} + 'static, version: impl version::Current) -> \
-             Self {{"
-        ));
-        sheet.line("drop(version);");
-    } else {
-        sheet.docs(&lead);
-        sheet.open(format!("pub fn new(transport: impl {transport} + 'static) -> Self {{"));
-    }
-    print_construction(modules, sheet);
-    sheet.close("}");
-    print_configuration_methods(contract, scope, sheet);
-    if !modules.is_split() {
-        modules.whole(|part, root| print_methods(part, root, scope, sheet));
-    }
-    sheet.close("}");
-    servers::print_servers(modules, scope, sheet);
+    Paragraphs::of(&contract.docs).or(&title)
 }
 
-/// The body of `new`, which passes the facts about the whole contract to the client of the runtime.
-fn print_construction(modules: &Modules<'_>, sheet: &mut Sheet) {
+/// The macro has its path, since importing `counterpart::client` would also import the module.
+fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.open("counterpart::client! {");
+    sheet.docs(docs);
+    sheet.line(format!("pub struct {client};"));
+    sheet.close("}");
+}
+
+fn print_credential_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    for scheme in &contract.schemes {
+        let name = names::credential_setter_name(scheme, contract);
+        credential::print_credential_method(scheme, &name, SELECTION, scope, sheet);
+    }
+}
+
+/// Prints `new`, which passes the facts about the whole contract to the client of the runtime.
+/// `creation` is the call of its constructor.
+fn print_constructor(
+    modules: &Modules<'_>,
+    docs: Paragraphs,
+    parameter: &str,
+    creation: &str,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
     let contract = modules.contract;
+    if modules.is_published {
+        scope.module(&modules.root(1), "version");
+        sheet.docs(&docs.and(format!(
+            "`version` is the one that the calling code was written for: `version::{}`.",
+            contract.version.rust
+        )));
+        sheet.open(format!("pub fn new({parameter}, version: impl version::Current) -> Self {{"));
+        sheet.line("drop(version);");
+    } else {
+        sheet.docs(&docs);
+        sheet.open(format!("pub fn new({parameter}) -> Self {{"));
+    }
+
     let name = string(&contract.name.wire);
     let tolerant = if modules.is_tolerant { ".tolerant()" } else { "" };
-    sheet.line(format!("let client = counterpart::client::Client::new(transport){tolerant};"));
+    sheet.line(format!("let client = counterpart::client::Client::{creation}{tolerant};"));
     let mut print_names = |method: &str, names: Vec<&str>| {
         if !names.is_empty() {
             sheet.code(format!(
@@ -145,36 +240,5 @@ fn print_construction(modules: &Modules<'_>, sheet: &mut Sheet) {
         secrets::secret_properties(contract).into_iter().collect(),
     );
     sheet.line(format!("Self(client.named({name}))"));
-}
-
-fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    scope.glob(&format!("{root}::operations"));
-    for operation in part.operations {
-        print_method(operation, scope, sheet);
-        pages::print_pages_method(operation, scope, sheet);
-        pager::print_pager_method(operation, scope, sheet);
-        wait::print_wait_method(operation, scope, sheet);
-    }
-    if scope.names().next().is_some() {
-        scope.module(root, "types");
-    }
-}
-
-fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &operation.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let future = scope.import("counterpart::client::CallFuture");
-    sheet.blank();
-    sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    // Only the operations that a program calls get machine code then.
-    sheet.line("#[inline]");
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
-    ));
-    sheet.line("self.0.call(request)");
     sheet.close("}");
 }

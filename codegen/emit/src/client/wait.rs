@@ -1,6 +1,5 @@
 //! Methods for operations whose work continues after the response: they poll until it has ended.
 
-use counterpart_model::interface::Difference;
 use counterpart_model::{
     Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type,
 };
@@ -10,49 +9,54 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
 
-/// Prints the method, if the operation starts such work.
-pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let Some(rule) = &operation.policy.long_running else { return };
-    let contract = scope.contract;
-    let Some(poll) = contract.operations.get(rule.poll) else { return };
-    let Some(accepted) =
-        operation.responses.iter().find(|response| response.status == Status::Exact(rule.status))
-    else {
-        return;
-    };
-    let Some((state, running)) = running(poll, rule, scope) else { return };
-    let names = &operation.names;
-    let (future, conversion) = if scope.interface.has(Difference::WaitOutcomes) {
-        (scope.import("counterpart::client::WaitFuture"), "")
-    } else {
-        (scope.import("counterpart::client::Waiting"), ".into_legacy()")
-    };
-    let polling = scope.import("counterpart::client::Polling");
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
-    let method = format!("{}_wait", names.method.trim_start_matches("r#"));
-    let docs = format!(
-        "Calls `{}`, then polls `{}` until the work has ended.",
-        names.wire, poll.names.wire
-    );
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence(docs));
-    crate::deprecation::print_for_method(operation, scope, sheet);
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, \
-         {polled}> {{"
-    ));
-    let interval = integer(rule.interval_ms.into());
-    let wait = integer(rule.wait_ms.into());
-    sheet.open("self.0.wait(");
-    sheet.line("request,");
-    sheet.line(format!("{polling} {{ interval_ms: {interval}, wait_ms: {wait} }},"));
-    print_poll_request(operation, accepted, (poll, rule), scope, sheet);
-    sheet.code(format!("|response| matches!(response, {state} if {running}),"));
-    sheet.close(format!("){conversion}"));
-    sheet.close("}");
+/// The work that an operation starts.
+pub(super) struct Work<'c> {
+    operation: &'c Operation,
+    rule: &'c LongRunning,
+    /// The operation that reports the state of the work.
+    pub poll: &'c Operation,
+    /// The response that accepts the work.
+    accepted: &'c Response,
+    /// The pattern of a response to `poll` while the work continues, with its guard.
+    running: String,
+}
+
+impl<'c> Work<'c> {
+    pub(super) fn of<'s: 'c>(operation: &'c Operation, scope: &mut Scope<'s>) -> Option<Self> {
+        let rule = operation.policy.long_running.as_ref()?;
+        let poll = scope.contract.operations.get(rule.poll)?;
+        let is_accepting = |response: &&Response| response.status == Status::Exact(rule.status);
+        let accepted = operation.responses.iter().find(is_accepting)?;
+        let (pattern, guard) = running(poll, rule, scope)?;
+        Some(Self { operation, rule, poll, accepted, running: format!("{pattern} if {guard}") })
+    }
+
+    /// Prints the three arguments with which the runtime polls.
+    pub(super) fn print_arguments(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+        let polling = scope.import("counterpart::client::Polling");
+        let interval = integer(self.rule.interval_ms.into());
+        let wait = integer(self.rule.wait_ms.into());
+        sheet.line(format!("{polling} {{ interval_ms: {interval}, wait_ms: {wait} }},"));
+        print_poll_request(self.operation, self.accepted, (self.poll, self.rule), scope, sheet);
+        sheet.code(format!("|response| matches!(response, {}),", self.running));
+    }
+
+    /// Prints the method `wait` of the call.
+    pub(super) fn print_method(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+        let wait = scope.import("counterpart::client::Wait");
+        let start = &self.operation.names.request;
+        let poll = &self.poll.names;
+        sheet.blank();
+        sheet.docs(&Paragraphs::sentence(format!(
+            "Makes the call, and then polls `{}` until the work has ended.",
+            poll.wire
+        )));
+        sheet.open(format!("pub fn wait(self) -> {wait}<{start}, {}> {{", poll.request));
+        sheet.open("self.0.into_wait(");
+        self.print_arguments(scope, sheet);
+        sheet.close(")");
+        sheet.close("}");
+    }
 }
 
 /// Prints the closure that makes the polling request from the response that accepted the work.

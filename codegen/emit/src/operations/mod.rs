@@ -11,6 +11,7 @@ mod request;
 mod responses;
 mod results;
 mod rivals;
+mod signature;
 #[cfg(test)]
 mod tests;
 mod traits;
@@ -21,6 +22,7 @@ pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
 pub(crate) use request::place_in_request;
 pub(crate) use results::{plain_success, result_name};
+pub(crate) use signature::{Input, inputs, output};
 
 use std::collections::BTreeSet;
 

@@ -3,8 +3,8 @@
 /// Declares a client with the setters that all clients have. Generated code adds the constructor
 /// and the operations.
 ///
-/// The generator reserves the names of these methods, so a later one needs a name that it gives to
-/// no operation.
+/// The generator reserves the names of these methods. A later one could collide with an operation
+/// in a crate that was generated before, so it has to be generated, with a name that is free.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! client {

@@ -1,9 +1,9 @@
 //! Methods that request one page after another, and stream the items.
 
-use counterpart_model::{Contract, Member, Name, Operation, Page, Presence, Shape, Type, TypeId};
+use counterpart_model::{Member, Name, Operation, Page, Presence, Shape, Type, TypeId};
 
+use super::derived_method;
 use crate::print::Sheet;
-use crate::print::constant::first_free;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 use crate::server::page_pattern;
@@ -39,21 +39,6 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     sheet.close("},");
     sheet.close(")");
     sheet.close("}");
-}
-
-/// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the
-/// document takes that name.
-pub(super) fn derived_method(operation: &Operation, suffix: &str, contract: &Contract) -> String {
-    let name = format!("{}_{suffix}", operation.names.method.trim_start_matches("r#"));
-    first_free(&name, |name| is_method_taken(name, contract))
-}
-
-/// Operations and security schemes keep the names of their methods.
-pub(super) fn is_method_taken(name: &str, contract: &Contract) -> bool {
-    let mut schemes =
-        contract.schemes.iter().map(|scheme| scheme.name.rust.trim_start_matches("r#"));
-    contract.operations.iter().any(|operation| operation.names.method == name)
-        || schemes.any(|scheme| name.strip_prefix("with_") == Some(scheme))
 }
 
 /// Expressions for the items of a page and for the next cursor. Both may be optional in the

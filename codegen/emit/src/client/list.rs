@@ -1,0 +1,123 @@
+//! The methods `items` and `pages` of a call whose operation returns a list in pages.
+
+use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Place, Type};
+
+use crate::decoding::decode_value;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::literal::{integer, list, string};
+use crate::scope::Scope;
+
+/// A list in pages.
+pub(super) struct List<'c> {
+    operation: &'c Operation,
+    item: &'c Type,
+    /// The expression that describes the rule to the runtime.
+    paging: String,
+}
+
+impl<'c> List<'c> {
+    /// `None` unless a rule or `x-counterpart.page` covers the operation.
+    pub(super) fn of<'s: 'c>(operation: &'c Operation, scope: &mut Scope<'s>) -> Option<Self> {
+        let body = operation.page_body()?;
+        let paging = operation.policy.paging.clone().or_else(|| rule_of_extension(operation))?;
+        // The rule was checked with the types of the document. Arranging them for Rust changes no
+        // path in a response.
+        let item = scope.contract.types.item_at(body.ty, &paging.items)?;
+        Some(Self { operation, item, paging: description(&paging, body.accept, scope) })
+    }
+
+    pub(super) fn print_methods(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+        let names = &self.operation.names;
+        scope.name_patterns_after(&names.stem);
+        let item = scope.ty(self.item);
+        let read_item = decode_value(self.item, scope).typed_closure();
+        let items = scope.import("counterpart::client::ListItems");
+        let pages = scope.import("counterpart::client::ListPages");
+        let methods = [
+            ("items", "the items of all pages", format!("{items}<{item}, {}>", names.error)),
+            ("pages", "all pages", format!("{pages}<{}, {item}, {}>", names.response, names.error)),
+        ];
+
+        for (name, streamed, returned) in methods {
+            sheet.blank();
+            sheet.docs(&Paragraphs::sentence(format!(
+                "Streams {streamed}, beginning with the page that this call asks for."
+            )));
+            sheet.line("#[inline]");
+            sheet.open(format!("pub fn {name}(self) -> {returned} {{"));
+            sheet.code(format!("let paging = {};", self.paging));
+            sheet.code(format!("self.0.into_{name}(paging, {read_item})"));
+            sheet.close("}");
+        }
+    }
+}
+
+/// The rule that `x-counterpart.page` amounts to, if the cursor is in the query.
+fn rule_of_extension(operation: &Operation) -> Option<Paging> {
+    let page = operation.policy.page.as_ref()?;
+    let cursor = operation.parameters.iter().find(|parameter| {
+        parameter.name == page.cursor.parameter && parameter.place == Place::Query
+    })?;
+    Some(Paging {
+        style: PagingStyle::Cursor {
+            input: PageInput::Query(cursor.name.wire.clone()),
+            next: vec![page.next.wire.clone()],
+        },
+        items: vec![page.items.wire.clone()],
+        id: Vec::new(),
+        more: None,
+        done: None,
+        total: None,
+        page_count: None,
+        limit: None,
+    })
+}
+
+/// `Paging::offset(PageInput::Query("skip")).items(&["data"])`
+pub(super) fn description(paging: &Paging, accept: Option<&str>, scope: &mut Scope<'_>) -> String {
+    let style = match &paging.style {
+        PagingStyle::Cursor { input, next } => {
+            format!("cursor({}, {})", place(input, scope), path(next))
+        }
+        PagingStyle::LastItem { input } => format!("last_item({})", place(input, scope)),
+        PagingStyle::PageNumber { input, first, is_stated } => {
+            let constructor = if *is_stated { "pages_from" } else { "page_number" };
+            format!("{constructor}({}, {})", place(input, scope), integer((*first).into()))
+        }
+        PagingStyle::Offset { input, first: Some(first) } => {
+            format!("offsets_from({}, {})", place(input, scope), integer((*first).into()))
+        }
+        PagingStyle::Offset { input, first: None } => format!("offset({})", place(input, scope)),
+        PagingStyle::Link => "link()".to_owned(),
+        PagingStyle::NextUrl { next } => format!("next_url({})", path(next)),
+    };
+    let unless_empty = |names: &[String]| (!names.is_empty()).then(|| path(names));
+    let options = [
+        ("items", unless_empty(&paging.items)),
+        ("id", unless_empty(&paging.id)),
+        ("more", paging.more.as_deref().map(path)),
+        ("done", paging.done.as_deref().map(path)),
+        ("total", paging.total.as_deref().map(path)),
+        ("page_count", paging.page_count.as_deref().map(path)),
+        ("limit", paging.limit.as_ref().map(|input| place(input, scope))),
+        ("accept", accept.map(string)),
+    ];
+    let calls: String = options
+        .into_iter()
+        .filter_map(|(name, value)| Some(format!(".{name}({})", value?)))
+        .collect();
+    format!("{}::{style}{calls}", scope.import("counterpart::client::Paging"))
+}
+
+fn place(input: &PageInput, scope: &mut Scope<'_>) -> String {
+    let ty = scope.import("counterpart::client::PageInput");
+    match input {
+        PageInput::Query(name) => format!("{ty}::Query({})", string(name)),
+        PageInput::Body(names) => format!("{ty}::Body({})", path(names)),
+    }
+}
+
+fn path(names: &[String]) -> String {
+    list(names.iter().map(|name| string(name)))
+}

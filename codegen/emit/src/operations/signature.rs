@@ -1,0 +1,126 @@
+//! The inputs and the output of an operation, as a caller sees them.
+
+use counterpart_model::{Content, Media, Operation, Presence, Response, Status};
+
+use super::content::multipart_name;
+use super::place_in_request;
+use crate::print::docs::Paragraphs;
+use crate::scope::Scope;
+use crate::types::named_docs;
+
+/// A parameter or the body.
+pub(crate) struct Input<'c> {
+    /// The field of the request.
+    pub field: &'c str,
+    /// The type, without the `Option` of an optional input.
+    pub ty: String,
+    pub docs: Paragraphs,
+    pub is_required: bool,
+    pub is_deprecated: bool,
+    /// True if the field has the value in an `Unchecked`.
+    pub is_unchecked: bool,
+}
+
+/// What awaiting a call gives.
+pub(crate) struct Output {
+    pub ty: String,
+    /// The path of the function that takes it from the response enum.
+    pub from_response: String,
+}
+
+/// All inputs. The required ones come first, in the order of the request's constructor.
+pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec<Input<'c>> {
+    let mut inputs = Vec::new();
+    for parameter in &operation.parameters {
+        inputs.push(Input {
+            field: &parameter.name.rust,
+            ty: scope.ty(&parameter.ty),
+            docs: named_docs(&parameter.docs, &parameter.name),
+            is_required: parameter.presence == Presence::Required,
+            is_deprecated: parameter.deprecated,
+            is_unchecked: false,
+        });
+    }
+    if let Some(body) = &operation.body {
+        let stem = format!("{}Body", operation.names.stem);
+        let ty = body_type(&body.media, body.choice.as_ref(), &stem, scope);
+        inputs.push(Input {
+            field: &body.field,
+            ty: ty.unwrap_or_else(|| "()".to_owned()),
+            docs: Paragraphs::of_or(&body.docs, "The body of the request."),
+            is_required: body.required,
+            is_deprecated: false,
+            is_unchecked: operation.policy.defer_constraints,
+        });
+    }
+
+    inputs.sort_by_key(|input| {
+        let name = input.field.trim_start_matches("r#");
+        let place = input.is_required.then(|| (place_in_request(operation, name), name));
+        (!input.is_required, place)
+    });
+    inputs
+}
+
+/// The body if all successes have the same type of body, and otherwise the response enum. A header
+/// field that a response gains therefore changes no output.
+pub(crate) fn output(operation: &Operation, scope: &mut Scope<'_>) -> Output {
+    let response = &operation.names.response;
+    let inner = |ty| Output { ty, from_response: format!("{response}::into_inner") };
+    if operation.policy.pass_through.is_some() {
+        return inner(scope.import("counterpart::PassedResponse"));
+    }
+
+    let body_of = |response: &Response, scope: &mut Scope<'_>| {
+        let stem = format!("{}{}", operation.names.stem, response.rust);
+        body_type(&response.media, response.choice.as_ref(), &stem, scope)
+    };
+    // Another scope compares the types, since this one would import what it has seen.
+    let mut spelling = scope.for_another_file();
+    let mut bodies: Vec<_> =
+        operation.responses.iter().map(|one| body_of(one, &mut spelling)).collect();
+    bodies.dedup();
+
+    // A caller has to tell a redirect or a 304 from a 204, although none has a body.
+    let is_redirect =
+        |one: &Response| matches!(one.status, Status::Exact(300..) | Status::Range(3));
+    let has_outcomes = operation.responses.len() > 1 && operation.responses.iter().any(is_redirect);
+    if bodies.len() > 1 || has_outcomes {
+        return Output {
+            ty: response.clone(),
+            from_response: "::std::convert::identity".to_owned(),
+        };
+    }
+    match operation.responses.first().and_then(|first| body_of(first, scope)) {
+        Some(ty) => inner(ty),
+        None => Output { ty: "()".to_owned(), from_response: "drop".to_owned() },
+    }
+}
+
+/// The Rust type of a body; `None` if it is empty. `choice` is the enum over several media types.
+fn body_type(
+    media: &[Media],
+    choice: Option<&String>,
+    stem: &str,
+    scope: &mut Scope<'_>,
+) -> Option<String> {
+    let first = media.first()?;
+    if let Some(choice) = choice {
+        return Some(choice.clone());
+    }
+    Some(match &first.content {
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. } => scope.ty(ty),
+        Content::Bytes => scope.import("counterpart::Body"),
+        Content::Multipart(_) => multipart_name(stem),
+        Content::EventStream(ty) => {
+            format!("{}<{}>", scope.import("counterpart::Events"), scope.ty(ty))
+        }
+        Content::JsonLines(ty) => {
+            format!("{}<{}>", scope.import("counterpart::Lines"), scope.ty(ty))
+        }
+        Content::Empty => return None,
+    })
+}

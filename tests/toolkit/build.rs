@@ -4,6 +4,7 @@ use counterpart_build::{Build, Interface, PageRule, Sides};
 
 fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
+    Build::new("constructs/kennel.yaml").name("kennel").interface(Interface::V4).compile();
     Build::new("constructs/plain.yaml").name("plain").interface(Interface::V3).compile();
     let values = |name| Build::new("constructs/values.yaml").name(name).interface(Interface::V4);
     values("values").compile();

@@ -13,8 +13,8 @@ use crate::served::served;
 use crate::types::Serde;
 use crate::version::Versioned;
 use crate::{
-    client, deprecation, gate, manifest, operations, prelude, sdk, server, surface, taxonomy,
-    types, version, webhooks,
+    client, deprecation, front_page, gate, manifest, operations, prelude, sdk, server, surface,
+    taxonomy, types, version, webhooks,
 };
 
 /// All generated files of a contract, sorted by path.
@@ -70,7 +70,9 @@ pub fn emit_with_settings(
         }
         let text = manifest::manifest_text(contract, package, options);
         files.push(File { path: "Cargo.toml".to_owned(), text });
-        files.extend(settings.is_sdk.then(|| sdk::readme_file(contract, package, options)));
+        files.extend(
+            settings.is_sdk.then(|| sdk::readme_file(contract, package, options, interface)),
+        );
     }
     files.sort_by(|one, other| one.path.cmp(&other.path));
     files
@@ -136,7 +138,8 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
         sdk::print_crate_docs(&header, &mut sheet);
     } else if is_crate {
         let docs = Paragraphs::titled(&lead, &contract.docs).and_line(header);
-        sheet.file_docs(&docs);
+        let example = front_page::getting_started(contract, options, settings.interface);
+        sheet.file_docs_with_markdown(&docs, &example);
     } else {
         // An included file can have neither documentation nor attributes of its own.
         sheet.line(format!("// {header}"));

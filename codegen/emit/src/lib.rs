@@ -33,6 +33,7 @@ mod decoding;
 mod deprecation;
 mod emit;
 mod example;
+mod front_page;
 mod gate;
 mod interface;
 mod layout;
@@ -63,7 +64,7 @@ mod webhooks;
 
 pub use client::unknown_idempotent_operations;
 pub use emit::emit_with_settings;
-pub use example::example_request;
+pub use example::{example_call, example_request};
 pub use interface::Interface;
 pub use manifest::Manifest;
 pub use options::{

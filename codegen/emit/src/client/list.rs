@@ -1,6 +1,6 @@
 //! The methods `items` and `pages` of a call whose operation returns a list in pages.
 
-use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Place, Type};
+use counterpart_model::{Operation, Page, PageInput, Paging, PagingStyle, Place, Type};
 
 use crate::decoding::decode_value;
 use crate::print::Sheet;
@@ -19,12 +19,17 @@ pub(super) struct List<'c> {
 impl<'c> List<'c> {
     /// `None` unless a rule or `x-counterpart.page` covers the operation.
     pub(super) fn of<'s: 'c>(operation: &'c Operation, scope: &mut Scope<'s>) -> Option<Self> {
+        if let Some(page) = &operation.policy.page {
+            let paging = description_of_extension(operation, page, scope)?;
+            return Some(Self { operation, item: &page.item, paging });
+        }
+
+        let rule = operation.policy.paging.as_ref()?;
         let body = operation.page_body()?;
-        let paging = operation.policy.paging.clone().or_else(|| rule_of_extension(operation))?;
         // The rule was checked with the types of the document. Arranging them for Rust changes no
         // path in a response.
-        let item = scope.contract.types.item_at(body.ty, &paging.items)?;
-        Some(Self { operation, item, paging: description(&paging, body.accept, scope) })
+        let item = scope.contract.types.item_at(body.ty, &rule.items)?;
+        Some(Self { operation, item, paging: description(rule, body.accept, scope) })
     }
 
     pub(super) fn print_methods(&self, scope: &mut Scope<'_>, sheet: &mut Sheet) {
@@ -53,25 +58,26 @@ impl<'c> List<'c> {
     }
 }
 
-/// The rule that `x-counterpart.page` amounts to, if the cursor is in the query.
-fn rule_of_extension(operation: &Operation) -> Option<Paging> {
-    let page = operation.policy.page.as_ref()?;
-    let cursor = operation.parameters.iter().find(|parameter| {
-        parameter.name == page.cursor.parameter && parameter.place == Place::Query
-    })?;
-    Some(Paging {
-        style: PagingStyle::Cursor {
-            input: PageInput::Query(cursor.name.wire.clone()),
-            next: vec![page.next.wire.clone()],
-        },
-        items: vec![page.items.wire.clone()],
-        id: Vec::new(),
-        more: None,
-        done: None,
-        total: None,
-        page_count: None,
-        limit: None,
-    })
+/// The description of the rule that `x-counterpart.page` amounts to.
+fn description_of_extension(
+    operation: &Operation,
+    page: &Page,
+    scope: &mut Scope<'_>,
+) -> Option<String> {
+    let cursor = operation.parameters.iter().find(|one| one.name == page.cursor.parameter)?;
+    let place = match cursor.place {
+        Place::Query => "Query",
+        Place::Header => "Header",
+        // A path has no first page without a cursor, and a cookie is meant for all requests.
+        Place::Path | Place::Cookie => return None,
+    };
+
+    let input = scope.import("counterpart::client::PageInput");
+    let input = format!("{input}::{place}({})", string(&cursor.name.wire));
+    let next = list([string(&page.next.wire)]);
+    let items = list([string(&page.items.wire)]);
+    let paging = scope.import("counterpart::client::Paging");
+    Some(format!("{paging}::cursor({input}, {next}).items({items})"))
 }
 
 /// `Paging::offset(PageInput::Query("skip")).items(&["data"])`

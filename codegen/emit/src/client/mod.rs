@@ -21,7 +21,7 @@ mod servers;
 mod wait;
 
 pub use idempotent::unknown_idempotent_operations;
-pub(crate) use names::method_name;
+pub(crate) use names::{credential_setter_name, method_name};
 
 use std::collections::BTreeSet;
 
@@ -191,7 +191,7 @@ fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
 
 fn print_credential_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     for scheme in &contract.schemes {
-        let name = names::credential_setter_name(scheme, contract);
+        let name = credential_setter_name(scheme, contract);
         credential::print_credential_method(scheme, &name, SELECTION, scope, sheet);
     }
 }

@@ -38,7 +38,7 @@ pub(crate) fn method_name(operation: &Operation, contract: &Contract) -> String 
 }
 
 /// `with_token` for the security scheme `token`.
-pub(super) fn credential_setter_name(scheme: &Scheme, contract: &Contract) -> String {
+pub(crate) fn credential_setter_name(scheme: &Scheme, contract: &Contract) -> String {
     let plain_name =
         |scheme: &Scheme| format!("with_{}", scheme.name.rust.trim_start_matches("r#"));
     let is_of_operation =

@@ -1,6 +1,6 @@
 //! The inputs and the output of an operation, as a caller sees them.
 
-use counterpart_model::{Content, Media, Operation, Presence, Response, Status};
+use counterpart_model::{Content, Media, Operation, Presence, Response, Status, Type};
 
 use super::content::multipart_name;
 use super::place_in_request;
@@ -34,7 +34,7 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
     for parameter in &operation.parameters {
         inputs.push(Input {
             field: &parameter.name.rust,
-            ty: scope.ty(&parameter.ty),
+            ty: spelled(&parameter.ty, scope),
             docs: named_docs(&parameter.docs, &parameter.name),
             is_required: parameter.presence == Presence::Required,
             is_deprecated: parameter.deprecated,
@@ -94,6 +94,14 @@ pub(crate) fn output(operation: &Operation, scope: &mut Scope<'_>) -> Output {
     match operation.responses.first().and_then(|first| body_of(first, scope)) {
         Some(ty) => inner(ty),
         None => Output { ty: "()".to_owned(), from_response: "drop".to_owned() },
+    }
+}
+
+/// An alias of `String` is written as that, so that its argument takes a `&str` too.
+fn spelled(ty: &Type, scope: &mut Scope<'_>) -> String {
+    match scope.resolved(ty) {
+        Type::Text(text) if text.is_string() && ty.own().is_none() => "String".to_owned(),
+        _ => scope.ty(ty),
     }
 }
 

@@ -68,7 +68,15 @@ impl Sheet {
     /// Begins a file: its documentation, and an attribute that makes rustfmt skip it. Otherwise
     /// `cargo fmt` would change generated files, in a way that depends on the user's settings.
     pub(crate) fn file_docs(&mut self, paragraphs: &Paragraphs) {
+        self.file_docs_with_markdown(paragraphs, &[]);
+    }
+
+    /// Like [`Self::file_docs`], followed by lines of our own, which are printed as they are.
+    pub(crate) fn file_docs_with_markdown(&mut self, paragraphs: &Paragraphs, lines: &[String]) {
         self.comment("//!", paragraphs);
+        for line in lines {
+            self.line(format!("//! {line}").trim_end());
+        }
         self.line("");
         self.line("#![cfg_attr(rustfmt, rustfmt_skip)]");
         self.line("");

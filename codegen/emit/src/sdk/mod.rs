@@ -3,6 +3,7 @@
 mod program;
 mod readme;
 
+pub(crate) use program::{call_or_outline, example_operation, library_name};
 pub(crate) use readme::readme_file;
 
 use crate::options::File;

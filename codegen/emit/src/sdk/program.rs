@@ -1,55 +1,131 @@
 //! The example in the README of an SDK: a program that calls one operation.
 
+use std::collections::BTreeSet;
+
+use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Operation, Presence, Scheme, SchemeKind, Server};
 
-use crate::example::example_request;
+use crate::client::{credential_setter_name, method_name};
+use crate::example::{example_call, example_request};
+use crate::interface::Interface;
+use crate::operations::inputs;
 use crate::options::{Membership, Options, Package};
 use crate::print::Sheet;
 use crate::print::constant::constant_name;
-use crate::print::literal::string;
+use crate::print::literal::{joined, string};
+use crate::scope::Scope;
+
+const MAIN: &str = "async fn main() -> Result<(), Box<dyn std::error::Error>> {";
 
 /// The source of the program, unless the contract has no operations.
 pub(super) fn example_program(
     contract: &Contract,
     package: &Package,
     options: &Options,
+    interface: Interface,
 ) -> Option<String> {
-    let operation =
-        contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation))?;
+    let operation = example_operation(contract)?;
     let library = library_name(contract, package);
-    let request_type = &operation.names.request;
-    let mut sheet = Sheet::default();
-    sheet.line(format!("use {library}::client::Client;"));
-    sheet.line(format!("use {library}::counterpart::client::ReqwestTransport;"));
-    sheet.line(format!("use {library}::operations::{request_type};"));
-    sheet.blank();
-    sheet.line("#[tokio::main]");
-    sheet.open("async fn main() -> Result<(), Box<dyn std::error::Error>> {");
-
-    sheet.line(format!("let transport = ReqwestTransport::new({});", base_url(contract, &library)));
     let version = options
         .evolution
         .as_ref()
         .map(|_| format!(", {library}::version::{}", contract.version.rust));
     let schemes = schemes_of(contract, operation).into_iter();
-    let credentials: String = schemes.map(|scheme| credential_call(scheme, &library)).collect();
-    sheet.line(format!(
-        "let client = Client::new(transport{}){credentials};",
-        version.unwrap_or_default()
-    ));
-    match example_request(contract, operation) {
-        Some(request) => sheet.code(format!("let request = {request};")),
-        None => {
-            sheet.line(format!("let request: {request_type} = todo!(\"fill in the request\");"));
-        }
+    let credentials: String = schemes
+        .map(|scheme| credential_call(scheme, &setter_name(scheme, contract, interface), &library))
+        .collect();
+    let example = Example {
+        contract,
+        operation,
+        base_url: base_url(contract, &library),
+        after_server: format!("{}){credentials}", version.unwrap_or_default()),
+        library,
+    };
+
+    let has_calls = interface.has(Difference::OwnedCalls);
+    Some(if has_calls { example.program() } else { example.legacy_program() })
+}
+
+/// The operation that suits an example best.
+pub(crate) fn example_operation(contract: &Contract) -> Option<&Operation> {
+    contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation))
+}
+
+/// The call of an operation, with `todo!()` in place of inputs that need knowledge of the API.
+pub(crate) fn call_or_outline(contract: &Contract, operation: &Operation) -> String {
+    example_call(contract, operation).unwrap_or_else(|| {
+        let mut scope = Scope::beside_types(contract, BTreeSet::new());
+        let required = inputs(operation, &mut scope).into_iter().filter(|input| input.is_required);
+        let arguments = required.map(|input| {
+            let is_text = input.ty == "String" && !input.is_unchecked;
+            if is_text { string("example") } else { format!("todo!({})", string(input.field)) }
+        });
+        format!("{}({})", method_name(operation, contract), joined(arguments))
+    })
+}
+
+struct Example<'c> {
+    contract: &'c Contract,
+    operation: &'c Operation,
+    library: String,
+    base_url: String,
+    /// What follows the first argument of `Client::new`, up to the end of the expression.
+    after_server: String,
+}
+
+impl Example<'_> {
+    fn program(&self) -> String {
+        let Self { contract, operation, library, base_url, after_server } = self;
+        let mut sheet = Sheet::default();
+        sheet.line(format!("use {library}::prelude::*;"));
+        sheet.blank();
+        sheet.line("#[tokio::main]");
+        sheet.open(MAIN);
+        sheet.line(format!("let client = Client::new({base_url}{after_server};"));
+        sheet.code(format!("let output = client.{}.await?;", call_or_outline(contract, operation)));
+        sheet.line(r#"println!("{output:?}");"#);
+        sheet.line("Ok(())");
+        sheet.close("}");
+        sheet.finish()
     }
-    sheet.open(format!("match client.{}(&request).detailed().await {{", operation.names.method));
-    sheet.line(r#"Ok(reply) => println!("{}: {:?}", reply.status(), reply.value()),"#);
-    sheet.line(r#"Err(error) => eprintln!("{error}"),"#);
-    sheet.close("}");
-    sheet.line("Ok(())");
-    sheet.close("}");
-    Some(sheet.finish())
+
+    fn legacy_program(&self) -> String {
+        let Self { contract, operation, library, base_url, after_server } = self;
+        let request_type = &operation.names.request;
+        let mut sheet = Sheet::default();
+        sheet.line(format!("use {library}::client::Client;"));
+        sheet.line(format!("use {library}::counterpart::client::ReqwestTransport;"));
+        sheet.line(format!("use {library}::operations::{request_type};"));
+        sheet.blank();
+        sheet.line("#[tokio::main]");
+        sheet.open(MAIN);
+
+        sheet.line(format!("let transport = ReqwestTransport::new({base_url});"));
+        sheet.line(format!("let client = Client::new(transport{after_server};"));
+        match example_request(contract, operation) {
+            Some(request) => sheet.code(format!("let request = {request};")),
+            None => {
+                sheet
+                    .line(format!("let request: {request_type} = todo!(\"fill in the request\");"));
+            }
+        }
+        sheet
+            .open(format!("match client.{}(&request).detailed().await {{", operation.names.method));
+        sheet.line(r#"Ok(reply) => println!("{}: {:?}", reply.status(), reply.value()),"#);
+        sheet.line(r#"Err(error) => eprintln!("{error}"),"#);
+        sheet.close("}");
+        sheet.line("Ok(())");
+        sheet.close("}");
+        sheet.finish()
+    }
+}
+
+fn setter_name(scheme: &Scheme, contract: &Contract, interface: Interface) -> String {
+    if interface.has(Difference::OwnedCalls) {
+        credential_setter_name(scheme, contract)
+    } else {
+        format!("with_{}", scheme.name.rust.trim_start_matches("r#"))
+    }
 }
 
 /// The reasons against an operation as the example, the most serious first.
@@ -81,7 +157,7 @@ impl Drawbacks {
 }
 
 /// The name of the crate in a path.
-fn library_name(contract: &Contract, package: &Package) -> String {
+pub(crate) fn library_name(contract: &Contract, package: &Package) -> String {
     let name = if package.membership == Membership::Published {
         &contract.name.wire
     } else {
@@ -124,7 +200,7 @@ fn schemes_of<'c>(contract: &'c Contract, operation: &Operation) -> Vec<&'c Sche
 }
 
 /// A call such as `.with_token(std::env::var("PETS_TOKEN")?)`.
-fn credential_call(scheme: &Scheme, library: &str) -> String {
+fn credential_call(scheme: &Scheme, setter: &str, library: &str) -> String {
     let name = scheme.name.rust.trim_start_matches("r#");
     let arguments = match scheme.kind {
         SchemeKind::MutualTls => String::new(),
@@ -133,7 +209,7 @@ fn credential_call(scheme: &Scheme, library: &str) -> String {
         }
         _ => variable(library, name),
     };
-    format!(".with_{name}({arguments})")
+    format!(".{setter}({arguments})")
 }
 
 /// An expression that reads a variable of the environment, whose name begins with that of the

@@ -7,7 +7,7 @@ use super::reply::{RawResponse, Reply};
 use super::send::{Outcome, UnsentCall};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
-use crate::message::Read;
+use crate::message::{InternalCause, Read};
 use std::pin::Pin;
 use tracing::Instrument;
 
@@ -27,6 +27,7 @@ struct Circumstances {
     name: CallName,
     history: History,
     idempotence: Idempotence,
+    internal_cause: Option<InternalCause>,
 }
 
 impl UnsentCall<'static> {
@@ -49,8 +50,13 @@ impl UnsentCall<'static> {
             };
             span.in_scope(|| span::end(&span, &outcome, Some(&history)));
 
-            let client = self.client.into_owned();
-            let circumstances = Circumstances { client, name: self.name, history, idempotence };
+            let circumstances = Circumstances {
+                client: self.client.into_owned(),
+                name: self.name,
+                history,
+                idempotence,
+                internal_cause: self.internal_cause,
+            };
             EndedCall { outcome, circumstances }
         })
     }
@@ -100,7 +106,8 @@ impl EndedCall {
 }
 
 impl Circumstances {
-    fn report(&self, response: Option<RawResponse>) -> Report {
+    fn report(self, response: Option<RawResponse>) -> Report {
         Report::new(&self.client, self.name, response, self.history, self.idempotence)
+            .with_internal_cause(self.internal_cause)
     }
 }

@@ -7,10 +7,10 @@ use super::error::TransportError;
 use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
 use super::transport::{Transport, TransportFuture};
 use crate::clock::Sleep;
-use crate::message::Format;
 use crate::message::body::watch::{Paced, Watch};
 use crate::message::body::{Body, Collect, LARGE};
 use crate::message::received::Received;
+use crate::message::{Format, InternalCause};
 use http::Method;
 use pin_project_lite::pin_project;
 use std::pin::Pin;
@@ -25,6 +25,8 @@ pub(super) struct Exchange<'c> {
     body_limit: u64,
     head_only: bool,
     state: State<'c>,
+    /// What a server in this process has logged about its failure.
+    internal_cause: Option<InternalCause>,
 }
 
 enum State<'c> {
@@ -42,7 +44,8 @@ impl<'c> Exchange<'c> {
         body_limit: u64,
     ) -> Self {
         let head_only = request.method() == Method::HEAD;
-        Self { transport, expected, body_limit, head_only, state: State::Written(Some(request)) }
+        let state = State::Written(Some(request));
+        Self { transport, expected, body_limit, head_only, state, internal_cause: None }
     }
 }
 
@@ -59,6 +62,9 @@ impl Future for Exchange<'_> {
                 State::Sent(sending) => {
                     let response =
                         ready!(sending.as_mut().poll(context)).map_err(Failure::Transport)?;
+                    if !response.status().is_success() {
+                        this.internal_cause = response.extensions().get().cloned();
+                    }
                     match arrived(response, this.expected, this.head_only) {
                         Arrived::Streamed(incoming) => return Poll::Ready(Ok(*incoming)),
                         Arrived::Awaited(awaited, body) => {
@@ -109,6 +115,10 @@ impl<'c> Timed<'c> {
             *request.body_mut() = body.watched(Arc::clone(upload.insert(Arc::default())));
         }
         Self { exchange, timeouts, upload, over: None }
+    }
+
+    pub(super) fn take_internal_cause(self: Pin<&mut Self>) -> Option<InternalCause> {
+        self.project().exchange.internal_cause.take()
     }
 }
 

@@ -11,7 +11,7 @@ use super::verdict::{Attempt, History, Idempotence};
 use super::{Client, Defaults, idempotency_key, retry};
 use crate::clock::Instant;
 use crate::message::body::Body;
-use crate::message::{Draft, Effect, RequestSpec};
+use crate::message::{Draft, Effect, InternalCause, RequestSpec};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use std::borrow::Cow;
 use std::pin::pin;
@@ -36,6 +36,8 @@ pub(crate) struct UnsentCall<'c> {
     pub(crate) deadline: Option<Duration>,
     /// True if the caller has declared this call idempotent.
     pub(crate) is_declared_idempotent: bool,
+    /// What a server in this process has logged about the failure of the last attempt.
+    pub(super) internal_cause: Option<InternalCause>,
 }
 
 /// The time at which a call ends, if there is one.
@@ -56,6 +58,7 @@ impl<'c> UnsentCall<'c> {
             timeout: client.0.options.timeout,
             deadline: None,
             is_declared_idempotent: false,
+            internal_cause: None,
             client,
         }
     }
@@ -98,7 +101,7 @@ impl<'c> UnsentCall<'c> {
     }
 
     /// Sends the request until it succeeds or may not be repeated.
-    pub(crate) async fn repeatedly(&self, mut outgoing: Outgoing) -> (Outcome, History) {
+    pub(crate) async fn repeatedly(&mut self, mut outgoing: Outgoing) -> (Outcome, History) {
         let repetition = self.client.0.options.repetition.as_ref();
         let statuses =
             repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
@@ -125,8 +128,10 @@ impl<'c> UnsentCall<'c> {
                 }
                 Err(failure)
             } else {
-                let exchange = pin!(self.once(&self.client, outgoing.request()));
-                let outcome = within(self.deadline_of_attempt(&outgoing, deadline), exchange).await;
+                let mut exchange = pin!(self.once(&self.client, outgoing.request()));
+                let limit = self.deadline_of_attempt(&outgoing, deadline);
+                let outcome = within(limit, exchange.as_mut()).await;
+                self.internal_cause = exchange.take_internal_cause();
                 let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
                 may_have_effect |= attempt.effect != Effect::None;
                 history = history.after(attempt.over(&*self.client.0.transport));

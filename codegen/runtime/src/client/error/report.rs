@@ -6,7 +6,7 @@ use crate::client::server_message::{one_line, server_message};
 use crate::client::span::CallName;
 use crate::client::verdict::{History, Idempotence, Verdict};
 use crate::client::{Client, Transport};
-use crate::message::Effect;
+use crate::message::{Effect, InternalCause};
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
 use std::error::Error;
@@ -24,6 +24,7 @@ pub(crate) struct Report {
     server_message: Option<String>,
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
+    internal_cause: Option<InternalCause>,
     history: History,
     pub(crate) verdict: Verdict,
 }
@@ -53,7 +54,12 @@ impl Report {
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
         let verdict = history.verdict(idempotence);
-        Self { name, response, server_message, origin, history, verdict }
+        Self { name, response, server_message, origin, internal_cause: None, history, verdict }
+    }
+
+    /// Adds what a server in this process has logged, so that a failing test shows the cause.
+    pub(crate) fn with_internal_cause(self, internal_cause: Option<InternalCause>) -> Self {
+        Self { internal_cause, ..self }
     }
 
     pub(crate) fn status(&self) -> Option<StatusCode> {
@@ -104,12 +110,12 @@ impl Report {
         if let Some(message) = &self.server_message {
             write!(f, ": {message}")?;
         }
-        match reason {
-            Reason::Undocumented(response) if response.status.as_u16() >= 400 => {
-                write!(f, " ({response})")
-            }
-            _ => Ok(()),
+        if let Reason::Undocumented(response) = reason
+            && response.status.as_u16() >= 400
+        {
+            write!(f, " ({response})")?;
         }
+        self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
     }
 
     fn write_reason(&self, reason: Reason<'_>, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,5 +1,6 @@
 //! Reading and replacing one value of an encoded request.
 
+use crate::client::outgoing::header_field;
 use crate::json::{Json, JsonObject};
 use crate::message::draft::{Payload, add};
 use crate::message::percent::{Keep, Plus, decode, push};
@@ -12,6 +13,8 @@ use std::borrow::Cow;
 pub enum PageInput {
     /// A query parameter.
     Query(&'static str),
+    /// A header field.
+    Header(&'static str),
     /// A property of a JSON body, after those that contain it.
     Body(&'static [&'static str]),
 }
@@ -25,6 +28,7 @@ impl PageInput {
                     pairs(&draft.query).find(|pair| name_of(pair) == name)?.split_once('=')?;
                 decode(value, Plus::Space).map(Cow::into_owned)
             }
+            Self::Header(name) => Some(draft.headers.get(name)?.to_str().ok()?.to_owned()),
             Self::Body(path) => {
                 let value = path.iter().try_fold(body(draft)?, |object, name| object.get(name))?;
                 (!value.is_null()).then(|| text(&value))
@@ -45,6 +49,12 @@ impl PageInput {
                     pairs(&draft.query).filter(|pair| name_of(pair) != name).collect();
                 draft.query = others.join("&");
                 add(&mut draft.query, "&", &encoded(name), &encoded(&text(value)));
+            }
+            Self::Header(name) => {
+                match header_field(name.try_into().ok(), text(value).try_into().ok()) {
+                    Ok((name, value)) => drop(draft.headers.insert(name, value)),
+                    Err(fault) => draft.faults.push(fault),
+                }
             }
             Self::Body(path) => {
                 let changed = with_property(body(draft), path, value);

@@ -1,4 +1,5 @@
-//! Repetition and detailed errors in the generated client of `constructs/calls.yaml`.
+//! Repetition and detailed errors before the interface `v4`, in the client of
+//! `constructs/calls.yaml`.
 
 use axum::http::Response;
 use counterpart::client::{ClientOptions, Repetition, TestDouble};

@@ -1,0 +1,84 @@
+//! The one error of all calls.
+
+use std::time::Duration;
+
+use axum::http::Response;
+use counterpart::client::{ErrorKind, Verdict};
+
+use super::kennel::client::Error;
+use super::kennel::prelude::*;
+use super::{Dog, client, json};
+
+#[tokio::test]
+async fn an_error_keeps_the_problem_of_its_operation_when_it_is_converted() {
+    async fn get_and_add(client: &Client) -> Result<Dog, Error> {
+        let dog = client.get_dog("ada", 7, "north").await?;
+        Ok(client.add_dog("key", dog).await?)
+    }
+
+    let (client, double) = client();
+    double.succeed::<GetDogRequest>(Dog::new("Rex"));
+    double.respond_with_http::<AddDogRequest>(json(409, r#"{"message":"Rex is taken."}"#));
+
+    let error = get_and_add(&client).await.unwrap_err();
+    assert_eq!(error.problem::<AddDogError>(), Some(&AddDogError::Conflict));
+    assert_eq!(error.problem::<GetDogError>(), None);
+    assert_eq!((error.kind(), error.verdict()), (ErrorKind::Problem, Verdict::Final));
+    assert_eq!(error.server_message(), Some("Rex is taken."));
+    assert_eq!(
+        error.to_string(),
+        "kennel: AddDog (POST /dogs) failed: the server responded with 409 Conflict: Rex is taken."
+    );
+
+    let error = client.add_dog("key", Dog::new("Rex")).await.unwrap_err();
+    assert_eq!(error.into_problem().unwrap(), AddDogError::Conflict);
+}
+
+#[tokio::test]
+async fn other_failures_have_a_kind_and_their_response() {
+    let (client, double) = client();
+    double.respond_with_http::<GetDogRequest>(json(200, "{}"));
+    let busy = Response::builder().status(429).header("retry-after", "120.5").body("").unwrap();
+    double.respond_with_http::<GetDogRequest>(busy);
+
+    let invalid = client.get_dog("ada", 7, "north").await.unwrap_err();
+    assert_eq!(invalid.kind(), ErrorKind::InvalidResponse);
+    assert_eq!(invalid.body().unwrap(), "{}");
+    assert!(invalid.violations()[0].contains("name"), "{invalid}");
+
+    // The delay is longer than the client waits by itself.
+    let busy = client.get_dog("ada", 7, "north").await.unwrap_err().into_problem().unwrap_err();
+    assert_eq!((busy.kind(), busy.verdict()), (ErrorKind::Undocumented, Verdict::Repeat));
+    assert_eq!(busy.retry_after(), Some(Duration::from_millis(120_500)));
+}
+
+#[tokio::test]
+async fn a_url_selects_reqwest_and_an_invalid_one_fails_each_call() {
+    let error = Client::new("kennel.example").clone_().await.unwrap_err();
+    assert!(error.is_not_done());
+    assert!(error.to_string().contains("`kennel.example` is not a valid base URL"), "{error}");
+}
+
+#[tokio::test]
+async fn the_error_of_a_service_in_this_process_has_its_internal_cause() {
+    use super::kennel::webhooks::receiver::{Router, Webhooks};
+    use super::kennel::webhooks::{operations, sender::Sender};
+    use counterpart::webhooks::{Receiver, Subscriber};
+
+    struct Broken;
+    impl Webhooks for Broken {
+        async fn dog_added(
+            &self,
+            _: Call,
+            _: operations::DogAddedRequest,
+        ) -> operations::DogAddedResult {
+            Err(std::io::Error::other("the disk is full").into())
+        }
+    }
+
+    let receiver = Receiver::new(Router { webhooks: Broken }.into_service());
+    let app = axum::Router::new().fallback_service(receiver);
+    let sender = Sender::new(Subscriber::with_transport(app, "http://shop/hook"));
+    let text = sender.dog_added(Dog::new("Rex")).await.unwrap_err().to_string();
+    assert!(text.contains("the server logged: ") && text.contains("the disk is full"), "{text}");
+}

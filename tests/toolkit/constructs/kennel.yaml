@@ -8,7 +8,7 @@ paths:
       operationId: getDog
       security: [{ header: [] }, { token: [] }]
       parameters:
-        - { name: zone, in: query, required: true, schema: { $ref: '#/components/schemas/Zone' } }
+        - { name: zone, in: query, required: true, schema: { type: string } }
         - { name: id, in: path, required: true, schema: { type: integer } }
         - { name: owner, in: path, required: true, schema: { type: string } }
         - { name: limit, in: query, schema: { type: integer, maximum: 9 } }
@@ -113,7 +113,6 @@ components:
     header: { type: apiKey, in: header, name: X-Key }
     token: { type: http, scheme: bearer }
   schemas:
-    Zone: { type: string }
     Dog: { type: object, required: [name], properties: { name: { type: string } } }
     Bath:
       type: object

@@ -69,7 +69,7 @@ pub(super) fn print_router(
     sheet.close("}");
     mapping::print_map_error(contract, scope, sheet);
     sheet.close("}");
-    print_shared(&router, &fields, sheet);
+    print_shared(&router, &fields, scope.contract, sheet);
     sheet.blank();
     let handler = scope.import("counterpart::server::Handler");
     print_impl(&format!("{handler} for "), &router, &fields, sheet);
@@ -161,7 +161,7 @@ fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
 }
 
 /// Prints the constructor for a type that implements all traits, if there are several.
-fn print_shared(router: &str, fields: &[Field], sheet: &mut Sheet) {
+fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut Sheet) {
     let bounds: Vec<&String> = fields.iter().filter_map(|field| field.bound.as_ref()).collect();
     if bounds.len() < 2 {
         return;
@@ -169,13 +169,16 @@ fn print_shared(router: &str, fields: &[Field], sheet: &mut Sheet) {
     let others = fields.iter().filter(|field| field.bound.is_none());
     let parameters = std::iter::once("all: T".to_owned())
         .chain(others.map(|field| format!("{}: {}", field.name, field.ty)));
+    // A handler of this name would make the method ambiguous.
+    let has_clone = contract.operations.iter().any(|operation| operation.names.method == "clone");
+    let copy = if has_clone { "Clone::clone(&all)" } else { "all.clone()" };
     let mut left = bounds.len();
     let values = fields.iter().map(|field| {
         left -= usize::from(field.bound.is_some());
         match &field.bound {
             None => field.name.clone(),
             Some(_) if left == 0 => format!("{}: all", field.name),
-            Some(_) => format!("{}: all.clone()", field.name),
+            Some(_) => format!("{}: {copy}", field.name),
         }
     });
     let values = joined(values);

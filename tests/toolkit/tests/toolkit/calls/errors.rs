@@ -76,7 +76,8 @@ async fn the_error_of_a_service_in_this_process_has_its_internal_cause() {
         }
     }
 
-    let receiver = Receiver::new(Router { webhooks: Broken }.into_service());
+    let service = Router { webhooks: Broken }.into_service();
+    let receiver = Receiver::one::<operations::DogAddedRequest>(service);
     let app = axum::Router::new().fallback_service(receiver);
     let sender = Sender::new(Subscriber::with_transport(app, "http://shop/hook"));
     let text = sender.dog_added(Dog::new("Rex")).await.unwrap_err().to_string();

@@ -18,6 +18,7 @@ use kennel::types::Dog;
 #[allow(
     dead_code,
     unreachable_pub,
+    unused_imports,
     clippy::enum_variant_names,
     clippy::pedantic,
     reason = "a library in a test"

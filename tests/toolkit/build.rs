@@ -10,6 +10,8 @@ fn main() {
     values("values").compile();
     values("values-client").sides(Sides::Client).compile();
     Build::new("constructs/desk.yaml").name("desk").interface(Interface::V4).compile();
+    let habits = Build::new("constructs/habits.yaml").interface(Interface::V4);
+    habits.sides(Sides::Client).tolerant().compile();
     shared_types();
     let gateway =
         |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);

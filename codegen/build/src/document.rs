@@ -8,7 +8,7 @@ use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::Interface;
+use counterpart_emit::{Interface, Sides};
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 use counterpart_openapi::{Lowered, Options, Settings};
@@ -208,6 +208,7 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     let mut options = Options::default();
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
+    options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     // The clients of progenitor have its shapes and names, whichever interface is set.
     let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
     options.differences = interface.differences().collect();

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use counterpart_emit::rpc;
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{PathSetting, ProstSettings};
 use serde::{Deserialize, Serialize};
 
@@ -122,7 +123,8 @@ impl Prost {
     }
 
     /// Implements `prost::Name` for all messages, so that they can be packed into an `Any`, and
-    /// `grpc::details::Detail`, so that they can be details of errors.
+    /// `grpc::details::Detail`, so that they can be details of errors. The interface `v4` does
+    /// this anyway.
     #[must_use]
     pub fn enable_type_names(mut self) -> Self {
         self.enable_type_names = true;
@@ -163,6 +165,17 @@ impl Build {
     pub fn prost(mut self, settings: Prost) -> Self {
         self.prost = settings;
         self
+    }
+
+    /// The settings of the user, with the defaults of the interface.
+    pub(crate) fn prost_settings(&self) -> ProstSettings {
+        let mut prost = self.prost.clone();
+        if self.interface.has(Difference::MessageNames) {
+            // prost's own URLs have no domain, unlike those of all other languages.
+            let domain = prost.type_name_domain.entry(".".to_owned());
+            domain.or_insert_with(|| "type.googleapis.com".to_owned());
+        }
+        prost.settings()
     }
 
     /// The Rust paths of all extern packages and types, by their full names.

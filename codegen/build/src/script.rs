@@ -89,11 +89,7 @@ impl Build {
             ));
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.
-        let shown = [
-            codes::proto::STRAY_DECLARATIONS,
-            codes::lint::LOSSY_UNION,
-            codes::operation::FIRST_POSITION,
-        ];
+        let shown = [codes::proto::STRAY_DECLARATIONS, codes::operation::FIRST_POSITION];
         let shown =
             product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
         warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
@@ -105,26 +101,37 @@ impl Build {
             warnings.push(format!("{}; add it with `.input(…)`", diagnostic.message));
         }
 
-        // A script that names no interface gets `v1`, and its author may not know that there is
-        // another one.
-        let is_complete = self.interface.has(Difference::RequiredScopes)
-            && self.interface.has(Difference::Webhooks);
-        if !is_complete && !self.is_for_progenitor() {
-            for code in [
-                codes::lint::UNCHECKED_SCOPES,
-                codes::operation::WEBHOOKS,
-                codes::operation::CALLBACKS,
-            ] {
-                let Some(first) =
-                    product.diagnostics.iter().find(|diagnostic| diagnostic.code == code)
-                else {
-                    continue;
-                };
-                let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
-                warnings.push(format!("{input}: {} ({code}); {fix}", first.message));
-            }
+        if !self.is_for_progenitor() {
+            warnings.extend(self.interface_warnings(product));
         }
         warnings
+    }
+
+    /// A line for each kind of loss that the present interface avoids. A script that names no
+    /// interface gets `v1`, and its author may not know that there is another one.
+    fn interface_warnings(&self, product: &Product) -> Vec<String> {
+        let corrections = [
+            (codes::lint::UNCHECKED_SCOPES, Difference::RequiredScopes),
+            (codes::operation::WEBHOOKS, Difference::Webhooks),
+            (codes::operation::CALLBACKS, Difference::Webhooks),
+            (codes::lint::LOSSY_UNION, Difference::OverlappingVariants),
+            (codes::lint::RESPONSE_TYPE_IN_REQUEST, Difference::NestedRequestTypes),
+            (codes::lint::NULL_NOT_SENT, Difference::NullFromServers),
+            (codes::lint::TOLERANCE_LIMIT, Difference::LooseObjects),
+            (codes::lower::LOST_VALUE, Difference::AllValidValues),
+            (codes::lower::ROUNDED_DECIMAL, Difference::ExactDecimals),
+            (codes::lower::SCHEMA_HOLDER, Difference::SchemasOfComponents),
+            (codes::operation::STREAM_TYPE, Difference::GatewayStreams),
+        ];
+        let input = self.first_input().display();
+        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
+
+        let lacking = corrections.into_iter().filter(|(_, needed)| !self.interface.has(*needed));
+        let lines = lacking.filter_map(|(code, _)| {
+            let first = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code)?;
+            Some(format!("{input}: {} ({code}); {fix}", first.message))
+        });
+        lines.collect()
     }
 
     /// The files and folders on which the result depends. `output` is the folder that is written
@@ -184,7 +191,7 @@ mod tests {
                 .map(|line| line.replace(&format!("{}: ", path.display()), ""))
                 .collect()
         };
-        let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
+        let fix = "call `.interface(Interface::V4)` on `counterpart_build::Build`";
         let scopes = format!(
             "`purge` requires scopes, but a caller passes if the authenticator reports none \
              (CP2903); {fix}"

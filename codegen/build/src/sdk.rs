@@ -60,7 +60,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         "generates a client and no server; remove `--only`".to_owned()
     } else if !build.interface.has(Difference::OpenUnions) {
         // Without them, a new variant in the API would break each published version of the SDK.
-        "needs the interface `v3`; set `interface = \"v3\"`, or remove `--interface`".to_owned()
+        "needs the interface `v3` or later; set `interface = \"v4\"`, or remove `--interface`"
+            .to_owned()
     } else {
         return Ok(());
     };

@@ -54,7 +54,7 @@ pub fn lossy_unions(contract: &Contract) -> Diagnostics {
     let diagnostic = Diagnostic::warning(codes::lint::LOSSY_UNION, message)
         .at(first.origin.span, "only the properties of one schema are kept")
         .help(
-            "select the interface `v2`, whose enum keeps all of them; or use `oneOf` if only one \
+            "select the interface `v4`, whose enum keeps all of them; or use `oneOf` if only one \
              schema may match",
         );
     diagnostics.push(also(
@@ -77,7 +77,7 @@ pub fn unchecked_scopes(contract: &Contract) -> Diagnostics {
     );
     let diagnostic = Diagnostic::warning(codes::lint::UNCHECKED_SCOPES, message)
         .at(first.origin.span, "scopes are checked only for callers with `Caller::with_scopes`")
-        .help("select the interface `v2`, or call `require_scopes()` on the service");
+        .help("select the interface `v4`, or call `require_scopes()` on the service");
     diagnostics
         .push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
     diagnostics

@@ -143,6 +143,7 @@ const DROPPED_CHECKS: &[&Code] = &[
     codes::lower::PATTERN_NOT_LINEAR,
     codes::lower::PATTERN_TOO_LARGE,
     codes::lower::MULTIPLE,
+    codes::lower::ROUNDED_DECIMAL,
     codes::operation::BINARY_SCHEMA,
     codes::operation::BODY_ASSERTIONS,
     codes::operation::PROBLEM_SCHEMA,

@@ -250,7 +250,7 @@ fn decode_plain(ty: &Type, scope: &Scope<'_>) -> Decoding {
 }
 
 /// The smallest and the largest value of an integer type.
-fn range(repr: IntegerRepr) -> (i128, i128) {
+pub(crate) fn range(repr: IntegerRepr) -> (i128, i128) {
     match repr {
         IntegerRepr::I32 => (i32::MIN.into(), i32::MAX.into()),
         IntegerRepr::I64 => (i64::MIN.into(), i64::MAX.into()),

@@ -1,8 +1,9 @@
 //! The files of a contract.
 
 use counterpart_model::Contract;
+use counterpart_model::interface::Difference;
 
-use crate::arrange::arrange_for;
+use crate::arrange::{arrange_for, loose_objects};
 use crate::interface::Interface;
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Layout, Options, Settings, Sides};
@@ -27,7 +28,10 @@ pub fn emit_with_settings(
     let options = &options.for_interface(interface);
     let contract = &*shared::with_shared(contract, settings);
     let contract = &*crate::own::with_choices(contract, settings);
-    let contract = arrange_for(contract, interface, options.sides);
+    let mut contract = arrange_for(contract, interface, options.sides);
+    if interface.has(Difference::LooseObjects) && settings.is_tolerant && !options.sides.server() {
+        loose_objects::loosen(&mut contract);
+    }
     let contract = &shared::with_imports(contract, &settings.shared);
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.

@@ -38,6 +38,7 @@ mod gate;
 mod interface;
 mod layout;
 mod legacy;
+mod losses;
 mod manifest;
 mod operations;
 mod options;
@@ -66,6 +67,7 @@ pub use client::unknown_idempotent_operations;
 pub use emit::emit_with_settings;
 pub use example::{example_call, example_request};
 pub use interface::Interface;
+pub use losses::lost_data;
 pub use manifest::Manifest;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,

@@ -103,6 +103,25 @@ pub enum Difference {
     StringConversions,
     /// The structs and error enums of an SDK have `#[non_exhaustive]`.
     NonExhaustiveSdks,
+    /// The documentation of a field has its limits, format and default, and the description of the
+    /// schema that it refers to.
+    DocumentedLimits,
+    /// A number with `format: decimal` is a `Decimal`, which keeps all digits. Before, it is
+    /// rounded to `f64`.
+    ExactDecimals,
+    /// For a tolerant client without a server, `type: object` without other keywords is any value
+    /// in a response, and `allOf` can narrow it to another type.
+    LooseObjects,
+    /// A `$ref` to a response, request body, parameter or header in place of a schema means its
+    /// schema. Before, it is `Json`.
+    SchemasOfComponents,
+    /// The `data` of an event has its type if that is a union, a number or a boolean. Before, it is
+    /// a `String`.
+    TypedEventData,
+    /// A response that grpc-gateway titles `Stream result of …` is `Lines<T>`.
+    GatewayStreams,
+    /// Messages of protos implement `prost::Name`, with type URLs at `type.googleapis.com`.
+    MessageNames,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
 }

@@ -10,6 +10,13 @@ pub struct OwnType {
     pub format: Option<String>,
 }
 
+impl OwnType {
+    /// The runtime's type for a decimal number. It is converted like a type of the user.
+    pub fn decimal() -> Self {
+        Self { path: "counterpart::Decimal".to_owned(), via: Via::Default, format: None }
+    }
+}
+
 /// The traits that convert an [`OwnType`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Via {

@@ -127,7 +127,7 @@ pub use json::{
     Decode, DecodeError, Encode, Invalid, Json, JsonObject, SyntaxError, Violation, ViolationKind,
     decode, decode_tolerantly, encode, encode_to_string,
 };
-pub use types::{Base64, Cursor, Date, DateTime, Duration, Optional, Time, Uri};
+pub use types::{Base64, Cursor, Date, DateTime, Decimal, Duration, Optional, Time, Uri};
 pub use uuid::Uuid;
 
 #[cfg(any(feature = "client", feature = "server"))]

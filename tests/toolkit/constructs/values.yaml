@@ -16,6 +16,16 @@ paths:
           description: The task.
           content: { application/json: { schema: { $ref: '#/components/schemas/Task' } } }
         '404': { description: There is no such task. }
+  /rates:
+    put:
+      operationId: StreamRates
+      parameters: [{ name: above, in: query, schema: { type: number, format: decimal } }]
+      requestBody:
+        content: { application/json: { schema: { properties: { all: { type: boolean } } } } }
+      responses:
+        '200':
+          description: Rates.
+          content: { application/jsonl: { schema: { type: number, format: decimal } } }
   /files:
     post:
       operationId: Upload
@@ -56,6 +66,10 @@ components:
         owner: { type: string }
         id: { type: integer, format: int64, minimum: 1 }
         assignee: { type: [string, 'null'] }
+        budget: { type: number, format: decimal, minimum: 0, default: 0.10 }
+        rates: { type: array, maxItems: 3, items: { $ref: '#/components/schemas/Rate' } }
+        place: { type: object, properties: { room: { type: string, pattern: '^[A-Z] <[0-9]+>$' } } }
+    Rate: { type: number, format: decimal, exclusiveMinimum: 0, maximum: 1 }
     TaskPatch:
       type: object
       properties:

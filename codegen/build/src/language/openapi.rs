@@ -136,6 +136,8 @@ impl Stages for OpenApi {
             Ok(shared) => settings.shared = shared,
             Err(message) => self.refusal = Some(UsageError(message)),
         }
+        let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
+        product.diagnostics.extend(lost);
         product.files =
             counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
         if build.only_types {

@@ -146,7 +146,7 @@ fn lower(
     if product.has_errors() {
         return None;
     }
-    let documents = input.documents.with_prost(build.prost.settings());
+    let documents = input.documents.with_prost(build.prost_settings());
     let documents = build
         .extern_paths()
         .fold(documents, |all, (package, module)| all.with_extern_package(package, module));

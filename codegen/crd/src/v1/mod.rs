@@ -145,7 +145,7 @@ fn warn(message: &str, schema: &Schema, findings: &mut Findings) {
         format!("with the interface `v1`, {message}"),
     )
     .help(
-        "set `interface = \"v2\"` in `counterpart.toml`; its types keep everything, and have \
+        "set `interface = \"v4\"` in `counterpart.toml`; its types keep everything, and have \
          other names",
     );
     findings.add(

@@ -40,7 +40,7 @@ crate::code::codes! {
     /// ```
     ///
     /// The struct has only the field `name`, so reading an object and replacing it deletes all
-    /// other properties. Set `interface = "v2"` in `counterpart.toml`. Its types keep everything,
+    /// other properties. Set `interface = "v4"` in `counterpart.toml`. Its types keep everything,
     /// and have other names.
     INTERFACE_LOSES = "CP6003" "the interface cannot hold all objects of a kind";
 }

@@ -27,7 +27,7 @@ crate::code::codes! {
     ///   - { type: object, required: [phone], properties: { phone: { type: string } } }
     /// ```
     ///
-    /// Set `interface = "v2"` in `counterpart.toml`, or call `interface(Interface::V2)` in a build
+    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
     /// script. The enum then has a variant `Several` for such values. Or declare all properties in
     /// one object:
     ///
@@ -45,9 +45,45 @@ crate::code::codes! {
     /// security: [{ oauth: [staff] }]
     /// ```
     ///
-    /// Set `interface = "v2"` in `counterpart.toml`, or call `interface(Interface::V2)` in a build
+    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
     /// script. Such a caller then has no scopes, and gets 403. To keep the interface, call
     /// `require_scopes()` on the service, or compare `SecurityRequirement::scopes` in the
     /// authenticator; the generator cannot see that, and still warns.
     UNCHECKED_SCOPES = "CP2903" "callers without scopes pass";
+    /// Requests and responses share a schema with `writeOnly` or required `readOnly` properties, so
+    /// it has a type for each. With the interfaces before `v3`, a schema that only requests use
+    /// contains the type for responses. Requests then lose the `writeOnly` properties, and need the
+    /// `readOnly` ones.
+    ///
+    /// ```yaml
+    /// Signup: { properties: { user: { $ref: '#/components/schemas/User' } } }
+    /// User: { properties: { password: { type: string, writeOnly: true } } }
+    /// ```
+    ///
+    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
+    /// script. `Signup` then contains `UserRequest`. To keep the interface, give requests a schema
+    /// of their own.
+    RESPONSE_TYPE_IN_REQUEST = "CP2904" "a request contains a type for responses";
+    /// With the interface `v3`, an optional and nullable property that only responses have is one
+    /// `Option`. A server omits it for `None`, and cannot send `null`.
+    ///
+    /// ```yaml
+    /// properties: { assignee: { type: [string, 'null'] } }
+    /// ```
+    ///
+    /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
+    /// script. If the property is always sent, you can also list it in `required`.
+    NULL_NOT_SENT = "CP2905" "a server cannot send `null`";
+    /// Some generators write `type: object` for any value. Before the interface `v4`, even a
+    /// tolerant client takes that by the letter. It refuses a response with another value there,
+    /// and has no field for a property whose schemas contradict each other in `allOf`.
+    ///
+    /// ```yaml
+    /// allOf:
+    ///   - properties: { data: { type: object } }
+    ///   - properties: { data: { type: array } }
+    /// ```
+    ///
+    /// Set `interface = "v4"` in `counterpart.toml`, or remove `type: object` with an overlay.
+    TOLERANCE_LIMIT = "CP2906" "a tolerant client loses a value";
 }

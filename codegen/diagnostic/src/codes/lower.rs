@@ -87,12 +87,13 @@ crate::code::codes! {
     ///   `uint`
     /// - of numbers: `float`, `double`
     ///
-    /// Numbers with another format, such as `decimal`, are rounded to `f64`. To keep all digits, or
-    /// to check any other format, choose a Rust type for it in `counterpart.toml`:
+    /// Numbers with a format such as `decimal` are exact. Those with another one are rounded to
+    /// `f64`. To keep all digits, or to check any other format, choose a Rust type for it in
+    /// `counterpart.toml`:
     ///
     /// ```toml
     /// [formats]
-    /// decimal = "rust_decimal::Decimal"
+    /// money = "rust_decimal::Decimal"
     /// ```
     ///
     /// Unsigned formats can also have a hyphen, such as `u-int8`.
@@ -234,6 +235,19 @@ crate::code::codes! {
     ///     Pet: { $ref: pet.yaml }
     /// ```
     SCHEMAS_REFERENCE = "CP1114" "`components.schemas` is a reference";
+    /// A `$ref` in place of a schema leads to a response, a request body, a parameter or a header.
+    /// The interface `v4` uses the schema in it. Earlier ones accept any JSON value.
+    ///
+    /// ```yaml
+    /// schema: { $ref: '#/components/responses/Started' }
+    /// ```
+    ///
+    /// Refer to the schema, or put the reference in place of the whole response:
+    ///
+    /// ```yaml
+    /// '202': { $ref: '#/components/responses/Started' }
+    /// ```
+    SCHEMA_HOLDER = "CP1115" "reference to another component in place of a schema";
     /// A minimum is greater than the maximum, so no value is valid.
     ///
     /// ```yaml
@@ -274,6 +288,20 @@ crate::code::codes! {
     /// multipleOf: 1e30
     /// ```
     MULTIPLE = "CP1122" "`multipleOf` is too large";
+    /// Before the interface `v4`, a decimal number is an `f64`, which keeps about 15 digits.
+    ///
+    /// ```yaml
+    /// price: { type: number, format: decimal }
+    /// ```
+    ///
+    /// Set `interface = "v4"` in `counterpart.toml`, which gives it the exact type `Decimal`. Or
+    /// choose a type of yours there:
+    ///
+    /// ```toml
+    /// [formats]
+    /// decimal = "rust_decimal::Decimal"
+    /// ```
+    ROUNDED_DECIMAL = "CP1123" "decimal is rounded";
     /// Schemas in `allOf`, or next to `$ref`, must all be satisfied. No value satisfies these two,
     /// so every request or response with such a value is rejected.
     ///
@@ -490,14 +518,14 @@ crate::code::codes! {
     /// `anyOf`.
     OVERLAP = "CP1164" "schemas of `oneOf` accept the same values";
     /// The schema allows a value that its Rust type cannot hold, so generated code rejects it.
-    /// Correcting the type would break programs, and therefore only the interface `v3` does.
+    /// Correcting the type would break programs, so the interfaces before `v3` keep it.
     ///
     /// ```yaml
     /// type: [string, 'null']
     /// anyOf: [{ minLength: 3 }, { maxLength: 0 }]
     /// ```
     ///
-    /// Set `interface = "v3"` in `counterpart.toml`, or give the value a schema of its own:
+    /// Set `interface = "v4"` in `counterpart.toml`, or give the value a schema of its own:
     ///
     /// ```yaml
     /// anyOf: [{ type: string, minLength: 3 }, { type: string, maxLength: 0 }, { type: 'null' }]

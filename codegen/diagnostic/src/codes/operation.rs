@@ -192,17 +192,17 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     NO_SUCCESS = "CP1521" "no successful response";
-    /// Callbacks are requests from the server to its clients. Only the interface `v2` has a sender
-    /// and a receiver for them, and only for those of operations under `paths`. Clients for
-    /// progenitor have none.
+    /// Callbacks are requests from the server to its clients. The interfaces from `v2` on have a
+    /// sender and a receiver for those of operations under `paths`. Clients for progenitor have
+    /// none.
     ///
-    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of
+    /// Write `interface = "v4"` in `counterpart.toml`. This can also change the names and shapes of
     /// other types.
     CALLBACKS = "CP1522" "callbacks are not generated";
-    /// Webhooks are requests from the server to its clients. Only the interface `v2` has a sender
-    /// and a receiver for them. Clients for progenitor have none.
+    /// Webhooks are requests from the server to its clients. The interfaces from `v2` on have a
+    /// sender and a receiver for them. Clients for progenitor have none.
     ///
-    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of
+    /// Write `interface = "v4"` in `counterpart.toml`. This can also change the names and shapes of
     /// other types.
     WEBHOOKS = "CP1523" "webhooks are not generated";
     /// Counterpart does not generate code for `links` between responses and operations. They are
@@ -211,7 +211,7 @@ crate::code::codes! {
     /// Only the `servers` of the whole document are used. Those of a single path or operation are
     /// ignored: the client sends all requests to its base URL.
     ///
-    /// With `interface = "v3"` in `counterpart.toml`, clients can use them. Those of webhooks are
+    /// With `interface = "v4"` in `counterpart.toml`, clients can use them. Those of webhooks are
     /// always ignored.
     OWN_SERVERS = "CP1525" "`servers` of a path or operation are not supported";
 
@@ -258,7 +258,7 @@ crate::code::codes! {
     ///   other
     /// - lists in lists and objects in objects, except with `deepObject` up to a depth of 16
     ///
-    /// `style: cookie` of OpenAPI 3.2 needs the interface `v3`.
+    /// `style: cookie` of OpenAPI 3.2 needs the interface `v3` or later.
     PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
     /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or
     /// `Authorization`.
@@ -407,6 +407,19 @@ crate::code::codes! {
     ///
     /// Use `POST`, or OpenAPI 3.1, which allows the body.
     BODY_IGNORED = "CP1547" "request body is ignored";
+    /// Before the interface `v4`, two kinds of streams lack their type. The `data` of an event is a
+    /// `String` if its schema is a union, a number or a boolean. A stream of grpc-gateway, whose
+    /// schema has the title `Stream result of …`, is read as one value.
+    ///
+    /// ```yaml
+    /// itemSchema:
+    ///   properties:
+    ///     data: { oneOf: [{ $ref: '#/components/schemas/Circle' }, { $ref: '#/components/schemas/Square' }] }
+    /// ```
+    ///
+    /// Set `interface = "v4"` in `counterpart.toml`. To keep the interface, move the schema of
+    /// `data` into `contentSchema`, or give the lines the media type `application/jsonl`.
+    STREAM_TYPE = "CP1548" "stream lacks its type";
 
     /// The keys of `responses` are statuses such as `'404'`, ranges such as `4XX`, and `default`.
     /// This response is ignored.
@@ -518,8 +531,10 @@ crate::code::codes! {
     /// first = 1
     /// ```
     ///
-    /// A document shows the number by a `default` of 0 or 1, or for pages by `minimum: 1`. The
-    /// warning is also given if the rule's `first` differs from that, unless the rule names the
-    /// operation in `operation`.
+    /// Without the number, the interface `v4` generates nothing. Earlier ones guess it, and warn.
+    ///
+    /// A document shows the number by a `default` of 0 or 1, or for pages by `minimum: 1`. There is
+    /// also a warning if the rule's `first` differs from that, unless the rule names the operation
+    /// in `operation`.
     FIRST_POSITION = "CP1570" "uncertain first page or offset";
 }

@@ -11,9 +11,11 @@
 //! The model itself stays as it is, since versions of a contract are compared by what they mean in
 //! JSON.
 
+mod descriptions;
 mod directions;
 mod discriminators;
 mod listed_strings;
+pub(crate) mod loose_objects;
 mod nulls;
 mod response_nulls;
 #[cfg(test)]
@@ -47,6 +49,9 @@ pub(crate) fn arrange_for(contract: &Contract, interface: Interface, sides: Side
     let sends_null = interface.has(Difference::NullFromServers) && sides.server();
     if interface.has(Difference::ResponsesWithoutNull) && !sends_null {
         response_nulls::read_as_absent(&mut contract);
+    }
+    if interface.has(Difference::DocumentedLimits) {
+        descriptions::complete(&mut contract);
     }
     contract
 }

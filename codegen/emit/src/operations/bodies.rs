@@ -12,6 +12,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
 use crate::types::building::{self, Settable};
+use crate::types::limits::with_limits;
 
 /// Declares the types that a body refers to. `choice` is the name of the enum, if there are several
 /// media types.
@@ -150,8 +151,12 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         (false, false) => (ty.within("Option", scope), "optional"),
     };
     let space = if decoding.is_empty() { "" } else { " " };
+    let mut docs = crate::types::named_docs(&part.docs, &part.name);
+    if let Content::Text(ty) | Content::Json(ty) = &part.content {
+        docs = with_limits(docs, ty, &part.presence, scope);
+    }
     let entry = Entry::new(
-        crate::types::named_docs(&part.docs, &part.name),
+        docs,
         format!("pub {}: {ty}", part.name.rust),
         format!("{content} => {presence}{space}{decoding}"),
     );

@@ -9,6 +9,7 @@ use crate::own::Declared;
 use crate::print::declaration::Entry;
 use crate::print::literal::{joined, list, string};
 use crate::scope::Scope;
+use crate::types::limits::{default_value, with_limits};
 use crate::types::{self, named_docs};
 
 /// Declares a parameter: `pub limit: Option<i32> = query("limit").whole() => optional i32(1, 200)`.
@@ -49,8 +50,12 @@ pub(super) fn parameter(
     {
         let (ty, value) = types::typed_value(value, &parameter.ty, scope);
         right = format!("{right} default {ty} = {value}");
+        if let Some(value) = default_value(&parameter.presence, scope) {
+            right = format!("{right} => {}", string(&value));
+        }
     }
     let docs = named_docs(&parameter.docs, &parameter.name);
+    let docs = with_limits(docs, &parameter.ty, &parameter.presence, scope);
     let docs = if parameter.deprecated { docs.and("Deprecated.") } else { docs };
     let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
     let required = parameter.presence == Presence::Required;
@@ -90,7 +95,7 @@ pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
     }
     let decoding = decode_value(&header.ty, scope).declared();
     Entry::new(
-        named_docs(&header.docs, &header.name),
+        with_limits(named_docs(&header.docs, &header.name), &header.ty, &header.presence, scope),
         field_type(&header.name.rust, &header.ty, &header.presence, scope),
         format!("{place} => {} {decoding}", presence(&header.presence)),
     )

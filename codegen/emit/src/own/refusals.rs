@@ -2,8 +2,8 @@
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_model::{
-    Aggregate, Content, Contract, GateId, Name, Node, Operation, Shape, Type, TypeId, Types,
-    UnionVariant,
+    Aggregate, Content, Contract, GateId, Name, Node, Operation, OwnType, Shape, Type, TypeId,
+    Types, UnionVariant,
 };
 
 use super::schemas::{deriving, named};
@@ -104,7 +104,8 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
         if let Node::Media(media) = node
             && let Content::EventStream(item) | Content::JsonLines(item) = &media.content
         {
-            streams_own |= is_own(item);
+            // The runtime can encode its own decimals.
+            streams_own |= is_own(item) && !has_only_decimals(types, item);
         }
     });
     let gate = policy
@@ -134,6 +135,13 @@ fn unsupported_use(contract: &Contract, operation: &Operation) -> Option<&'stati
         ("the id or the state of the long-running work", has_own_work(contract, operation)),
     ];
     places.into_iter().find_map(|(place, is_used)| is_used.then_some(place))
+}
+
+fn has_only_decimals(types: &Types, ty: &Type) -> bool {
+    match types.behind(ty) {
+        Type::Array(array) => array.items.own() == Some(&OwnType::decimal()),
+        other => other.own() == Some(&OwnType::decimal()),
+    }
 }
 
 fn has_own_page(types: &Types, operation: &Operation) -> bool {

@@ -45,7 +45,7 @@ pub(crate) fn declare_enum(
     });
     Declaration {
         keyword: declared,
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub enum {}{head}", definition.name.rust),
         rules: assertion::rules(&definition.assertions, scope),
         entries: Some(entries.collect()),
@@ -57,6 +57,7 @@ pub(crate) fn declare_enum(
 pub(crate) fn declare_listed_strings(
     definition: &Definition,
     union: &UntaggedUnion,
+    scope: &Scope<'_>,
 ) -> Declaration {
     let entries = union.variants.iter().filter_map(|variant| {
         let Type::Literal(value) = &variant.ty else { return None };
@@ -66,7 +67,7 @@ pub(crate) fn declare_listed_strings(
     let other = union.variants.last().map_or("", |variant| variant.rust.as_str());
     Declaration {
         keyword: "open_string_enum",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub enum {} or {other} = any_string", definition.name.rust),
         entries: Some(entries.collect()),
         ..Declaration::default()

@@ -35,7 +35,7 @@ pub(super) fn declare_events(
     };
     Declaration {
         keyword: "named_events",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub enum {}{others}", definition.name.rust),
         entries: Some(entries),
         ..Declaration::default()

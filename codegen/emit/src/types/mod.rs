@@ -6,6 +6,7 @@ pub(crate) mod building;
 mod default;
 mod enumeration;
 mod events;
+pub(crate) mod limits;
 mod newtype;
 mod object;
 mod traits;
@@ -16,7 +17,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Definition, Docs, Literal, Name, Presence, Shape, Type};
 
 use crate::arrange::lists_strings;
 use crate::interface::Interface;
@@ -168,7 +170,7 @@ pub(crate) fn declare(
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
         Shape::Untagged(union) if lists_strings(union) => {
-            enumeration::declare_listed_strings(definition, union)
+            enumeration::declare_listed_strings(definition, union, scope)
         }
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums, scope),
         Shape::Untagged(union) if union.is_of_events() => {
@@ -181,12 +183,21 @@ pub(crate) fn declare(
     })
 }
 
-fn definition_docs(definition: &Definition) -> Paragraphs {
-    // A variant of a union has no name in the document.
-    if definition.name.wire.is_empty() {
-        return Paragraphs::of(&definition.docs);
+fn definition_docs(definition: &Definition, scope: &Scope<'_>) -> Paragraphs {
+    // A variant of a union has no name in the document, and that of an inline schema is a keyword.
+    let is_unnamed = definition.name.wire.is_empty()
+        || !definition.has_name() && scope.interface.has(Difference::DocumentedLimits);
+    let docs = if is_unnamed {
+        Paragraphs::of(&definition.docs)
+    } else {
+        named_docs(&definition.docs, &definition.name)
+    };
+    match &definition.shape {
+        Shape::Newtype(ty) | Shape::Alias(ty) => {
+            limits::with_limits(docs, ty, &Presence::Required, scope)
+        }
+        _ => docs,
     }
-    named_docs(&definition.docs, &definition.name)
 }
 
 /// The documentation of the contract. Without any, it is the name on the wire, unless the Rust name

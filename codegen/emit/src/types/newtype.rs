@@ -1,6 +1,6 @@
 //! Named types with one value: newtypes, tuples and aliases.
 
-use counterpart_model::{Assertion, Definition, Format, Shape, Tuple, Type};
+use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Type};
 
 use super::{assertion, definition_docs};
 use crate::decoding::{decode_rest, decode_value};
@@ -32,13 +32,14 @@ pub(crate) fn declare_newtype(
         _ => ("newtype", format!("pub struct {name}({}) = {decoding}", Declared::new(ty, scope))),
     };
     let attributes = if keyword == "newtype" { derives(&resolved) } else { Vec::new() };
-    let docs = definition_docs(definition);
+    let docs = definition_docs(definition, scope);
     Declaration { keyword, docs, attributes, head, rules, tail, ..Declaration::default() }
 }
 
 /// Traits of small values, in addition to those that the runtime's macro implements.
 fn derives(ty: &Type) -> Vec<String> {
     let derives = match ty {
+        _ if ty.own() == Some(&OwnType::decimal()) => "Eq, Hash, PartialOrd, Ord",
         _ if ty.own().is_some() => return Vec::new(),
         Type::Integer(_) | Type::Boolean => "Copy, Eq, Hash, PartialOrd, Ord",
         Type::Text(text) if text.format == Some(Format::Uuid) => "Copy, Eq, Hash, PartialOrd, Ord",
@@ -78,7 +79,7 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     }
     Declaration {
         keyword: "tuple",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub struct {}, {end}", definition.name.rust),
         rules,
         entries: Some(entries),
@@ -91,6 +92,6 @@ pub(crate) fn print_alias(definition: &Definition, scope: &mut Scope<'_>, sheet:
     let target =
         definition.choices.own.as_ref().map_or_else(|| scope.ty(ty), |own| own.path.clone());
     sheet.blank();
-    sheet.docs(&definition_docs(definition));
+    sheet.docs(&definition_docs(definition, scope));
     sheet.code(format!("pub type {} = {target};", definition.name.rust));
 }

@@ -6,6 +6,7 @@ use counterpart_model::{Additional, Assertion, Definition, Member, Object, Prese
 use super::asserted::asserted;
 use super::building::{self, Settable};
 use super::default::{pinned_value, typed_value};
+use super::limits::{default_value, with_limits};
 use super::{assertion, definition_docs, named_docs};
 use crate::decoding::{decode_member, decode_rest, length_limit};
 use crate::own::Declared;
@@ -40,6 +41,11 @@ pub(crate) fn declare_object(
         let is_avoidable = !(entry.required && definition.direction.request);
         entry.deprecated =
             member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
+        if let Some(value) = default_value(&member.presence, scope)
+            && building::has_accessor(&member.name.rust, scope)
+        {
+            entry.right = format!("{} => {}", entry.right, string(&value));
+        }
     }
     entries.extend(additional_properties(object, scope));
 
@@ -47,7 +53,7 @@ pub(crate) fn declare_object(
     let constructor = building::constructor(&entries, |_| (), scope).filter(|_| has_constructor);
     Declaration {
         keyword: "object",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         rules,
@@ -73,6 +79,7 @@ fn setters(
     let optional = object.members.iter().zip(entries).filter(|(_, entry)| !entry.required);
     let fields = optional.map(|(member, entry)| Settable {
         is_deprecated: entry.deprecated,
+        docs: with_limits(Paragraphs::default(), &member.ty, &member.presence, scope),
         ..Settable::new(&member.name.rust, &member.ty, scope)
     });
     building::setters(fields.collect(), entries)
@@ -124,6 +131,7 @@ pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
         right = format!("{right} default {ty} = {value}");
     }
     let docs = named_docs(&member.docs, &member.name);
+    let docs = with_limits(docs, &member.ty, &member.presence, scope);
     let docs = if member.deprecated { docs.and("Deprecated.") } else { docs };
     let required = member.presence == Presence::Required;
     Entry { required, ..Entry::new(docs, format!("pub {}: {ty}", member.name.rust), right) }

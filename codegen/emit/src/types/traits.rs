@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Definition, Shape, Type, Types};
+use counterpart_model::{Contract, Definition, OwnType, Shape, Type, Types};
 
 use super::Serde;
 use crate::own::Own;
@@ -123,6 +123,7 @@ fn leaf(types: &Types, definition: &Definition) -> Leaf {
     let mut seen = BTreeSet::new();
     loop {
         ty = match ty {
+            _ if ty.own() == Some(&OwnType::decimal()) => break,
             _ if Own::of(types, ty).is_some() => return Leaf::Unknown,
             Type::Cursor(_) => return Leaf::Unknown,
             Type::Number(_) => return Leaf::Float,

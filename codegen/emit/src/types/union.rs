@@ -39,7 +39,7 @@ pub(crate) fn declare_tagged_union(
     let entries = entries.collect();
     Declaration {
         keyword: "tagged_union",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub enum {} by {}{open}", definition.name.rust, string(&union.tag)),
         rules,
         entries: Some(entries),
@@ -76,7 +76,7 @@ pub(crate) fn declare_untagged_union(
     let entries = entries.collect();
     Declaration {
         keyword: "untagged_union",
-        docs: definition_docs(definition),
+        docs: definition_docs(definition, scope),
         head: format!("pub enum {} {rule}{clause}{open}", definition.name.rust),
         rules,
         entries: Some(entries),

@@ -76,6 +76,8 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
+    /// True if the model is only for a tolerant client, which keeps all that it can.
+    pub is_tolerant_client: bool,
     // `legacy.rs` translates these flags into differences.
     #[doc(hidden)]
     pub has_webhooks: bool,
@@ -165,10 +167,10 @@ fn lower_document<'w>(
     lowering.problems.shared.extend(shared);
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
     drafts.extend(webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)));
-    let page_options = std::mem::take(&mut lowering.options.pages);
+    let options = lowering.options.clone();
     let (mut lowered, mut diagnostics) = contract(lowering, drafts, settings);
     let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
-    lowered.pages = paging::apply(&page_options, &sites, &mut lowered.contract, &mut diagnostics);
+    lowered.pages = paging::apply(&options, &sites, &mut lowered.contract, &mut diagnostics);
     (
         Some(Lowered {
             unknown_selections,

@@ -25,7 +25,7 @@ pub(crate) mod serde_bridge;
 mod unchecked;
 
 pub use cursor::Cursor;
-pub use formats::{Base64, Date, DateTime, Duration, Time, Uri};
+pub use formats::{Base64, Date, DateTime, Decimal, Duration, Time, Uri};
 pub use optional::Optional;
 #[cfg(any(feature = "client", feature = "server"))]
 pub use unchecked::{ConstraintError, Unchecked};

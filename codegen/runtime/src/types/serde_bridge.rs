@@ -255,4 +255,4 @@ macro_rules! deserialize_problems {
     )* };
 }
 
-serde_bridge! { crate::json::Json, crate::json::JsonObject, crate::types::DateTime, crate::types::Date, crate::types::Time, crate::types::Duration, crate::types::Uri, crate::types::Base64 }
+serde_bridge! { crate::json::Json, crate::json::JsonObject, crate::types::DateTime, crate::types::Date, crate::types::Decimal, crate::types::Time, crate::types::Duration, crate::types::Uri, crate::types::Base64 }

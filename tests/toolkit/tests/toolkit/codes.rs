@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Build, Membership, Package, PageRule, Product, Project, ProjectKind, Runtime, Settings, Sides,
-    generate, generate_proto, publish,
+    Build, Interface, Membership, Package, PageRule, Product, Project, ProjectKind, Runtime,
+    Settings, Sides, generate, generate_proto, publish,
 };
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
@@ -141,9 +141,7 @@ fn run(fixture: &Fixture) -> Product {
     if codes::crd::ALL.iter().any(|code| code.id == fixture.code) {
         return of_resource_definition(&fixture.path);
     }
-    if fixture.code == codes::operation::FIRST_POSITION.id {
-        let build = Build::new(&fixture.path).sides(Sides::Client);
-        let build = build.pages(PageRule::page_number("page"));
+    if let Some(build) = with_options(fixture) {
         return build.generate(&mut |_| ()).unwrap().into_product();
     }
     if !fixture.path.is_dir() {
@@ -181,6 +179,20 @@ fn run(fixture: &Fixture) -> Product {
     };
     publish(project, &mut product).unwrap();
     product
+}
+
+/// The build for a diagnostic that only some options cause.
+fn with_options(fixture: &Fixture) -> Option<Build> {
+    let build = Build::new(&fixture.path);
+    if fixture.code == codes::operation::FIRST_POSITION.id {
+        Some(build.sides(Sides::Client).pages(PageRule::page_number("page")))
+    } else if fixture.code == codes::lint::NULL_NOT_SENT.id {
+        Some(build.interface(Interface::V3))
+    } else if fixture.code == codes::lint::TOLERANCE_LIMIT.id {
+        Some(build.sides(Sides::Client).tolerant())
+    } else {
+        None
+    }
 }
 
 fn of_resource_definition(path: &Path) -> Product {

@@ -22,6 +22,7 @@ mod generated_crates;
 mod grpc_service;
 #[cfg(feature = "compile-tests")]
 mod guide;
+mod habits;
 mod handler_results;
 mod interfaces;
 #[cfg(feature = "compile-tests")]

@@ -1,8 +1,10 @@
 //! The types of the interface `v4`, in the generated code of `constructs/values.yaml`.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
 use both::operations::{UpdateTaskRequest, UploadBodyMultipart};
-use both::types::{Integers, Names, Task, TaskPatch, Title};
-use counterpart::{Body, decode, encode_to_string};
+use both::types::{Integers, Names, Rate, Task, TaskPatch, Title};
+use counterpart::{Body, Decimal, decode, encode_to_string};
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
 use counterpart_test_support::root;
 
@@ -131,4 +133,52 @@ fn only_an_sdk_is_non_exhaustive() {
         assert!(is_marked(&sdk, item), "{item}");
         assert!(!is_marked(&released, item) && !is_marked(&application, item), "{item}");
     }
+}
+
+#[test]
+fn a_decimal_keeps_its_digits_and_its_limits() {
+    let json = r#"{"owner":"ada","id":1,"budget":12345678901234567.890,"rates":[1e-30]}"#;
+    let task: Task = decode(json.as_bytes()).unwrap();
+    assert_eq!(encode_to_string(&task), json);
+    assert_eq!(format!("{:>25.2}", task.budget()), "    12345678901234567.890");
+    assert_eq!(Task::new(1, "ada").budget(), "0.1".parse().unwrap());
+
+    let rate = |text: &str| Rate::new(text.parse::<Decimal>().unwrap());
+    assert!(rate("0.5").unwrap() < rate("1.0").unwrap());
+    assert!(rate("0").is_err() && rate("1.00000000000000000001").is_err());
+    assert!(Decimal::try_from(f64::NAN).is_err() && "1,5".parse::<Decimal>().is_err());
+}
+
+#[test]
+fn comments_have_the_rules_of_the_contract() {
+    let code = generated(|build| build);
+    let code = code.lines().map(str::trim).collect::<Vec<_>>().join("\n");
+
+    for expected in [
+        "/// From 1 to 100. Default: `20`.\npub limit: Option<i64>",
+        "default i64 = 20 => \"`20`\"",
+        "/// The heading of a task.\n///\n/// From 1 to 80 characters.\npub title:",
+        "/// Format `email`.\npub r#type:",
+        "/// A multiple of 5.\nwith_size(size: i64)",
+        "/// At most 3 items. Each item: greater than 0; at most 1.\npub rates:",
+        "/// Matches `^[A-Z] <[0-9]+>$`.\npub room:",
+        "/// The type of the property `place` of `Task`.\npub struct TaskPlace",
+        "/// The type of the body of a request to `StreamRates`.\npub struct StreamRatesBody",
+    ] {
+        assert!(code.contains(expected), "{expected}\n\n{code}");
+    }
+    assert!(!code.contains("/// `schema`"));
+}
+
+#[test]
+fn messages_of_protos_have_names() {
+    let url = r#""type.googleapis.com/shop.Order""#;
+    let path = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("named_messages.proto");
+    std::fs::write(&path, "syntax = 'proto3'; package shop; message Order {}").unwrap();
+    let has_name = |interface| {
+        let generation = Build::new(&path).interface(interface).generate(&mut |_| ()).unwrap();
+        generation.product().files.iter().any(|file| file.text.contains(url))
+    };
+
+    assert!(has_name(Interface::V4) && !has_name(Interface::V3));
 }

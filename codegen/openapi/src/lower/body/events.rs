@@ -15,8 +15,9 @@ use super::super::media_type::{Family, essence, family};
 use super::super::names::{Claim, Scope};
 use super::super::schema::{Hint, literal};
 use super::media::Medium;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
+use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Direction, Text, Type, UnionVariant};
 use std::collections::HashSet;
@@ -47,7 +48,7 @@ pub(super) fn data<'a>(
     let schemas: Vec<Option<Node<'a>>> = kinds
         .iter()
         .map(|kind| {
-            field(lowering, "data", *kind, event).and_then(|data| json_schema(lowering, data))
+            field(lowering, "data", *kind, event).and_then(|data| schema_of(lowering, data))
         })
         .collect();
     let Some(Some(first)) = schemas.iter().copied().find(Option::is_some) else {
@@ -57,7 +58,11 @@ pub(super) fn data<'a>(
         return if kinds.iter().all(is_json) { Type::Json } else { Type::Text(Text::default()) };
     };
     if schemas.iter().all(|schema| schema.is_some_and(|schema| literal(schema) == literal(first))) {
-        return lowering.schemas.lower(first, medium.hint, medium.direction);
+        return if lowering.options.has(Difference::TypedEventData) {
+            described_data(lowering, medium, first)
+        } else {
+            lowering.schemas.lower(first, medium.hint, medium.direction)
+        };
     }
     let is_json = schemas.iter().all(Option::is_some);
     let label = if is_json { "the data is any JSON value" } else { "the data is a string" };
@@ -93,6 +98,13 @@ pub(super) fn described_data<'a>(
 pub(super) fn ends_with_done<'a>(lowering: &mut Lowering<'a>, media: Node<'a>) -> bool {
     let event = media.get("itemSchema");
     let Some(schema) = event.or_else(|| media.get("schema")) else { return false };
+    if lowering.options.has(Difference::TypedEventData)
+        && let Some(data) = event.and_then(|event| field(lowering, "data", event, event))
+        && let Some(data) = schema_of(lowering, data)
+        && candidates_for_done(lowering, data).into_iter().any(|one| is_done(lowering, one))
+    {
+        return true;
+    }
     candidates_for_done(lowering, schema).into_iter().any(|variant| match event {
         Some(event) => is_last_event(lowering, variant, event),
         None => is_done(lowering, variant),
@@ -242,6 +254,58 @@ fn field<'a>(
 ) -> Option<Node<'a>> {
     let mut properties = [kind, event].into_iter().flat_map(|schema| lowering.properties(schema));
     properties.find(|property| property.name == name).map(|property| property.schema)
+}
+
+/// The schema of the values in a stream, if the property `data` is JSON and not text.
+fn schema_of<'a>(lowering: &mut Lowering<'a>, data: Node<'a>) -> Option<Node<'a>> {
+    let schema = json_schema(lowering, data);
+    if schema.is_some() || !is_never_text(lowering, data) {
+        return schema;
+    }
+    if lowering.options.has(Difference::TypedEventData) {
+        return Some(data);
+    }
+
+    let message = "`data` of these events is JSON, but generated code has a `String` for it";
+    lowering.diagnostics.push(
+        Diagnostic::warning(codes::operation::STREAM_TYPE, message)
+            .at(data.place(), "this schema is not enforced")
+            .help("select the interface `v4`, or move the schema into `contentSchema`"),
+    );
+    None
+}
+
+/// Returns true if a schema describes values, and none of them is a string other than `[DONE]`.
+fn is_never_text<'a>(lowering: &Lowering<'a>, schema: Node<'a>) -> bool {
+    // Earlier interfaces do not lower this schema, so its broken references must stay unreported.
+    let resolver = Resolver::new(lowering.resolver.workspace(), lowering.resolver.version());
+    let mut waiting = vec![schema];
+    let mut seen = HashSet::new();
+    let mut has_values = false;
+    while let Some(next) = waiting.pop() {
+        let found = resolver.follow(next, Position::Schema, &mut Diagnostics::default());
+        let Some(node) = found.map(|found| found.node) else { return false };
+        let listed = node.get("enum").filter(|values| values.len() == 1);
+        let only = node.get("const").or_else(|| listed?.items().next());
+        if !seen.insert(node.identity()) || only.and_then(Node::as_str) == Some("[DONE]") {
+            continue;
+        }
+
+        let types = node.get("type").into_iter().flat_map(|types| types.items().chain([types]));
+        let types: Vec<&str> = types.filter_map(Node::as_str).collect();
+        if types.contains(&"string") {
+            return false;
+        } else if !types.is_empty() || node.get("properties").is_some() {
+            has_values |= types != ["null"];
+        } else if let Some(union) = node.get("oneOf").or_else(|| node.get("anyOf")) {
+            waiting.extend(union.items());
+        } else if let Some(base) = node.get("allOf").and_then(|parts| parts.items().next()) {
+            waiting.push(base);
+        } else {
+            return false;
+        }
+    }
+    has_values
 }
 
 /// The schema of the JSON in the property `data`.

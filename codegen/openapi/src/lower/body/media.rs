@@ -181,8 +181,33 @@ fn plain<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, family: Famil
         // intended.
         Family::JsonLines if is_text(lowering, schema) => Content::Text(text(lowering, medium)),
         Family::JsonLines => Content::JsonLines(value(lowering, medium)),
+        _ if is_gateway_stream(lowering, medium) => Content::JsonLines(value(lowering, medium)),
         _ => Content::Json(value(lowering, medium)),
     }
+}
+
+/// grpc-gateway sends a stream as `application/json` with one object on each line. Only the title
+/// of the schema tells so.
+fn is_gateway_stream<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> bool {
+    let schema = medium.node.get("schema").filter(|_| medium.direction.response);
+    let Some(title) = schema.and_then(|schema| lowering.keyword(schema, "title")) else {
+        return false;
+    };
+    let Some(item) = title.as_str().and_then(|title| title.strip_prefix("Stream result of "))
+    else {
+        return false;
+    };
+    if lowering.options.has(Difference::GatewayStreams) {
+        return true;
+    }
+
+    let message = format!("the stream of `{item}` is read as one value, and fails at its second");
+    lowering.diagnostics.push(
+        Diagnostic::warning(codes::operation::STREAM_TYPE, message)
+            .at(title.place(), "grpc-gateway sends one such object on each line")
+            .help("select the interface `v4`, which has `Lines` for it"),
+    );
+    false
 }
 
 fn value<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Type {

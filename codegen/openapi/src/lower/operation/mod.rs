@@ -35,7 +35,7 @@ const OPERATION: &[&str] = &[
 ];
 
 pub(super) const WEBHOOKS_HELP: &str = "to generate a sender and a receiver, select the interface \
-                                        `v2`: `interface = \"v2\"` in `counterpart.toml`";
+                                        `v4`: `interface = \"v4\"` in `counterpart.toml`";
 
 /// An operation whose error responses are not complete yet.
 #[derive(Debug)]

@@ -67,6 +67,28 @@ pub(super) fn question(rule: &PageRule) -> String {
     format!("whether `{parameter}` is 0 or 1 for the first {unit}")
 }
 
+/// Refuses a rule if the first number of one of its operations is unknown.
+pub(super) fn error(
+    rule: &PageRule,
+    number: usize,
+    covered: &[&Operation],
+    types: &Types,
+) -> Option<Diagnostic> {
+    let operation = covered.iter().find(|operation| is_open(rule, operation, types))?;
+    let declared = declaration(&rule.numbered_input()?, operation, types);
+    let span = declared.map_or(operation.origin.span, |declared| declared.origin.span);
+
+    let message = format!(
+        "rule {number} for pages needs `first`, since the document does not show where `{}` begins",
+        operation.names.wire
+    );
+    let error = Diagnostic::error(codes::operation::FIRST_POSITION, message)
+        .at(span, "the parameter is declared here")
+        .note("with a wrong guess, the pager would lose or repeat items")
+        .help(format!("find out {}, and set `first` in the rule", question(rule)));
+    Some(error)
+}
+
 /// Warns if the first number of some of a rule's operations is unknown, or differs from that in the
 /// document.
 pub(super) fn warning(

@@ -11,9 +11,11 @@ mod suggest;
 pub use rule::PageRule;
 pub use suggest::PageSuggestion;
 
+use super::Options;
 use super::operation::Site;
 use super::selection::Selection;
 use counterpart_diagnostic::Diagnostics;
+use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation};
 use fit::{Misfit, Trial};
 use std::cmp::Reverse;
@@ -63,11 +65,13 @@ struct Sites<'s, 'w> {
 }
 
 pub(super) fn apply(
-    options: &PageOptions,
+    options: &Options,
     sites: &[Site<'_>],
     contract: &mut Contract,
     diagnostics: &mut Diagnostics,
 ) -> PageReport {
+    let requires_first = options.has(Difference::RequiredFirstPage);
+    let options = &options.pages;
     let sites = Sites {
         all: sites,
         by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect(),
@@ -85,8 +89,13 @@ pub(super) fn apply(
                 let covered = covered.into_iter().filter_map(|at| contract.operations.get(at));
                 let covered: Vec<&Operation> =
                     covered.filter(|operation| generated_site(operation).is_some()).collect();
-                if let Some(warning) = first::warning(rule, number, &covered, &contract.types) {
-                    diagnostics.push(warning);
+                let types = &contract.types;
+                let missing =
+                    first::error(rule, number, &covered, types).filter(|_| requires_first);
+                if let Some(found) =
+                    missing.or_else(|| first::warning(rule, number, &covered, types))
+                {
+                    diagnostics.push(found);
                 }
             }
             Err(errors) => {

@@ -281,11 +281,11 @@ fn schema_form<'a>(
         return Err(lowering.report(
             Diagnostic::skipped(
                 codes::operation::PARAMETER_STYLE,
-                "`style: cookie` needs the interface `v3`",
+                "`style: cookie` needs the interface `v3` or later",
             )
             .at(written.origin.span, "the operation is skipped")
             .help(
-                "select the interface `v3`, or remove `style` if the value may be percent-encoded",
+                "select the interface `v4`, or remove `style` if the value may be percent-encoded",
             ),
         ));
     }

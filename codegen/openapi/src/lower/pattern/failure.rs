@@ -64,7 +64,7 @@ impl Failure {
                 ),
             )
             .help(
-                "select the interface `v3`, or use fewer repetitions and limit the length with \
+                "select the interface `v4`, or use fewer repetitions and limit the length with \
                  `maxLength`",
             ),
             Self::TooLarge => Diagnostic::unsupported(

@@ -1,10 +1,12 @@
 //! Creates definitions for schemas that need a type of their own.
 
 use super::facts::Facts;
+use super::lenient::holder_of;
 use super::shape::LoweredSchema;
 use super::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
     Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId,
 };
@@ -140,6 +142,11 @@ impl<'a> Schemas<'a> {
     /// The name of a schema outside of `components`: from the names in its pointer, or from its
     /// file. If another schema has that name, the file or its folder is put in front.
     fn name_of(&self, target: Node<'a>) -> (String, Hint) {
+        if let Some(name) = holder_of(target).and_then(Node::key)
+            && self.reader.has(Difference::SchemasOfComponents)
+        {
+            return (name.to_owned(), Hint::schema(name, &format!("{name} content")));
+        }
         let pointer = target.pointer();
         let tokens: Vec<String> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
         let path = self.reader.resolver.workspace().path(target.source());

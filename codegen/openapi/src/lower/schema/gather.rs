@@ -123,7 +123,8 @@ impl<'a> SchemaReader<'a> {
             self.report.untyped.insert(node.identity());
             return None;
         };
-        resolved.is_reference().then(|| resolved.through.get(1).copied().unwrap_or(resolved.node))
+        let target = resolved.through.get(1).copied().unwrap_or(resolved.node);
+        resolved.is_reference().then(|| self.meant_schema(node, target))
     }
 
     fn gather_unevaluated(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {

@@ -6,7 +6,7 @@ use super::shape::LoweredSchema;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
-use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, Type};
+use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
 
 /// The range of a Rust type.
 pub(super) fn range(repr: IntegerRepr) -> (i128, i128) {
@@ -90,13 +90,17 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn number(&mut self, facts: &Facts<'a>) -> LoweredSchema {
-        let own = self.own_type(facts);
+        let mut own = self.own_type(facts);
         let mut single = false;
         for format in &facts.formats {
             match format.as_str().unwrap_or_default() {
                 "float" => single = true,
                 "double" => {}
                 other if self.format_types.contains_key(other) => {}
+                other if is_decimal(other) && self.has(Difference::ExactDecimals) => {
+                    own.get_or_insert_with(|| Box::new(OwnType::decimal()));
+                }
+                other if is_decimal(other) => self.report_rounded_decimal(*format, other),
                 other => self.report_rounding(*format, other),
             }
         }
@@ -119,7 +123,7 @@ impl<'a> SchemaReader<'a> {
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
     }
 
-    /// Reports a format such as `decimal`, whose values can have more digits than the Rust type.
+    /// Reports a format such as `money`, whose values can have more digits than the Rust type.
     fn report_rounding(&mut self, node: Node<'a>, format: &str) {
         self.report.push_grouped(
             node,
@@ -177,6 +181,11 @@ impl<'a> SchemaReader<'a> {
             Diagnostic::unsupported(codes::MULTIPLE, message).at(node.place(), "ignored"),
         );
     }
+}
+
+/// `decimal`, `decimal128`, `BigDecimal` and the like.
+fn is_decimal(format: &str) -> bool {
+    format.to_ascii_lowercase().contains("decimal")
 }
 
 fn by_format(name: &str, unsigned: bool) -> Option<(IntegerRepr, i128, i128)> {

@@ -36,6 +36,10 @@ pub(super) enum LoweredProperty {
 impl<'a> Schemas<'a> {
     /// Lowers a property. Its field gets a name in [`name_fields`].
     pub(super) fn member(&mut self, found: &FoundProperty<'a>, hint: &Hint) -> LoweredProperty {
+        let reconciled = self.reader.reconciled(found);
+        let reconciled = reconciled.map(|all| FoundProperty { all, ..found.clone() });
+        let found = reconciled.as_ref().unwrap_or(found);
+
         let facts = self.reader.facts_of_all(&found.all);
         if facts.types.is_empty() {
             return LoweredProperty::Never;

@@ -249,7 +249,7 @@ impl<'a> SchemaReader<'a> {
                 "{value} is valid, but generated code rejects it because the Rust type lacks it"
             );
             let help =
-                "select the interface `v3`, or list the value in exactly one schema of the union";
+                "select the interface `v4`, or list the value in exactly one schema of the union";
             (Diagnostic::warning(codes::LOST_VALUE, message).help(help), "allows this value")
         });
     }

@@ -57,6 +57,7 @@ mod format;
 mod gather;
 mod hint;
 mod keywords;
+mod lenient;
 mod limits;
 mod literal;
 mod members;

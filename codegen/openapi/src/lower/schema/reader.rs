@@ -27,6 +27,8 @@ pub(super) struct SchemaReader<'a> {
     pub(super) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(super) format_types: BTreeMap<String, OwnType>,
+    /// See [`Options::is_tolerant_client`](crate::Options::is_tolerant_client).
+    pub(super) is_tolerant_client: bool,
     pub(super) report: Report,
     pub(super) patterns: Patterns,
     /// All `xml` keywords that were read.
@@ -72,6 +74,7 @@ impl<'a> SchemaReader<'a> {
             shared: files.flat_map(|file| listed_schemas(file.root())).collect(),
             differences: options.differences.clone(),
             format_types: options.format_types.clone(),
+            is_tolerant_client: options.is_tolerant_client,
             report: Report::default(),
             patterns: Patterns::new(options),
             xml: Vec::new(),

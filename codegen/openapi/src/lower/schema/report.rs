@@ -17,6 +17,7 @@ const UNENFORCED: &[&Code] = &[
     codes::PATTERN_NOT_LINEAR,
     codes::PATTERN_TOO_LARGE,
     codes::MULTIPLE,
+    codes::ROUNDED_DECIMAL,
 ];
 
 /// A diagnostic for the same problem at several positions.

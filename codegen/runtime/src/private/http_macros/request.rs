@@ -21,13 +21,13 @@
 macro_rules! request {
     ($(#[$meta:meta])* pub struct $name:ident : $method:ident $path:literal $(at $server:literal)? $(except [$($rival:literal),* $(,)?])? $([$([$($scheme:literal),* $(,)?]),* $(,)?])? {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
-            => $presence:ident $($read:ident $(($($given:tt)*))?)? $(default $default_type:ty = $default:expr)?,)*
+            => $presence:ident $($read:ident $(($($given:tt)*))?)? $(default $default_type:ty = $default:expr $(=> $shown:literal)?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)?) => {
         $(#[$meta])*
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
         $crate::__constructor!($name [$($presence $field)*] [] $(new($($required: $required_type),*) $(into $converted)?)?);
         $($(impl $name {
-            #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+            #[doc = concat!("`", stringify!($field), "`, or its default value", $(" ", $shown,)? ".")]
             #[inline]
             pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*

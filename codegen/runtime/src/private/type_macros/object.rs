@@ -28,7 +28,7 @@ macro_rules! object {
     ($(#[$meta:meta])* pub struct $name:ident, $end:ident
         $(, pins($($tag:literal = $pin:expr),* $(,)?))? $(, members($min:expr, $max:expr $(,)?))? $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* pub $field:ident: $type:ty $(as $view:ty)? = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
-            $(default $given:ty = $default:expr)?,)*
+            $(default $given:ty = $default:expr $(=> $shown:literal)?)?,)*
         $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty $(as $rest_view:ty)? = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
@@ -40,7 +40,7 @@ macro_rules! object {
         $crate::__constructor!($name [$($presence $field)*] [$($rest)?] $(new($($required: $required_type),*) $(into $converted)?)?);
         $($crate::__setters!($name $setters);)?
         $($(impl $name {
-            #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+            #[doc = concat!("`", stringify!($field), "`, or its default value", $(" ", $shown,)? ".")]
             #[inline]
             pub fn $field(&self) -> $given { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
         })?)*

@@ -1,10 +1,11 @@
-//! Rust types of string formats, such as [`DateTime`] for `format: date-time`.
+//! Rust types of formats, such as [`DateTime`] for `format: date-time`.
 //!
 //! `counterpart-formats` contains the validators, and every format that has no type here.
 
 mod base64;
 mod date;
 mod date_time;
+mod decimal;
 mod duration;
 mod external;
 mod spellings;
@@ -13,6 +14,7 @@ mod uri;
 pub use base64::Base64;
 pub use date::{Date, Time};
 pub use date_time::DateTime;
+pub use decimal::Decimal;
 pub use duration::Duration;
 pub use uri::Uri;
 

@@ -21,9 +21,15 @@ const DOCUMENTS: &[(&str, &str)] = &[
         "{ A: { properties: { $ref: '#/components/schemas/B' } }, B: { a: { type: string } } }",
     ),
     ("CP1114", "$ref: index.yaml"),
+    (
+        "CP1115",
+        "A: { $ref: '#/components/schemas/B/x-/components/headers/C' }\n\
+         B: { x-: { components: { headers: { C: { schema: { type: string } } } } } }",
+    ),
     ("CP1120", "A: { type: integer, minimum: 10, maximum: 1 }"),
     ("CP1121", "A: { type: integer, format: int32, maximum: 4294967295 }"),
     ("CP1122", "A: { type: integer, multipleOf: 1e30 }"),
+    ("CP1123", "A: { type: number, format: decimal }"),
     ("CP1130", "A: { allOf: [{ type: string }, { type: integer }] }"),
     (
         "CP1131",

@@ -1,0 +1,147 @@
+//! Schemas that are read as their authors mean them, and not by the letter.
+
+use super::SchemaReader;
+use super::facts::{All, Facts};
+use super::members::FoundProperty;
+use super::type_set::TypeSet;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_document::load::Node;
+use counterpart_document::resolve::{Position, Resolver};
+use counterpart_model::interface::Difference;
+
+/// The lists in `components` whose entries contain a schema.
+const HOLDERS: [&str; 4] = ["responses", "requestBodies", "parameters", "headers"];
+
+/// More of these in a row count as a circle.
+const MOST_HOLDERS: usize = 16;
+
+impl<'a> SchemaReader<'a> {
+    /// The schema that a reference means. Some documents refer to a response, where they mean the
+    /// schema of its body.
+    pub(super) fn meant_schema(&mut self, reference: Node<'a>, target: Node<'a>) -> Node<'a> {
+        let Some(inner) = held_schema(target).filter(|inner| self.ends_in_schema(*inner)) else {
+            return target;
+        };
+
+        let is_followed = self.has(Difference::SchemasOfComponents);
+        let name = target.key().unwrap_or_default();
+        let code = codes::lower::SCHEMA_HOLDER;
+        self.report.push_grouped(reference, &target.pointer(), code, || {
+            let list = target.parent().and_then(Node::key).unwrap_or_default();
+            let message = format!("expected a schema, found a reference to `{name}` of `{list}`");
+            let right = inner.get("$ref").and_then(Node::as_str);
+            let right = right.map_or_else(|| format!("#{}", inner.pointer()), str::to_owned);
+            let (other_fix, label) = if is_followed {
+                ("", "the schema in it is used")
+            } else {
+                (", or select the interface `v4`, which uses that schema", "any value is accepted")
+            };
+            let help = format!("refer to `{right}`{other_fix}");
+            (Diagnostic::warning(code, message).help(help), label)
+        });
+        if is_followed { inner } else { target }
+    }
+
+    /// Returns false if holders refer to each other without end, which the resolver cannot see.
+    fn ends_in_schema(&self, schema: Node<'a>) -> bool {
+        // A resolver reports a broken reference only once, which has to be when it is lowered.
+        let resolver = Resolver::new(self.resolver.workspace(), self.version);
+        let next = |schema: &Node<'a>| {
+            let ignored = &mut Diagnostics::default();
+            held_schema(resolver.follow(*schema, Position::Schema, ignored)?.node)
+        };
+        std::iter::successors(Some(schema), next).nth(MOST_HOLDERS).is_none()
+    }
+
+    /// The schemas of a property for a tolerant client, if they contradict each other in its type.
+    /// The client would otherwise drop the property, and report success.
+    ///
+    /// An envelope often has `data: { type: object }` for any value, which `allOf` then narrows. If
+    /// the other schemas contradict each other too, any value is kept.
+    pub(super) fn reconciled(&mut self, found: &FoundProperty<'a>) -> Option<All<'a>> {
+        if !self.is_tolerant_client || found.all.len() < 2 || self.have_common_type(&found.all) {
+            return None;
+        }
+        let mut kept = found.all.clone();
+        kept.retain(|node| Some(*node) != found.forbidden_by);
+        if kept.iter().any(|node| self.facts(*node).types.is_empty()) {
+            // The document forbids the property on purpose.
+            return None;
+        }
+        if !self.has(Difference::LooseObjects) {
+            self.report_dropped_property(found);
+            return None;
+        }
+
+        if !self.have_common_type(&kept) {
+            kept.retain(|node| !is_bare_object(&self.facts(*node)));
+        }
+        Some(if self.have_common_type(&kept) { kept } else { All::new() })
+    }
+
+    fn have_common_type(&mut self, all: &All<'a>) -> bool {
+        let types = all.iter().map(|node| self.facts(*node).types);
+        !types.fold(TypeSet::ALL, TypeSet::both).is_empty()
+    }
+
+    fn report_dropped_property(&mut self, found: &FoundProperty<'a>) {
+        let code = codes::lint::TOLERANCE_LIMIT;
+        self.report.push_grouped(found.node, found.name, code, || {
+            let message = format!(
+                "the client cannot keep `{}`, whose schemas contradict each other",
+                found.name
+            );
+            let help = "select the interface `v4`, which keeps it; or correct it with an overlay";
+            (Diagnostic::warning(code, message).help(help), "it has no field")
+        });
+    }
+
+    /// Reports a decimal for which an earlier interface has `f64`.
+    pub(super) fn report_rounded_decimal(&mut self, node: Node<'a>, format: &str) {
+        let code = codes::lower::ROUNDED_DECIMAL;
+        self.report.push_grouped(node, format, code, || {
+            let name = owner_name(node).map_or("a number".to_owned(), |name| format!("`{name}`"));
+            let message = format!("{name} has `format: {format}`, but is rounded to `f64`");
+            let help = format!(
+                "to keep all digits, select the interface `v4`; or choose a type such as \
+                 `rust_decimal::Decimal` for `{format}` in the table `[formats]` of \
+                 `counterpart.toml`, or with `Build::format_type`"
+            );
+            (
+                Diagnostic::unsupported(code, message).help(help),
+                "only 15 digits are sure to be kept",
+            )
+        });
+    }
+}
+
+/// The component that a schema is in, if [`SchemaReader::meant_schema`] can lead to it.
+pub(super) fn holder_of(schema: Node<'_>) -> Option<Node<'_>> {
+    let mut outer = std::iter::successors(schema.parent(), |node| node.parent()).take(3);
+    outer.find(|holder| held_schema(*holder) == Some(schema))
+}
+
+/// The schema in a response, request body, parameter or header of `components`. Of several media
+/// types, JSON counts.
+fn held_schema(holder: Node<'_>) -> Option<Node<'_>> {
+    let list = holder.parent()?;
+    let is_component = list.parent()?.key() == Some("components");
+    if !is_component || !HOLDERS.contains(&list.key()?) {
+        return None;
+    }
+    let Some(content) = holder.get("content") else { return holder.get("schema") };
+    let json = content.members().find(|media| media.name.contains("json"));
+    json.or_else(|| content.members().next())?.value.get("schema")
+}
+
+fn is_bare_object(facts: &Facts<'_>) -> bool {
+    facts.types.without(TypeSet::NULL) == TypeSet::OBJECT && facts.is_plain()
+}
+
+/// The name of the nearest property, parameter or named schema around a keyword.
+fn owner_name(keyword: Node<'_>) -> Option<&str> {
+    std::iter::successors(keyword.parent(), |node| node.parent()).find_map(|node| {
+        let is_listed = matches!(node.parent()?.key(), Some("properties" | "schemas" | "$defs"));
+        if is_listed { node.key() } else { node.get("in").and(node.get("name"))?.as_str() }
+    })
+}

@@ -1,0 +1,13 @@
+openapi: 3.1.0
+info: { title: Shop, version: 1.0.0 }
+paths:
+  /things:
+    post:
+      operationId: addThing
+      responses:
+        '200':
+          description: The thing.
+          content:
+            text/event-stream:
+              itemSchema:
+                properties: { data: { oneOf: [{ type: object }, { type: array }] } }

@@ -1,0 +1,118 @@
+//! What the interface `v4` keeps of `constructs/habits.yaml`, and the warnings of earlier ones.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use counterpart::{Events, Json, JsonObject, Lines, decode, encode_to_string};
+use counterpart_build::{Build, Interface, PageRule, Product, Sides};
+use counterpart_diagnostic::Severity;
+use counterpart_test_support::root;
+use generated::operations::{
+    AddJarResponse, WatchJarsResponse, WatchNotesResponse, WatchShapesResponse, WatchSizesResponse,
+};
+use generated::types::{Jar, Jars, Order, Shape, Started, WatchJarsOk};
+
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::pedantic,
+    reason = "the test uses a part of the generated code"
+)]
+mod generated {
+    include!(concat!(env!("OUT_DIR"), "/habits/mod.rs"));
+}
+
+fn build(interface: Interface) -> Build {
+    Build::new(root().join("tests/toolkit/constructs/habits.yaml")).interface(interface)
+}
+
+fn generate(build: &Build) -> Product {
+    build.generate(&mut |_| ()).unwrap().into_product()
+}
+
+/// The messages of the diagnostics that advise `v4`, none of which may prevent the generation.
+fn advice(build: &Build) -> Vec<String> {
+    let product = generate(build);
+    assert!(!product.has_errors() && product.count(Severity::Skipped) == 0);
+
+    let advising = product.diagnostics.iter().filter(|diagnostic| {
+        diagnostic.help.as_ref().is_some_and(|help| help.contains("interface `v4`"))
+    });
+    let mut lines: Vec<String> =
+        advising.map(|diagnostic| format!("{} {}", diagnostic.code, diagnostic.message)).collect();
+    lines.sort();
+    lines.dedup();
+    lines
+}
+
+#[test]
+fn a_tolerant_client_keeps_any_value_for_a_bare_object() {
+    let json = r#"{"code":0,"data":[{"fields":{"cone":6},"glaze":"blue"}],"mark":"new"}"#;
+    let jars: Jars = decode(json.as_bytes()).unwrap();
+    assert_eq!(encode_to_string(&jars), json);
+
+    let data: Vec<Jar> = jars.data.unwrap();
+    assert_eq!(data[0].glaze, Some(Json::of("blue")));
+
+    // Requests follow the document.
+    let order = Order::new().with_extras(JsonObject::default());
+    assert_eq!(encode_to_string(&order), r#"{"extras":{}}"#);
+}
+
+#[test]
+fn other_crates_take_a_bare_object_by_the_letter() {
+    for build in [build(Interface::V4).sides(Sides::Client), build(Interface::V4).tolerant()] {
+        let product = generate(&build);
+        let types = product.files.iter().find(|file| file.path == "types.rs").unwrap();
+        assert!(types.text.contains("pub glaze: Option<Any>"), "{}", types.text);
+    }
+}
+
+#[test]
+fn a_reference_to_a_response_means_its_schema() {
+    let AddJarResponse::Accepted(started) = AddJarResponse::Accepted(Started::new(7));
+    assert_eq!(encode_to_string(&started), r#"{"task":7}"#);
+}
+
+#[test]
+fn streams_have_the_types_of_their_values() {
+    // The compiler checks this.
+    let _: fn(Events<Shape>) -> _ = WatchShapesResponse::Ok;
+    let _: fn(Events<i64>) -> _ = WatchSizesResponse::Ok;
+    let _: fn(Events<String>) -> _ = WatchNotesResponse::Ok;
+    let _: fn(Lines<WatchJarsOk>) -> _ = WatchJarsResponse::Ok;
+
+    let product = generate(&build(Interface::V4));
+    let operations = product.files.iter().find(|file| file.path == "operations.rs").unwrap();
+    assert_eq!(operations.text.matches(".done()").count(), 1);
+}
+
+#[test]
+fn earlier_interfaces_warn_of_what_they_lose() {
+    let mut report = String::new();
+    for (name, build) in [
+        ("legacy", build(Interface::Legacy)),
+        ("v2", build(Interface::V2)),
+        ("v3", build(Interface::V3)),
+        ("a tolerant client of v3", build(Interface::V3).sides(Sides::Client).tolerant()),
+    ] {
+        report += &format!("{name}:\n  {}\n", advice(&build).join("\n  "));
+    }
+    insta::assert_snapshot!(report);
+
+    assert_eq!(advice(&build(Interface::V4)), [""; 0]);
+    assert_eq!(advice(&build(Interface::V4).sides(Sides::Client).tolerant()), [""; 0]);
+}
+
+#[test]
+fn a_rule_for_numbered_pages_needs_the_first_number() {
+    let rule = || PageRule::page_number("page").items("/data");
+    let client = || build(Interface::V4).sides(Sides::Client).tolerant();
+
+    let refused = generate(&client().pages(rule()));
+    let error = refused.diagnostics.iter().find(|one| one.severity == Severity::Error).unwrap();
+    assert_eq!(error.code.id, "CP1570");
+    assert!(refused.files.is_empty());
+
+    assert!(!generate(&client().pages(rule().first(0))).has_errors());
+}

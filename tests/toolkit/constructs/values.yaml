@@ -16,6 +16,20 @@ paths:
           description: The task.
           content: { application/json: { schema: { $ref: '#/components/schemas/Task' } } }
         '404': { description: There is no such task. }
+        '409':
+          description: It cannot be changed.
+          headers: { Retry-After: { schema: { type: integer } } }
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - required: [code, holder, until]
+                    properties:
+                      code: { const: locked }
+                      until: { type: integer }
+                      holder: { type: string }
+                      detail: { type: string }
+                  - { required: [code], properties: { code: { const: archived } } }
   /rates:
     put:
       operationId: StreamRates

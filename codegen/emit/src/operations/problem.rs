@@ -1,5 +1,6 @@
 //! The module `problem`: a type for each coded problem.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{
     Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, Retry,
     RetryWhen, Type,
@@ -26,11 +27,13 @@ pub(crate) fn problem_file(
     }
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
     let mut scope = Scope::beside_types(contract, declared).with_interface(around.interface);
+    scope.is_sdk = around.is_sdk;
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in &contract.problems {
         scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
+        print_constructor(problem, &mut scope, &mut sheet);
     }
     if around.serde == Serde::Feature {
         print_serde(&contract.problems, &mut sheet);
@@ -73,7 +76,7 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
         string(&problem.code),
         string(&problem.media_type)
     );
-    let says = detail_member(problem).or_else(|| only_required_text(problem, "title"));
+    let says = message_member(problem);
     let shows = explanation(problem)
         .filter(|member| says.is_none_or(|says| says.name.wire != member.name.wire));
     head.push_str(&says.map(|member| format!(" says {}", member.name.rust)).unwrap_or_default());
@@ -100,6 +103,7 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
     Declaration {
         keyword: "problem",
         docs: Paragraphs::labelled(&lead, &problem.docs),
+        attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         entries: Some(entries),
         clauses: problem
@@ -110,6 +114,43 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
             .collect(),
         ..Declaration::default()
     }
+}
+
+/// The field that `new` takes, if a problem needs nothing but an explanation.
+fn message_member(problem: &Problem) -> Option<&Member> {
+    detail_member(problem).or_else(|| only_required_text(problem, "title"))
+}
+
+/// Gives the other problems a `new` with their required fields. In an SDK, nothing else can create
+/// them.
+fn print_constructor(problem: &Problem, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    if !scope.interface.has(Difference::Setters) || message_member(problem).is_some() {
+        return;
+    }
+    let members = fields_of(problem).map(|one| (&one.name, &one.ty, &one.presence));
+    let headers = problem.headers.iter().filter(|header| !is_pinned(header));
+    let headers = headers.map(|one| (&one.name, &one.ty, &one.presence));
+
+    let mut fields = Vec::new();
+    let mut entries = Vec::new();
+    for (name, ty, presence) in members.chain(headers) {
+        fields.push(format!("{} {}", parameter::presence(presence), name.rust));
+        if *presence == Presence::Required {
+            let left = parameter::left(&name.rust, ty, presence, scope);
+            entries.push(Entry { left, required: true, ..Entry::default() });
+        }
+    }
+
+    sheet.blank();
+    sheet.open("counterpart::constructor! {");
+    sheet.code(format!("{} [{}]", problem.rust, fields.join(", ")));
+    sheet.code(types::building::constructor(&entries, |_| (), scope).unwrap_or_default());
+    sheet.close("}");
+}
+
+/// Returns true for a header field with a constant value, which the struct lacks.
+fn is_pinned(header: &HeaderField) -> bool {
+    matches!((&header.ty, &header.presence), (Type::Literal(_), Presence::Required))
 }
 
 fn retry(retry: &Retry) -> String {

@@ -108,6 +108,13 @@ fn a_multipart_body_has_a_constructor_and_setters() {
 }
 
 #[test]
+fn a_problem_has_a_constructor() {
+    let locked = both::problem::Locked::new("ada", 5);
+    assert_eq!(encode_to_string(&locked), r#"{"code":"locked","until":5,"holder":"ada"}"#);
+    assert_eq!(both::problem::Archived::new().retry_after, None);
+}
+
+#[test]
 fn a_newtype_is_used_as_a_string() {
     let title = Title::new("Paint").unwrap();
     assert!(title.starts_with("Pa"));
@@ -128,6 +135,7 @@ fn only_an_sdk_is_non_exhaustive() {
         "pub struct Task,",
         "pub struct UpdateTaskRequest:",
         "pub struct UploadBodyMultipart ",
+        "pub struct Locked:",
         "pub enum UpdateTaskError ",
     ] {
         assert!(is_marked(&sdk, item), "{item}");

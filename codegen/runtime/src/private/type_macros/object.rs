@@ -173,6 +173,16 @@ macro_rules! __constructor {
     };
 }
 
+/// Implements `new` for a struct that another macro has declared, with all of these fields.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! constructor {
+    ($name:ident [$($presence:ident $field:ident),* $(,)?]
+        new($($required:ident: $type:ty),* $(,)?) into $converted:tt;) => {
+        $crate::__constructor!($name [$($presence $field)*] [] new($($required: $type),*) into $converted);
+    };
+}
+
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __initial {

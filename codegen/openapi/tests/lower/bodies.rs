@@ -288,3 +288,11 @@ fn multipart(keywords: &str) -> String {
         format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
     super::lowered(&super::document(&format!("paths: {{ /x: {{ post: {operation} }} }}"))).text()
 }
+
+#[test]
+fn event_data_that_earlier_interfaces_read_as_text() {
+    content(
+        "event_data_as_text",
+        "text/event-stream:\n  itemSchema: { properties: { data: { type: integer } } }",
+    );
+}

@@ -125,7 +125,8 @@ fn a_newtype_is_used_as_a_string() {
 fn only_an_sdk_is_non_exhaustive() {
     let is_marked = |code: &str, item: &str| {
         let (before, _) = code.split_once(item).unwrap();
-        before.trim_end().ends_with("#[non_exhaustive]")
+        let lines = before.trim_end().lines().rev().map(str::trim);
+        lines.take_while(|line| line.starts_with("#[")).any(|line| line == "#[non_exhaustive]")
     };
     let sdk = generated(Build::sdk);
     let released = generated(|build| build.interface(Interface::V3).sdk());

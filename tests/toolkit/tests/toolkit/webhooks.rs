@@ -79,7 +79,7 @@ fn earlier_interfaces_name_the_setting() {
     ];
     assert_eq!(messages(&product), expected);
     let helps = product.diagnostics.iter().filter_map(|found| found.help.as_deref());
-    assert_eq!(helps.filter(|help| help.contains("interface = \"v2\"")).count(), 2);
+    assert_eq!(helps.filter(|help| help.contains("interface = \"v4\"")).count(), 2);
 }
 
 #[test]

@@ -2,28 +2,23 @@
 
 use std::sync::Mutex;
 
-use guestbook::client::Client;
-use guestbook::counterpart::client::{CallError, PlainHttpTransport};
-use guestbook::counterpart::server::{Call, Failure, serve};
-use guestbook::operations::*;
-use guestbook::server::{self, Router};
-use guestbook::{problem, types};
+use guestbook::prelude::*;
 
 struct Book(Mutex<Vec<types::Entry>>);
 
-impl server::Guestbook for Book {
-    async fn list_entries(&self, _: Call, _: ListEntriesRequest) -> Result<ListEntriesResponse, Failure<ListEntriesError>> {
-        Ok(ListEntriesResponse::Ok(self.0.lock().unwrap().clone()))
+impl Guestbook for Book {
+    async fn list_entries(&self, _: Call, _: ListEntriesRequest) -> ListEntriesResult {
+        Ok(self.0.lock().unwrap().clone())
     }
 
-    async fn sign(&self, _: Call, request: SignRequest) -> Result<SignResponse, Failure<SignError>> {
+    async fn sign(&self, _: Call, request: SignRequest) -> SignResult {
         let entry = request.body;
         let mut entries = self.0.lock().unwrap();
         if entries.iter().any(|earlier| earlier.name == entry.name) {
             return Err(problem::AlreadySigned::new("one entry per guest").into());
         }
         entries.push(entry.clone());
-        Ok(SignResponse::Created(entry))
+        Ok(entry)
     }
 }
 
@@ -34,17 +29,15 @@ async fn main() {
     let service = Router { guestbook: Book(Mutex::default()) }.into_service();
     tokio::spawn(serve(listener, service).into_future());
 
-    let client = Client::new(PlainHttpTransport::new(address));
-    let body = types::Entry { name: "Ada".to_owned(), words: "Lovely.".to_owned() };
+    let client = Client::new(address);
     for _ in 0..2 {
-        match client.sign(&SignRequest { body: body.clone() }).await {
-            Ok(SignResponse::Created(entry)) => println!("{} signed", entry.name),
-            Err(CallError::Problem(problem)) => match problem {
-                SignError::AlreadySigned(problem) => println!("rejected: {}", problem.message),
+        match client.sign(types::Entry::new("Ada", "Lovely.")).await {
+            Ok(entry) => println!("{} signed", entry.name),
+            Err(error) => match error.problem() {
+                Some(SignError::AlreadySigned(why)) => println!("rejected: {}", why.message),
+                None => println!("{error}"),
             },
-            Err(other) => println!("{other}"),
         }
     }
-    let ListEntriesResponse::Ok(entries) = client.list_entries(&ListEntriesRequest {}).await.unwrap();
-    println!("{} entry in the book", entries.len());
+    println!("{} entry in the book", client.list_entries().await.unwrap().len());
 }

@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
 
 use crate::workspace::{self, Outcome, nested_cargo, root, target};
 
@@ -49,7 +49,7 @@ pub(crate) fn run() -> Outcome {
         .map_err(|error| format!("cargo: {error}"))?;
     let errors = String::from_utf8_lossy(&output.stderr);
     println!("{errors}");
-    if !errors.contains("ClosedToday(_)` not covered") {
+    if !errors.contains("ClosedToday(_))` not covered") {
         return Err("the compiler should have reported the new error".to_owned());
     }
     println!("As intended, the program does not compile until it handles the new error.");
@@ -78,8 +78,9 @@ impl Project {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let layout =
             Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
-        let build = Build::new(self.folder.join("openapi.yaml")).name(name).layout(layout);
-        let product = build.generate(&mut |_| ())?.into_product();
+        let build =
+            Build::new(self.folder.join("openapi.yaml")).name(name).interface(Interface::V4);
+        let product = build.layout(layout).generate(&mut |_| ())?.into_product();
         if product.has_errors() {
             return Err("the contract has errors; `counterpart check` lists them".to_owned());
         }

@@ -1,57 +1,48 @@
 //! The operations of the portal.
 
-use counterpart::server::{Call, Failure};
-
-use crate::App;
-use crate::api::operations::*;
-use crate::api::server::Portal;
-use crate::api::types::{Refusal, Repository};
-use crate::billing::operations::CreateChargeRequest;
-use crate::billing::types::Charge;
-use crate::gitea;
-use crate::gitea::operations::{
-    CreateCurrentUserRepoError, CreateCurrentUserRepoRequest, UserCurrentListReposRequest,
-};
-use crate::gitea::types::CreateRepoOption;
+use api::prelude::*;
+use api::types::{Refusal, Repository};
+use billing::types::Charge;
+use gitea::operations::CreateCurrentUserRepoError;
+use gitea::types::CreateRepoOption;
 
 const PRICE_IN_CENTS: i32 = 500;
 
-impl Portal for App {
+/// The clients that the handlers use.
+pub struct App {
+    pub gitea: gitea::client::Client,
+    pub billing: billing::client::Client,
+}
+
+impl Api for App {
     async fn list_repositories(
         &self,
         _: Call,
         _: ListRepositoriesRequest,
-    ) -> Result<ListRepositoriesResponse, Failure<ListRepositoriesError>> {
-        let request = UserCurrentListReposRequest { page: None, limit: Some(50) };
-        let repositories = self.gitea.user_current_list_repos_pager(&request).collect_all().await?;
-        Ok(ListRepositoriesResponse::Ok(repositories.into_iter().map(Repository::from).collect()))
+    ) -> ListRepositoriesResult {
+        let all = self.gitea.user_current_list_repos().limit(50).items().collect_all().await?;
+        Ok(all.into_iter().map(from_gitea).collect())
     }
 
     async fn order_repository(
         &self,
         _: Call,
         request: OrderRepositoryRequest,
-    ) -> Result<OrderRepositoryResponse, Failure<OrderRepositoryError>> {
-        let option =
-            CreateRepoOption { private: Some(true), ..CreateRepoOption::new(request.body.name) };
-        let creation = CreateCurrentUserRepoRequest { body: Some(option) };
-        let repository = match self.gitea.create_current_user_repo(&creation).detailed().await {
-            Ok(reply) => Repository::from(reply.into_value().into_inner()),
+    ) -> OrderRepositoryResult {
+        let option = CreateRepoOption::new(request.body.name).with_private(true);
+        let repository = match self.gitea.create_current_user_repo().body(option).await {
+            Ok(repository) => from_gitea(repository),
             Err(error) if error.problem().is_some_and(is_about_the_name) => {
                 // Gitea's document describes no body for these responses, but they have one.
-                let message =
-                    error.server_message().unwrap_or_else(|| "Gitea refuses this name.".to_owned());
-                return Err(Failure::Problem(OrderRepositoryError::UnprocessableContent(
-                    Refusal { message },
-                )));
+                let message = error.server_message().unwrap_or("Gitea refuses this name.");
+                return Err(Refusal::new(message).into());
             }
             Err(error) => return Err(error.into()),
         };
 
-        let charge =
-            Charge { purpose: format!("repository {}", repository.name), cents: PRICE_IN_CENTS };
-        self.billing.create_charge(&CreateChargeRequest::new(charge)).detailed().await?;
-        Ok(OrderRepositoryResponse::Created(repository))
+        let purpose = format!("repository {}", repository.name);
+        self.billing.create_charge(Charge { purpose, cents: PRICE_IN_CENTS }).await?;
+        Ok(repository)
     }
 }
 
@@ -64,12 +55,10 @@ fn is_about_the_name(problem: &CreateCurrentUserRepoError) -> bool {
     matches!(problem, Conflict { .. } | UnprocessableContent { .. })
 }
 
-impl From<gitea::types::Repository> for Repository {
-    fn from(repository: gitea::types::Repository) -> Self {
-        // Gitea always sends both, although its document does not require them.
-        Self {
-            name: repository.name.unwrap_or_default(),
-            clone_url: repository.clone_url.unwrap_or_default(),
-        }
+fn from_gitea(repository: gitea::types::Repository) -> Repository {
+    // Gitea always sends both, although its document does not require them.
+    Repository {
+        name: repository.name.unwrap_or_default(),
+        clone_url: repository.clone_url.unwrap_or_default(),
     }
 }

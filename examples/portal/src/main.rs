@@ -1,31 +1,32 @@
-//! Serves the portal: `team-portal [ADDRESS]`. The README lists the variables that it reads.
+//! A portal where a team orders repositories. Gitea keeps them, and a billing service charges for
+//! them.
+//!
+//! Start it with `team-portal [ADDRESS]`. The README lists the variables that it reads.
+
+mod handlers;
 
 use std::error::Error;
 
-use counterpart::client::{ClientOptions, OAuth2, Repetition, ReqwestTransport};
-use counterpart::server::serve;
-use team_portal::api::server::Router;
-use team_portal::{App, billing, gitea};
+use api::prelude::*;
+use billing::counterpart::client::OAuth2;
+
+use self::handlers::App;
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
     tracing_subscriber::fmt().with_writer(std::io::stderr).init();
 
-    let gitea =
-        gitea::client::Client::new(ReqwestTransport::new(variable("GITEA_URL")? + "/api/v1"))
-            .with_options(ClientOptions::default().with_repetition(Repetition::default()))
-            .with_authorization_header_token(format!("token {}", variable("GITEA_TOKEN")?));
+    let gitea = gitea::client::Client::new(variable("GITEA_URL")? + "/api/v1")
+        .with_authorization_header_token(format!("token {}", variable("GITEA_TOKEN")?));
 
     let login = OAuth2::client_credentials(variable("CLIENT_ID")?, variable("CLIENT_SECRET")?)
         .with_token_url(variable("TOKEN_URL")?);
-    let billing = billing::client::Client::new(ReqwestTransport::new(variable("BILLING_URL")?))
-        .with_options(ClientOptions::default().with_repetition(Repetition::default()))
-        .with_login(login);
+    let billing = billing::client::Client::new(variable("BILLING_URL")?).with_login(login);
 
     let address = std::env::args().nth(1).unwrap_or_else(|| "127.0.0.1:8080".to_owned());
     let listener = tokio::net::TcpListener::bind(address).await?;
     println!("listening on http://{}", listener.local_addr()?);
-    serve(listener, Router { portal: App { gitea, billing } }.into_service()).await?;
+    serve(listener, Router { api: App { gitea, billing } }.into_service()).await?;
     Ok(())
 }
 

@@ -93,7 +93,7 @@ fn meets_another_runtime(reader: &Sandbox) {
              {version}: run `counterpart generate` again\n"
         );
         assert_eq!(reader.first_error("cargo build --quiet"), expected);
-        reader.run("counterpart generate openapi.yaml --output guestbook");
+        reader.run("counterpart generate");
     }
 }
 

@@ -29,16 +29,14 @@ pub mod gitea {
     include!(concat!(env!("OUT_DIR"), "/gitea/mod.rs"));
 }
 
-use gitea::operations::{CreateCurrentUserRepoError, CreateCurrentUserRepoRequest};
+use gitea::prelude::*;
 
 #[tokio::main]
 async fn main() {
-    let transport = counterpart::client::ReqwestTransport::new(std::env::var("GITEA_URL").unwrap() + "/api/v1");
-    let client = gitea::client::Client::new(transport)
+    let client = Client::new(std::env::var("GITEA_URL").unwrap() + "/api/v1")
         .with_authorization_header_token(format!("token {}", std::env::var("GITEA_TOKEN").unwrap()));
-    let option = gitea::types::CreateRepoOption::new(String::from("no spaces"));
-    let request = CreateCurrentUserRepoRequest { body: Some(option) };
-    let Err(error) = client.create_current_user_repo(&request).detailed().await else { panic!("created") };
+    let option = types::CreateRepoOption::new("no spaces");
+    let error = client.create_current_user_repo().body(option).await.unwrap_err();
     let Some(CreateCurrentUserRepoError::UnprocessableContent { body, .. }) = error.problem() else { panic!("{error}") };
     let message: &Option<String> = &body.message;
     print!("{}", message.as_deref().unwrap());
@@ -115,7 +113,7 @@ fn conform(
 fn compile_client(document: &Path, overlay: &Path) -> PathBuf {
     let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join(PROGRAM);
     let generated = project.join("generated");
-    let build = Build::new(document).overlay(overlay).interface(Interface::V3).sides(Sides::Client);
+    let build = Build::new(document).overlay(overlay).interface(Interface::V4).sides(Sides::Client);
     OPERATIONS.into_iter().fold(build, Build::operation).compile_into(&generated).unwrap();
     let instruction = format!("cargo::rustc-env=OUT_DIR={}", generated.display());
     write_if_changed(

@@ -130,8 +130,8 @@ impl Page {
         {
             self.options = options.split(' ').map(str::to_owned).collect();
         }
-        if let Some(options) = command.strip_prefix("counterpart init openapi.yaml") {
-            self.options = options.split_whitespace().map(str::to_owned).collect();
+        if let Some(arguments) = command.strip_prefix("counterpart init ") {
+            self.options = arguments.split_whitespace().skip(1).map(str::to_owned).collect();
             self.has_init = true;
         }
         match command.strip_prefix("cargo add --path api --features ") {
@@ -144,16 +144,38 @@ impl Page {
         if self.has_init { Interface::V4 } else { Interface::V2 }
     }
 
+    /// The value of `--only`.
+    fn only(&self) -> Option<&str> {
+        self.options.iter().skip_while(|option| *option != "--only").nth(1).map(String::as_str)
+    }
+
+    fn has_crds(&self) -> bool {
+        self.document() == Some("crds.yaml")
+    }
+
     /// `init` enables the features that serve and call over a network.
     fn features(&self) -> Vec<&str> {
-        let only = self.options.iter().skip_while(|option| *option != "--only").nth(1);
-        let of_init: &[&str] = match only.map(String::as_str) {
-            _ if !self.has_init => &[],
+        let of_init: &[&str] = match self.only() {
+            _ if !self.has_init || self.has_crds() => &[],
             Some("client") => &["reqwest"],
             Some(_) => &["serve"],
             None => &["reqwest", "serve"],
         };
         self.features.iter().map(String::as_str).chain(of_init.iter().copied()).collect()
+    }
+
+    /// The lines for the crates that the page adds, and for those that `init` does.
+    fn dependencies(&self) -> String {
+        let mut lines = self.dependencies.clone();
+        if !lines.lines().any(|line| line.starts_with("tokio =")) {
+            lines.extend(dependency("cargo add tokio --features macros,net,rt-multi-thread"));
+        }
+        if self.has_crds() {
+            lines.extend(dependency(
+                "cargo add kube --no-default-features --features client,rustls-tls,aws-lc-rs",
+            ));
+        }
+        lines
     }
 
     fn document(&self) -> Option<&str> {
@@ -174,7 +196,8 @@ impl Page {
             let text = if file == "build.rs" { &build_script(text) } else { text };
             write_if_changed(&folder.join(file), text);
         }
-        let Self { name, dependencies, .. } = self;
+        let name = &self.name;
+        let dependencies = self.dependencies();
         let features = self.features();
         let library = if self.files.contains_key("src/lib.rs") {
             "[lib]\nname = \"my_service\"\n"
@@ -200,7 +223,9 @@ impl Page {
             "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = '{interface}'\nruntime = {runtime:?}\n",
             self.name
         );
-        write_if_changed(&folder.join(OPTIONS), &(saved + options));
+        let sides =
+            if self.only() == Some("client") { "only = 'client'\ntolerant = true\n" } else { "" };
+        write_if_changed(&folder.join(OPTIONS), &(saved + sides + options));
         let mut command = Command::new(programs::program("counterpart"));
         let output = command.arg("generate").current_dir(folder.join("api")).output().unwrap();
         let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
@@ -241,10 +266,10 @@ impl Page {
             build = match option.as_str() {
                 "--tolerant" => build.tolerant(),
                 "--overlay" => build.overlay(folder.join(options.next().unwrap())),
-                "--only" => build.sides(match options.next().unwrap().as_str() {
-                    "client" => Sides::Client,
-                    _ => Sides::Server,
-                }),
+                "--only" => match options.next().unwrap().as_str() {
+                    "client" => build.sides(Sides::Client).tolerant(),
+                    _ => build.sides(Sides::Server),
+                },
                 "--operation" => build.operation(options.next().unwrap()),
                 "--tag" => build.tag(options.next().unwrap()),
                 _ => panic!("{}.md: the option `{option}` is not tested", self.name),

@@ -1,5 +1,5 @@
-//! The README's five minutes and the page of the guide that continues them, to the letter, as on a
-//! machine that has only Rust.
+//! The README's five minutes and the guide's page on versions, to the letter, as on a machine that
+//! has only Rust.
 //!
 //! The test writes the files of the pages, runs their commands, and compares the output.
 
@@ -14,13 +14,23 @@ use counterpart_test_support::sandbox::Sandbox;
 #[test]
 fn five_minutes() {
     let reader = Sandbox::with_counterpart();
-    let pages = ["README.md", "docs/guide/versions.md"]
-        .map(|page| std::fs::read_to_string(root().join(page)).unwrap());
+    assert_eq!(follow(&reader, "README.md"), 2, "the page shows the output of two commands");
+    meets_another_runtime(&reader);
+}
+
+#[test]
+fn a_change_of_a_published_version_does_not_compile() {
+    let reader = Sandbox::with_counterpart();
+    assert_eq!(follow(&reader, "docs/guide/versions.md"), 2);
+}
+
+/// Does what a page says, and returns the number of outputs that were compared.
+fn follow(reader: &Sandbox, page: &str) -> usize {
     let mut printed = None;
     let mut compared = 0;
-    for block in blocks(&pages.concat()) {
+    for block in blocks(&std::fs::read_to_string(root().join(page)).unwrap()) {
         match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
-            ["sh"] => block.text.lines().for_each(|line| printed = run_line(&reader, line)),
+            ["sh"] => block.text.lines().for_each(|line| printed = run_line(reader, line)),
             ["sh", "fails"] => printed = Some(reader.first_error(&block.text)),
             ["text"] => {
                 assert_eq!(printed.take().as_deref(), Some(block.text.as_str()));
@@ -31,8 +41,7 @@ fn five_minutes() {
             _ => {}
         }
     }
-    assert_eq!(compared, 3, "the pages show the output of three commands");
-    meets_another_runtime(&reader);
+    compared
 }
 
 fn run_line(reader: &Sandbox, line: &str) -> Option<String> {

@@ -100,5 +100,5 @@ fn runs_the_example(reader: &Sandbox) {
     reader.write("user/src/main.rs", &example.replace(SERVER, &origin));
     reader.reuse_dependencies("user");
     let printed = reader.run("cd user && POTTERY_TOKEN=secret cargo run --quiet 2>&1");
-    assert!(printed.contains("200 OK: Ok(["), "{printed}");
+    assert!(printed.contains("[Kiln {"), "{printed}");
 }

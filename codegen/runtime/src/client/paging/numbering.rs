@@ -52,15 +52,22 @@ enum Start {
     Server,
 }
 
-/// The test whether a server takes the offset 0 for 1.
+/// The purpose of the current request.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Probe {
-    NotSent,
-    /// The request is for the offset 1.
-    Sent,
-    /// The request is for the offset 0 again. A new first item also moves the first page to 1.
-    Repeated,
-    Passed,
+enum Purpose {
+    NextPage,
+    /// The second page began with the last item of the first one. A request for the offset 1 shows
+    /// whether the server takes 0 for 1.
+    CheckOffsetOne,
+    /// The offset 1 gave the first page. A new first item has that effect too, so the offset 0 is
+    /// requested again.
+    CheckOffsetZero,
+    /// The offsets 0 and 1 differ, so the second page is requested again, and delivered.
+    SecondPageAgain,
+    /// The total is reached, and one more request only makes sure of that.
+    CheckEnd,
+    /// The list has ended. A request for this position shows whether the start skipped it.
+    CheckStart(u64),
 }
 
 pub(super) struct Numbering {
@@ -80,13 +87,9 @@ pub(super) struct Numbering {
     first_page: Summary,
     /// The items of the latest page that had any.
     latest_items: Vec<u64>,
-    /// Whether the total is reached, and one more request only makes sure of that.
-    is_beyond_total: bool,
     /// Whether the counts of the latest page promise another one.
     is_page_announced: bool,
-    probe: Probe,
-    /// The position that is requested after the end, to find out whether the start skipped it.
-    suspect: Option<u64>,
+    purpose: Purpose,
 }
 
 impl Numbering {
@@ -124,20 +127,20 @@ impl Numbering {
             longest_page: 0,
             first_page: Summary::default(),
             latest_items: Vec::new(),
-            is_beyond_total: false,
             is_page_announced: false,
-            probe: Probe::NotSent,
-            suspect: None,
+            purpose: Purpose::NextPage,
         }
     }
 
     /// Puts the next position into the request.
     pub(super) fn turn(&self, spec: &RequestSpec, draft: &mut Draft) {
-        let position = match self.suspect {
-            Some(suspect) => suspect,
-            None if self.probe == Probe::Sent => 1,
-            None if self.probe == Probe::Repeated => 0,
-            None => self.first.saturating_add(self.passed()),
+        let position = match self.purpose {
+            Purpose::CheckOffsetOne => 1,
+            Purpose::CheckOffsetZero => 0,
+            Purpose::CheckStart(position) => position,
+            Purpose::NextPage | Purpose::SecondPageAgain | Purpose::CheckEnd => {
+                self.first.saturating_add(self.passed())
+            }
         };
         self.input.set(draft, spec, &Json::of(&position));
     }
@@ -193,25 +196,22 @@ impl Numbering {
     fn screen_second_offset(&mut self, page: &Summary) -> Result<Treatment, String> {
         let is_from_zero = self.first == 0 && self.skipped == 0;
         let overlaps = page.length > 0 && page.items.first() == self.first_page.items.last();
-        match self.probe {
-            Probe::NotSent if is_from_zero && overlaps && !self.repeats_first_page(page) => {
-                self.probe = Probe::Sent;
-                Ok(Treatment::Discard)
+        let is_first_page = self.repeats_first_page(page);
+
+        self.purpose = match self.purpose {
+            Purpose::NextPage if is_from_zero && overlaps && !is_first_page => {
+                Purpose::CheckOffsetOne
             }
-            Probe::Sent if self.repeats_first_page(page) => {
-                self.probe = Probe::Repeated;
-                Ok(Treatment::Discard)
+            Purpose::CheckOffsetOne if is_first_page => Purpose::CheckOffsetZero,
+            Purpose::CheckOffsetZero if is_first_page => {
+                return Err("the offsets 0 and 1 select the same items; set `first = 1` in the \
+                            rule"
+                    .to_owned());
             }
-            Probe::Repeated if self.repeats_first_page(page) => {
-                Err("the offsets 0 and 1 select the same items; set `first = 1` in the rule"
-                    .to_owned())
-            }
-            Probe::Sent | Probe::Repeated => {
-                self.probe = Probe::Passed;
-                Ok(Treatment::Discard)
-            }
-            Probe::NotSent | Probe::Passed => Ok(Treatment::Deliver),
-        }
+            Purpose::CheckOffsetOne | Purpose::CheckOffsetZero => Purpose::SecondPageAgain,
+            _ => return Ok(Treatment::Deliver),
+        };
+        Ok(Treatment::Discard)
     }
 
     fn repeats_first_page(&self, page: &Summary) -> bool {
@@ -233,9 +233,10 @@ impl Numbering {
             Some(all) => self.passed() < all,
             None => self.missing_items(page).is_some(),
         };
-        self.is_beyond_total = self.may_start_at_one()
-            && page.flag.is_none()
-            && page.total.is_some_and(|total| total == self.passed());
+
+        let is_end_unsure =
+            self.may_start_at_one() && page.flag.is_none() && page.total == Some(self.passed());
+        self.purpose = if is_end_unsure { Purpose::CheckEnd } else { Purpose::NextPage };
     }
 
     /// Whether the counts of the latest page make it the last one; `None` if it has no counts.
@@ -281,14 +282,18 @@ impl Numbering {
                     || self.lacks_one_unit(page)
                     || self.lacks_last_page(page)
             };
-        let suspect = match (self.first, self.start) {
+        if !is_suspicious {
+            return false;
+        }
+
+        let position = match (self.first, self.start) {
             (0, _) => 1,
             // The first response was the server's own first page, so the gap is after it.
             (first, Start::Server) => first,
             (first, _) => first - 1,
         };
-        self.suspect = is_suspicious.then_some(suspect);
-        is_suspicious
+        self.purpose = Purpose::CheckStart(position);
+        true
     }
 
     /// A `first` that is too high skips one item or one full page.
@@ -311,17 +316,17 @@ impl Numbering {
     }
 
     pub(super) fn is_checking_start(&self) -> bool {
-        self.suspect.is_some()
+        matches!(self.purpose, Purpose::CheckStart(_))
     }
 
     /// Returns true if the list seems complete, and the current request only makes sure of that.
     pub(super) fn is_optional(&self) -> bool {
-        self.is_checking_start() || self.is_beyond_total
+        matches!(self.purpose, Purpose::CheckStart(_) | Purpose::CheckEnd)
     }
 
     /// Returns true if the server has taken a position after its last item for the last one.
     pub(super) fn repeats_end(&self, page: &Summary) -> bool {
-        self.is_beyond_total && page.items.last() == self.latest_items.last()
+        self.purpose == Purpose::CheckEnd && page.items.last() == self.latest_items.last()
     }
 
     /// Judges the response for the suspected position. A server for which that is no position sends
@@ -333,10 +338,10 @@ impl Numbering {
             Unit::Pages => !page.items.is_empty() && page.items.iter().all(is_new),
             Unit::Items => page.items.first().is_some_and(is_new),
         };
-        match self.suspect {
-            Some(suspect) if has_skipped_items => Err(format!(
-                "the list lacks the items at position {suspect}, so the server does not count from \
-                 {}; correct `first` in the rule",
+        match self.purpose {
+            Purpose::CheckStart(position) if has_skipped_items => Err(format!(
+                "the list lacks the items at position {position}, so the server does not count \
+                 from {}; correct `first` in the rule",
                 self.first
             )),
             _ => Ok(()),

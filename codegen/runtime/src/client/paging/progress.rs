@@ -160,7 +160,8 @@ impl Progress {
         let tape = mode.tape(json).map_err(|_| no_page("is not JSON"))?;
         let root = Value::root(&tape);
 
-        let items: Vec<Value<'_>> = match at(root, self.paging.items) {
+        let array = at(root, self.paging.items);
+        let items: Vec<Value<'_>> = match array {
             Some(array) if status.is_success() && array.kind() == Kind::Array => {
                 tape.finish(read(array))
                     .map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
@@ -169,12 +170,14 @@ impl Progress {
             None if status == StatusCode::OK => {
                 check_empty_page(root, page.headers, &self.paging, self.declarations)
                     .map_err(|reason| no_page(&reason))?;
-                self.refuse_missing_page(root).map_err(no_page)?;
                 Vec::new()
             }
             _ => return Err(no_page("has no array of items")),
         };
         let summary = self.summary(root, &items);
+        if array.is_none() {
+            self.refuse_missing_page(root, &summary).map_err(no_page)?;
+        }
 
         if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
             let checked = numbering.check_start(&summary);
@@ -221,10 +224,9 @@ impl Progress {
     }
 
     /// Judges a response without the array of items. `{}` is how many servers write an empty page.
-    fn refuse_missing_page(&self, root: Value<'_>) -> Result<(), &'static str> {
-        let page = self.summary(root, &[]);
+    fn refuse_missing_page(&self, root: Value<'_>, page: &Summary) -> Result<(), &'static str> {
         let is_blank = root.nodes() == 1 || page.flag.is_some();
-        if !is_blank && self.numbering.as_ref().is_some_and(|it| it.lacks_announced_page(&page)) {
+        if !is_blank && self.numbering.as_ref().is_some_and(|it| it.lacks_announced_page(page)) {
             return Err("has neither items nor counts, although the previous page announces more");
         }
         Ok(())

@@ -121,7 +121,8 @@ pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<C
             changes.add(Change { concerns_clients, ..operation.change("operation was added") });
             continue;
         };
-        if let Some(text) = moved(earlier, operation) {
+        if let Some((from, to)) = moved(earlier, operation) {
+            let text = format!("operation moved from `{from}` to `{to}`");
             changes.add(operation.change(&text));
         }
         let site = comparison.operation(earlier.node, operation.node);
@@ -148,9 +149,8 @@ pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<C
 }
 
 /// Describes the move of an operation to another trait.
-pub(super) fn moved(old: &Operation<'_>, new: &Operation<'_>) -> Option<String> {
-    let (from, to) = old.service.zip(new.service).filter(|(from, to)| from != to)?;
-    Some(format!("operation moved from `{from}` to `{to}`"))
+pub(super) fn moved<'o>(old: &Operation<'o>, new: &Operation<'o>) -> Option<(&'o str, &'o str)> {
+    old.service.zip(new.service).filter(|(from, to)| from != to)
 }
 
 impl Operation<'_> {

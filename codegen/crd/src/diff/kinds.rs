@@ -11,6 +11,10 @@ use super::{objects, rules, schemas};
 use crate::Model;
 use crate::definition::{Definition, KindVersion};
 
+// The ids that users store are computed from these values, so they must not change.
+const DEPRECATED: &str = " is now deprecated";
+const NOT_DEPRECATED: &str = " is no longer deprecated";
+
 /// A kind, whose versions can be in several definitions.
 struct Kind<'m> {
     first: &'m Definition,
@@ -232,12 +236,12 @@ fn features(subject: &Subject, old: &KindVersion, new: &KindVersion) -> Vec<Chan
     changes.extend(subject.only_in(&rules::STATUS_ADDED, [&status, &before], "added"));
     changes.extend(subject.only_in(&rules::FEATURE_ADDED, [&others, &before], "added"));
     if old.deprecation.is_some() != new.deprecation.is_some() {
-        let rest = if new.deprecation.is_some() {
-            " is now deprecated"
+        let (rest, value) = if new.deprecation.is_some() {
+            (" is now deprecated", DEPRECATED)
         } else {
-            " is no longer deprecated"
+            (" is no longer deprecated", NOT_DEPRECATED)
         };
-        changes.push(subject.change(&rules::DEPRECATION_CHANGED, rest).values(rest, ""));
+        changes.push(subject.change(&rules::DEPRECATION_CHANGED, rest).values(value, ""));
     }
     changes
 }

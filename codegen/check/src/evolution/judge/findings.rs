@@ -11,6 +11,7 @@ use super::super::note::{Edit, Flow, Note, Way};
 use super::super::topic::Topic;
 use super::super::words::Verb;
 use super::case::Ruling;
+use super::id::{self, WholeEdit};
 use super::rules;
 use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Scope, Side};
 
@@ -107,25 +108,38 @@ struct Finding {
 }
 
 impl Findings {
-    /// Adds a change of an operation as a whole. The text begins with its noun, after which the
-    /// sentence names it.
+    /// Adds a change of an operation as a whole.
     pub(super) fn add_whole(
         &mut self,
         rule: &'static Rule,
         subject: &Subject<'_>,
         side: Side,
-        text: &str,
+        edit: WholeEdit<'_>,
     ) {
-        let sentence = text.replacen(' ', &format!(" `{}` ", subject.title), 1);
+        let title = &subject.title;
+        let (noun, values) = if subject.is_webhook {
+            ("webhook", id::of_webhook(edit))
+        } else {
+            ("operation", id::of_operation(edit))
+        };
+        let sentence = match edit {
+            WholeEdit::Added => format!("{noun} `{title}` was added"),
+            WholeEdit::Removed => format!("{noun} `{title}` was removed"),
+            WholeEdit::Moved(from, to) => {
+                format!("operation `{title}` moved from `{from}` to `{to}`")
+            }
+        };
+
         let mut change = Change::new(rule, "", sentence).operations([subject.name]);
         change.position = subject.origin.map(|span| Position { side, span });
-        change.values = Some(text.to_owned());
+        change.values = Some(values);
         change.scopes.push(subject.scope.clone());
         self.all.push(Finding { change, routes: vec![subject.route.clone()] });
     }
 
     pub(super) fn add_note(
         &mut self,
+        graph: &Graph,
         note: &Note,
         flow: Flow,
         ruling: Ruling,
@@ -140,7 +154,7 @@ impl Findings {
             .by_note
             .get(&shortcut)
             .copied()
-            .unwrap_or_else(|| self.insert(note, message, ruling));
+            .unwrap_or_else(|| self.insert(graph, note, message, ruling));
         self.by_note.insert(shortcut, at);
         let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
@@ -166,7 +180,7 @@ impl Findings {
     }
 
     /// Returns the index of the finding for a note.
-    fn insert(&mut self, note: &Note, message: Message, ruling: Ruling) -> usize {
+    fn insert(&mut self, graph: &Graph, note: &Note, message: Message, ruling: Ruling) -> usize {
         let rule = ruling.rule;
         let place = note.location.place.to_string().replace('`', "");
         let subject = match message.way.filter(|_| note.sentence.is_in_schema) {
@@ -178,7 +192,7 @@ impl Findings {
         let mut change =
             Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
         (change.breaks, change.values, change.position) =
-            (ruling.breaks, values(note), position(note));
+            (ruling.breaks, id::of_note(graph, note), position(note));
         // The same rule has the opposite verdict for a webhook, so that is a separate change.
         if message.is_of_webhook
             && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start))
@@ -249,21 +263,6 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
     note.location.place.is_shared()
         || is_about_errors
         || rules.iter().any(|other| other.id == rule.id)
-}
-
-/// The text that distinguishes a difference from others with the same rule and place.
-fn values(note: &Note) -> Option<String> {
-    match &note.edit {
-        Edit::Fact(fact) | Edit::Remark(fact) => {
-            Some([fact.topic.to_string(), fact.old.join("\0"), fact.new.join("\0")].join("\n"))
-        }
-        // Released ids are digests of these sentences, so they must not be reworded. The table of
-        // edits in the tests of `diff` has those ids.
-        Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. }
-        | Edit::Replaced
-        | Edit::Codes { .. } => Some(note.sentence.text.clone()),
-        Edit::Part { .. } | Edit::Condition | Edit::VariantsMoved | Edit::Unknown => None,
-    }
 }
 
 fn position(note: &Note) -> Option<Position> {

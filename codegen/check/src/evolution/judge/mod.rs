@@ -14,6 +14,7 @@
 
 mod case;
 mod findings;
+mod id;
 mod keywords;
 mod operation;
 mod rules;
@@ -34,6 +35,7 @@ use crate::verdict::{NotCompared, Position, Report, Side};
 pub(super) use case::Judge;
 use case::Ruling;
 use findings::{Findings, Subject, scope};
+use id::WholeEdit;
 pub use rules::rules;
 
 /// One version of an OpenAPI document.
@@ -100,7 +102,7 @@ impl Trial<'_> {
             if let Some(ruling) =
                 self.judge.ruling(&self.comparison, note, note.location.flow, node)
             {
-                self.findings.add_note(note, Flow::default(), ruling, None);
+                self.findings.add_note(self.comparison.graph, note, Flow::default(), ruling, None);
             }
         }
     }
@@ -119,11 +121,11 @@ impl Trial<'_> {
         for (operation, side) in gone
             .chain(pairing.come.iter().filter_map(|at| Some((new.operations.get(*at)?, Side::New))))
         {
-            let (rule, text) = match (graph.node(operation.node).has(Topic::Webhook), side) {
-                (false, Side::Old) => (&rules::OPERATION_REMOVED, "operation was removed"),
-                (false, Side::New) => (&rules::OPERATION_ADDED, "operation was added"),
-                (true, Side::Old) => (&rules::WEBHOOK_REMOVED, "webhook was removed"),
-                (true, Side::New) => (&rules::WEBHOOK_ADDED, "webhook was added"),
+            let (rule, edit) = match (graph.node(operation.node).has(Topic::Webhook), side) {
+                (false, Side::Old) => (&rules::OPERATION_REMOVED, WholeEdit::Removed),
+                (false, Side::New) => (&rules::OPERATION_ADDED, WholeEdit::Added),
+                (true, Side::Old) => (&rules::WEBHOOK_REMOVED, WholeEdit::Removed),
+                (true, Side::New) => (&rules::WEBHOOK_ADDED, WholeEdit::Added),
             };
             let subject = Subject::new(
                 graph,
@@ -131,7 +133,7 @@ impl Trial<'_> {
                 None,
                 scope(graph.node(operation.node), self.old_remainder),
             );
-            self.findings.add_whole(rule, &subject, side, text);
+            self.findings.add_whole(rule, &subject, side, edit);
         }
     }
 
@@ -141,14 +143,15 @@ impl Trial<'_> {
         let indices = Some(indices).filter(|_| !node.has(Topic::Webhook));
         let subject =
             Subject::new(graph, new, indices, scope(graph.node(old.node), self.old_remainder));
-        if let Some(text) = moved(old, new) {
-            self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, &text);
+        if let Some((from, to)) = moved(old, new) {
+            let edit = WholeEdit::Moved(from, to);
+            self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, edit);
         }
         let site = self.comparison.operation(old.node, new.node);
         for (flow, note) in self.comparison.reached(&site) {
             self.covered.add(note);
             if let Some(ruling) = self.judge.ruling(&self.comparison, note, flow, node) {
-                self.findings.add_note(note, flow, ruling, Some(&subject));
+                self.findings.add_note(graph, note, flow, ruling, Some(&subject));
             }
         }
     }
@@ -176,7 +179,7 @@ impl Trial<'_> {
                 Edit::Remark(remark) if remark.verb == Verb::Changed => &rules::RUST_NAME_CHANGED,
                 _ => &rules::UNUSED_SCHEMA_CHANGED,
             };
-            self.findings.add_note(note, Flow::default(), Ruling::new(rule), None);
+            self.findings.add_note(graph, note, Flow::default(), Ruling::new(rule), None);
         }
     }
 }

@@ -29,6 +29,7 @@
 
 pub mod build;
 mod cases;
+pub mod fault;
 pub mod json;
 pub mod names;
 mod random;

@@ -88,6 +88,33 @@ impl std::fmt::Display for SendError {
     }
 }
 
+/// An error with its cause, for which the public type has no field.
+pub(super) struct Failure {
+    pub(super) breakdown: Breakdown,
+    pub(super) error: SendError,
+}
+
+/// The reason why a request has no response.
+#[derive(Debug, Clone)]
+pub(super) enum Breakdown {
+    Unsendable,
+    Unreachable { base: String },
+    Timeout(Duration),
+    Closed,
+    Incomplete { status: u16 },
+    TooLarge { status: u16 },
+}
+
+impl Failure {
+    fn new(breakdown: Breakdown, message: String) -> Self {
+        let error = match breakdown {
+            Breakdown::Unreachable { .. } => SendError::Unreachable(message),
+            _ => SendError::Broken(message),
+        };
+        Self { breakdown, error }
+    }
+}
+
 /// Sends requests to one server. Redirects are not followed, and nothing is repeated.
 #[derive(Debug, Clone)]
 pub struct Client {
@@ -200,7 +227,7 @@ impl Client {
 
     /// Sends a request and reads the response.
     pub fn send(&self, request: &Request) -> Result<Response, SendError> {
-        self.send_without(request, &[])
+        self.send_without(request, &[]).map_err(|failure| failure.error)
     }
 
     /// Sends a request without some of the client's header fields.
@@ -208,11 +235,10 @@ impl Client {
         &self,
         request: &Request,
         without: &[String],
-    ) -> Result<Response, SendError> {
-        let broken =
-            |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
-        let method = Method::from_bytes(request.method.as_bytes())
-            .map_err(|error| broken(error.to_string()))?;
+    ) -> Result<Response, Failure> {
+        let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| {
+            Failure::new(Breakdown::Unsendable, format!("the request cannot be sent: {error}"))
+        })?;
         let mut builder = self.http.request(method, format!("{}{}", self.base, request.path));
         let (cookies, others): (Vec<_>, Vec<_>) = self
             .added(request, without)
@@ -236,12 +262,12 @@ impl Client {
         let status = response.status().as_u16();
         let body = self.read_body(response);
         let body = body.map_err(|error| {
-            SendError::Broken(format!("the response with status {status} is incomplete: {error}"))
+            let message = format!("the response with status {status} is incomplete: {error}");
+            Failure::new(Breakdown::Incomplete { status }, message)
         })?;
         if body.len() as u64 > MAX_BODY {
-            return Err(SendError::Broken(format!(
-                "the response with status {status} is larger than 32 MiB"
-            )));
+            let message = format!("the response with status {status} is larger than 32 MiB");
+            return Err(Failure::new(Breakdown::TooLarge { status }, message));
         }
         Ok(Response { status, headers, body })
     }
@@ -280,21 +306,17 @@ impl Client {
         Ok(body)
     }
 
-    fn describe(&self, error: &reqwest::Error) -> SendError {
-        if error.is_timeout() && !error.is_connect() {
-            return SendError::Broken(format!(
-                "there was no response within {} s",
-                self.timeout.as_secs_f32()
-            ));
-        }
+    fn describe(&self, error: &reqwest::Error) -> Failure {
         if error.is_connect() {
-            return SendError::Unreachable(format!(
-                "cannot connect to {}: {}",
-                self.base,
-                innermost(error)
-            ));
+            let message = format!("cannot connect to {}: {}", self.base, innermost(error));
+            Failure::new(Breakdown::Unreachable { base: self.base.clone() }, message)
+        } else if error.is_timeout() {
+            let message = format!("there was no response within {} s", self.timeout.as_secs_f32());
+            Failure::new(Breakdown::Timeout(self.timeout), message)
+        } else {
+            let message = format!("the connection ended without a response: {}", innermost(error));
+            Failure::new(Breakdown::Closed, message)
         }
-        SendError::Broken(format!("the connection ended without a response: {}", innermost(error)))
     }
 
     /// A command line that sends the same request again. Credentials are variables of the shell,

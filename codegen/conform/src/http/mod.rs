@@ -7,6 +7,7 @@ mod coverage;
 mod document;
 mod draft;
 mod hints;
+mod id;
 mod identity;
 mod leftovers;
 mod legacy;

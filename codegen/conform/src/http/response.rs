@@ -1,15 +1,17 @@
 //! Compares a response with those that the contract declares for an operation.
 
 use counterpart_model::{
-    Content, Contract, ErrorKind, HeaderField, Kind, Media, MemberSource, Method, Operation,
-    Presence, Problem, Status,
+    Content, Contract, ErrorKind, HeaderField, JsonType, Kind, Media, MemberSource, Method,
+    Operation, Presence, Problem, Status,
 };
+use counterpart_values::fault::{Fault, Rule};
 use serde_json::Value;
 
 use super::client::Response;
+use super::id::Key;
 use super::symptom;
 use super::wire::is_valid_text;
-use crate::{Validator, Violation};
+use crate::Validator;
 
 /// A difference between a response and the contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,15 +25,16 @@ pub struct Mismatch {
     pub is_forbidden: bool,
 }
 
-/// A mismatch with its kind, for which the public type has no field.
+/// A mismatch with its kind and its key, for which the public type has no fields.
 pub(super) struct KindedMismatch {
     pub(super) kind: symptom::Kind,
+    pub(super) key: Key,
     pub(super) mismatch: Mismatch,
 }
 
 impl KindedMismatch {
-    fn new(kind: symptom::Kind, cause: String, message: String) -> Self {
-        Self { kind, mismatch: Mismatch { cause, message, is_forbidden: true } }
+    fn new(kind: symptom::Kind, key: Key, cause: String, message: String) -> Self {
+        Self { kind, key, mismatch: Mismatch { cause, message, is_forbidden: true } }
     }
 }
 
@@ -156,6 +159,7 @@ fn candidates<'c>(
         );
         return Err(KindedMismatch::new(
             symptom::Kind::Status,
+            Key::UndeclaredStatus(status),
             format!("status {status}"),
             message,
         ));
@@ -224,6 +228,7 @@ fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Kin
         );
         return Err(KindedMismatch::new(
             symptom::Kind::Header,
+            Key::MissingHeader { status, name: field.name.wire.clone() },
             format!("header {status} {}", field.name.wire),
             message,
         ));
@@ -250,6 +255,7 @@ fn check_header_value(
     );
     Err(KindedMismatch::new(
         symptom::Kind::Header,
+        Key::InvalidHeader { status, name: name.clone() },
         format!("header value {status} {name}"),
         message,
     ))
@@ -275,7 +281,12 @@ fn check_text(
         "in the response with status {}, the text does not match its schema",
         response.status
     );
-    Err(KindedMismatch::new(symptom::Kind::Body, format!("body {} ", response.status), message))
+    Err(KindedMismatch::new(
+        symptom::Kind::Body,
+        Key::InvalidText(response.status),
+        format!("body {} ", response.status),
+        message,
+    ))
 }
 
 pub(super) fn has_body(operation: &Operation, response: &Response) -> bool {
@@ -301,7 +312,8 @@ fn check_body(
             );
             let cause = format!("no body {status}");
             let mismatch = Mismatch { cause, message, is_forbidden: false };
-            return Err(KindedMismatch { kind: symptom::Kind::Body, mismatch });
+            let key = Key::UndeclaredBody(status);
+            return Err(KindedMismatch { kind: symptom::Kind::Body, key, mismatch });
         }
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
@@ -319,10 +331,12 @@ fn check_body(
             parse(&response.body).and_then(|value| check_problem(validator, problem, &value))
         }
     };
-    checked.map_err(|violation| {
+    checked.map_err(|fault| {
+        let violation = fault.violation();
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
         KindedMismatch::new(
             symptom::Kind::Body,
+            Key::InvalidBody(status, fault),
             format!("body {status} {place}"),
             format!("in the response with status {status}, {violation}"),
         )
@@ -330,6 +344,7 @@ fn check_body(
 }
 
 fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
+    let key = Key::MediaType { status, found: found.to_owned() };
     let found = if found.is_empty() {
         "no Content-Type".to_owned()
     } else {
@@ -337,7 +352,7 @@ fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
     };
     let message =
         format!("the response with status {status} has {found}; the document declares `{known}`");
-    KindedMismatch::new(symptom::Kind::MediaType, format!("media type {status}"), message)
+    KindedMismatch::new(symptom::Kind::MediaType, key, format!("media type {status}"), message)
 }
 
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`.
@@ -357,34 +372,27 @@ pub(super) fn essence(media_type: &str) -> String {
     media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase()
 }
 
-fn parse(body: &[u8]) -> Result<Value, Violation> {
-    serde_json::from_slice(body)
-        .map_err(|error| Violation::new(format!("is not valid JSON: {error}")))
+fn parse(body: &[u8]) -> Result<Value, Fault> {
+    serde_json::from_slice(body).map_err(|error| Fault::new(Rule::Json(error.to_string())))
 }
 
-fn check_content(
-    validator: &Validator<'_>,
-    content: &Content,
-    body: &[u8],
-) -> Result<(), Violation> {
+fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Result<(), Fault> {
     match content {
         Content::Json(ty) => {
             let mut value = parse(body)?;
-            let Err(violation) = validator.check(ty, &value) else { return Ok(()) };
+            let Err(fault) = validator.find_fault(ty, &value) else { return Ok(()) };
             let is_only_large =
                 shrink_large_integers(&mut value) && validator.check(ty, &value).is_ok();
-            if is_only_large { Ok(()) } else { Err(violation) }
+            if is_only_large { Ok(()) } else { Err(fault) }
         }
         Content::JsonLines(ty) => {
             let lines = body
                 .split(|byte| *byte == b'\n')
                 .map(<[u8]>::trim_ascii)
                 .filter(|line| !line.is_empty());
-            lines.map(parse).try_for_each(|value| validator.check(ty, &value?))
+            lines.map(parse).try_for_each(|value| validator.find_fault(ty, &value?))
         }
-        Content::Text(_) if std::str::from_utf8(body).is_err() => {
-            Err(Violation::new("is not UTF-8"))
-        }
+        Content::Text(_) if std::str::from_utf8(body).is_err() => Err(Fault::new(Rule::Utf8)),
         // Text can be a number or an enumeration, whose conversion is not checked here.
         Content::Text(_)
         | Content::Form { .. }
@@ -416,36 +424,29 @@ fn shrink_large_integers(value: &mut Value) -> bool {
 }
 
 /// Checks an error with a code. Fixed values other than the code may be missing.
-fn check_problem(
-    validator: &Validator<'_>,
-    problem: &Problem,
-    value: &Value,
-) -> Result<(), Violation> {
-    let Some(members) = value.as_object() else { return Err(Violation::new("must be an object")) };
+fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) -> Result<(), Fault> {
+    let wrong_type = |ty| Fault::new(Rule::Type { expected: vec![ty], found: None });
+    let members = value.as_object().ok_or_else(|| wrong_type(JsonType::Object))?;
     if members.get(&problem.discriminator).and_then(Value::as_str) != Some(&problem.code) {
-        return Err(
-            Violation::new(format!("must be \"{}\"", problem.code)).below(&problem.discriminator)
-        );
+        let code = Rule::Enum(vec![format!("\"{}\"", problem.code)]);
+        return Err(Fault::new(code).below(&problem.discriminator));
     }
     for member in &problem.members {
         match (&member.source, members.get(&member.wire)) {
             (MemberSource::Field(field), None) if validator.requires(field) => {
-                return Err(Violation::new(format!(
-                    "lacks the required property `{}`",
-                    member.wire
-                )));
+                return Err(Fault::new(Rule::Required(vec![member.wire.clone()])));
             }
             (MemberSource::Field(field), Some(value)) => {
                 validator
-                    .check(&field.ty, value)
-                    .map_err(|violation| violation.below(&member.wire))?;
+                    .find_fault(&field.ty, value)
+                    .map_err(|fault| fault.below(&member.wire))?;
             }
             (MemberSource::Pinned(literal), Some(value)) => {
                 let ty = counterpart_model::Type::Literal(literal.clone());
-                validator.check(&ty, value).map_err(|violation| violation.below(&member.wire))?;
+                validator.find_fault(&ty, value).map_err(|fault| fault.below(&member.wire))?;
             }
             (MemberSource::Instance, Some(value)) if !value.is_string() => {
-                return Err(Violation::new("must be a string").below(&member.wire));
+                return Err(wrong_type(JsonType::String).below(&member.wire));
             }
             (MemberSource::Instance, _) | (_, None) => {}
         }
@@ -453,7 +454,7 @@ fn check_problem(
     let unknown =
         members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));
     match unknown.filter(|_| problem.closed) {
-        Some(name) => Err(Violation::new(format!("has the unknown property `{name}`"))),
+        Some(name) => Err(Fault::new(Rule::Unknown(vec![name.clone()]))),
         None => Ok(()),
     }
 }

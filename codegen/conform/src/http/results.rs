@@ -6,8 +6,9 @@ use std::hash::Hash;
 
 use serde_json::{Value, json};
 
+use super::id::is_of_operation;
 use super::report::{Check, Outcome};
-use super::symptom::{Symptom, is_of_operation};
+use super::symptom::Symptom;
 
 /// Maximum number of cases that are listed below a heading.
 const LISTED_CASES: usize = 12;

@@ -1,7 +1,7 @@
 //! Users store the ids of differences, so the ids in this file never change, even if a message gets
 //! other words.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_conform::http::{Options, Plan, Report};
 use serde_json::{Value, json};
@@ -76,6 +76,27 @@ fn the_ids_of_wrong_bodies_stay() {
             ids(&report, &format!("GET {path}")),
             BTreeSet::from([format!("response-body:{digits}")])
         );
+    }
+}
+
+#[test]
+fn the_id_of_each_further_rule_and_format_stays() {
+    let mut paths = serde_json::Map::new();
+    let mut bodies = BTreeMap::new();
+    let mut expected = BTreeMap::new();
+    for line in include_str!("ids.tsv").lines().skip(1) {
+        let [path, schema, value, digits] = Vec::from_iter(line.split('\t')).try_into().unwrap();
+        paths.insert(path.to_owned(), get(&with_property(&schema.parse().unwrap())));
+        bodies.insert(path, json!({ "a": value.parse::<Value>().unwrap() }));
+        expected.insert(format!("GET {path}"), format!("response-body:{digits}"));
+    }
+
+    let report = check(&paths.into(), 1, move |request| match bodies.get(&*request.target) {
+        Some(body) => Reply::json(200, body),
+        None => Reply::empty(404),
+    });
+    for (operation, id) in expected {
+        assert_eq!(ids(&report, &operation), BTreeSet::from([id]), "{operation}");
     }
 }
 

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use super::scalar::{exact_order, key, maximum, minimum, multiple, one_of, within};
 use super::union::{Members, alternatives};
-use super::violation::{Checked, Fault, Rule, Unit, wrong_type};
-use super::{Validator, each, unique, unique_by};
+use super::{Checked, Validator, each, unique, unique_by};
+use crate::fault::{Fault, Rule, Unit};
 
 /// Properties and items that were evaluated, as the `unevaluated…` keywords define it.
 #[derive(Debug, Clone, Default)]
@@ -57,14 +57,12 @@ impl Validator<'_> {
     fn assertion(&self, assertion: &Assertion, value: &Value) -> Checked<Seen> {
         let nothing = |checked: Checked| checked.map(|()| Seen::default());
         match assertion {
-            Assertion::Never => Err(Fault::not_allowed()),
+            Assertion::Never => Err(Fault::new(Rule::Never)),
             Assertion::Types(types) => nothing(check_types(types, value)),
             Assertion::Const(literal) => nothing(one_of([literal], &self.visible(value))),
             Assertion::Enum(literals) => nothing(one_of(literals, &self.visible(value))),
             Assertion::Named(id) => nothing(self.definition(*id, value)),
-            Assertion::Not(list) if self.accepts(list, value) => {
-                Err(Fault::new(Rule::Other, "matches the schema of `not`, which is forbidden"))
-            }
+            Assertion::Not(list) if self.accepts(list, value) => Err(Fault::new(Rule::Not)),
             Assertion::AnyOf(lists) => self.choice(lists, value, UnionRule::AnyOf),
             Assertion::OneOf(lists) => self.choice(lists, value, UnionRule::OneOf),
             Assertion::If { condition, then, otherwise } => match self.assertions(condition, value)
@@ -94,7 +92,7 @@ impl Validator<'_> {
             Assertion::MaxLength(max) => within(length(), None, Some(*max), Unit::Character),
             Assertion::Pattern(pattern) => self.matches(pattern, text),
             Assertion::Format(format) if !format.is_match(text) => {
-                Err(Fault::new(Rule::Format, format.message()))
+                Err(Fault::new(Rule::Format(*format)))
             }
             _ => Ok(()),
         }
@@ -120,7 +118,7 @@ impl Validator<'_> {
             Assertion::MinItems(min) => within(items.len(), Some(*min), None, Unit::Item)?,
             Assertion::MaxItems(max) => within(items.len(), None, Some(*max), Unit::Item)?,
             Assertion::UniqueItems => {
-                unique(items.iter().map(key), "must not contain equal items")?;
+                unique(items.iter().map(key), || Rule::Unique)?;
             }
             Assertion::UniqueBy(names) => unique_by(names, items)?,
             _ => {}
@@ -235,17 +233,5 @@ fn check_types(types: &[JsonType], value: &Value) -> Checked {
         JsonType::Array => value.is_array(),
         JsonType::Object => value.is_object(),
     };
-    if types.iter().any(is_type) {
-        return Ok(());
-    }
-    let name = |ty: &JsonType| match ty {
-        JsonType::Null => "null",
-        JsonType::Boolean => "a boolean",
-        JsonType::Integer => "an integer",
-        JsonType::Number => "a number",
-        JsonType::String => "a string",
-        JsonType::Array => "an array",
-        JsonType::Object => "an object",
-    };
-    Err(wrong_type(&types.iter().map(name).collect::<Vec<_>>().join(" or "), value))
+    if types.iter().any(is_type) { Ok(()) } else { Err(Fault::wrong_type(types, value)) }
 }

@@ -13,7 +13,8 @@ use std::collections::HashMap;
 use counterpart_model::TypeId;
 use serde_json::Value;
 
-use super::violation::{Checked, Fault};
+use super::Checked;
+use crate::fault::{Fault, Rule};
 
 /// The level of a verdict that assumes nothing.
 const SETTLED: usize = usize::MAX;
@@ -65,7 +66,7 @@ impl Memory {
             self.assume(assumes);
             return Some(checked);
         }
-        let assumed = Verdict { checked: Err(Fault::not_allowed()), assumes: self.open.len() };
+        let assumed = Verdict { checked: Err(Fault::new(Rule::Never)), assumes: self.open.len() };
         self.verdicts.insert(question.clone(), assumed);
         self.open.push(OpenQuestion { assumes: SETTLED, provisional: self.provisional.len() });
         None

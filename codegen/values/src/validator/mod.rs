@@ -10,19 +10,21 @@ use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{
-    Additional, Array, Definition, Literal, Map, Member, Object, OneWay, Pattern, Presence, Shape,
-    Text, Tuple, Type, TypeId, Types,
+    Additional, Array, Definition, JsonType, Literal, Map, Member, Object, OneWay, Pattern,
+    Presence, Shape, Text, Tuple, Type, TypeId, Types,
 };
 use regex::Regex;
 use serde_json::Value;
 
+use crate::fault::{Fault, Rule, Unit, type_of};
 use crate::json::constant;
 use memory::{Memory, Question, address};
 use scalar::{integer, key, number, one_of, within};
 use union::{HiddenTag, Members};
 pub use violation::Violation;
-use violation::{Checked, list, wrong_type};
-pub(crate) use violation::{Fault, Rule, Unit};
+
+/// The result of a check.
+type Checked<T = ()> = Result<T, Fault>;
 
 /// The message that contains a value. Properties can be `readOnly` or `writeOnly`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -77,14 +79,15 @@ impl<'c> Validator<'c> {
     /// The time grows with the size of the value. A value within more than 400 nested definitions
     /// is not judged: the error then [says so](Violation::is_limit).
     pub fn check(&self, ty: &Type, value: &Value) -> Result<(), Violation> {
-        self.find_fault(ty, value).map_err(|fault| fault.violation)
+        self.find_fault(ty, value).map_err(|fault| fault.violation())
     }
 
-    /// Like [`check`](Self::check), and also tells the kind of the rule.
-    pub(crate) fn find_fault(&self, ty: &Type, value: &Value) -> Result<(), Fault> {
+    /// Checks a value, with the broken rule as data.
+    #[doc(hidden)]
+    pub fn find_fault(&self, ty: &Type, value: &Value) -> Result<(), Fault> {
         let checked = self.ty(ty, value);
         self.memory.take();
-        if self.is_too_deep.take() { Err(Fault::too_deep()) } else { checked }
+        if self.is_too_deep.take() { Err(Fault::new(Rule::TooDeep)) } else { checked }
     }
 
     /// Whether a literal is valid.
@@ -93,13 +96,12 @@ impl<'c> Validator<'c> {
     }
 
     fn ty(&self, ty: &Type, value: &Value) -> Checked {
-        let require = |holds: bool, expected: &str| {
-            if holds { Ok(()) } else { Err(wrong_type(expected, value)) }
-        };
         match ty {
             Type::Json => Ok(()),
-            Type::Null => require(value.is_null(), "null"),
-            Type::Boolean => require(value.is_boolean(), "true or false"),
+            Type::Null if value.is_null() => Ok(()),
+            Type::Null => Err(Fault::wrong_type(&[JsonType::Null], value)),
+            Type::Boolean if value.is_boolean() => Ok(()),
+            Type::Boolean => Err(Fault::new(Rule::Boolean { found: type_of(value) })),
             Type::Integer(limits) => integer(limits, value),
             Type::Number(limits) => number(limits, value),
             Type::Text(text) => self.string(text, value),
@@ -142,7 +144,7 @@ impl<'c> Validator<'c> {
         let depth = self.depth.get();
         if depth == MAX_DEPTH || self.is_too_deep.get() {
             self.is_too_deep.set(true);
-            return Err(Fault::too_deep());
+            return Err(Fault::new(Rule::TooDeep));
         }
         self.depth.set(depth + 1);
         let mut checked = self.shape(&definition.shape, value);
@@ -175,11 +177,11 @@ impl<'c> Validator<'c> {
     }
 
     fn string(&self, limits: &Text, value: &Value) -> Checked {
-        let text = value.as_str().ok_or_else(|| wrong_type("a string", value))?;
+        let text = value.as_str().ok_or_else(|| Fault::wrong_type(&[JsonType::String], value))?;
         let text = if limits.trim { text.trim() } else { text };
         within(text.chars().count(), limits.min_length, limits.max_length, Unit::Character)?;
         if let Some(format) = limits.format.filter(|format| !format.is_match(text)) {
-            return Err(Fault::new(Rule::Format, format.message()));
+            return Err(Fault::new(Rule::Format(format)));
         }
         limits.patterns.iter().try_for_each(|pattern| self.matches(pattern, text))
     }
@@ -192,13 +194,13 @@ impl<'c> Validator<'c> {
         if compiled.as_ref().is_none_or(|regex| regex.is_match(text)) {
             return Ok(());
         }
-        Err(Fault::new(Rule::Pattern, format!("must match the pattern `{}`", pattern.ecma)))
+        Err(Fault::new(Rule::Pattern(pattern.ecma.clone())))
     }
 
     fn array(&self, array: &Array, items: &[Value]) -> Checked {
         within(items.len(), array.min_items, array.max_items, Unit::Item)?;
         if array.unique {
-            unique(items.iter().map(key), "must not contain equal items")?;
+            unique(items.iter().map(key), || Rule::Unique)?;
         }
         if !array.unique_by.is_empty() {
             unique_by(&array.unique_by, items)?;
@@ -238,13 +240,10 @@ impl<'c> Validator<'c> {
         if !missing.is_empty() {
             return Err(Fault::missing(&missing));
         }
-        let unknown: Vec<&String> =
-            members.names().filter(|name| !accepts_name(self, object, name)).collect();
+        let unknown: Vec<String> =
+            members.names().filter(|name| !accepts_name(self, object, name)).cloned().collect();
         if !unknown.is_empty() {
-            return Err(Fault::new(
-                Rule::Other,
-                format!("has the unknown {}", list("property", &unknown)),
-            ));
+            return Err(Fault::new(Rule::Unknown(unknown)));
         }
         within(members.len(), object.min_members, object.max_members, Unit::Property)?;
         for (name, value) in members.entries() {
@@ -284,7 +283,7 @@ impl<'c> Validator<'c> {
             (Some(Member { one_way: Some(OneWay::WriteOnly { .. }), .. }), _)
                 if self.side == Side::Response =>
             {
-                Err(Fault::new(Rule::Other, "must not be in a response, because it is `writeOnly`"))
+                Err(Fault::new(Rule::WriteOnly))
             }
             (Some(member), _) => self.ty(&member.ty, value),
             (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => {
@@ -318,7 +317,7 @@ fn accepts_name(validator: &Validator<'_>, object: &Object, name: &str) -> bool 
 }
 
 fn items_of(value: &Value) -> Checked<&[Value]> {
-    value.as_array().map(Vec::as_slice).ok_or_else(|| wrong_type("an array", value))
+    value.as_array().map(Vec::as_slice).ok_or_else(|| Fault::wrong_type(&[JsonType::Array], value))
 }
 
 fn each(items: &[Value], check: impl Fn(usize, &Value) -> Checked) -> Checked {
@@ -326,17 +325,13 @@ fn each(items: &[Value], check: impl Fn(usize, &Value) -> Checked) -> Checked {
     items.try_for_each(|(at, item)| check(at, item).map_err(|fault| fault.below(&at.to_string())))
 }
 
-fn unique(mut keys: impl Iterator<Item = String>, message: &str) -> Checked {
+fn unique(mut keys: impl Iterator<Item = String>, rule: impl FnOnce() -> Rule) -> Checked {
     let mut seen = HashSet::new();
-    if keys.all(|key| seen.insert(key)) { Ok(()) } else { Err(Fault::new(Rule::Unique, message)) }
+    if keys.all(|key| seen.insert(key)) { Ok(()) } else { Err(Fault::new(rule())) }
 }
 
 fn unique_by(names: &[String], items: &[Value]) -> Checked {
     let part = |item: &Value, name: &String| item.get(name).map(key).unwrap_or_default();
     let whole = |item: &Value| names.iter().map(|name| part(item, name) + "\n").collect::<String>();
-    let names: Vec<&String> = names.iter().collect();
-    unique(
-        items.iter().map(whole),
-        &format!("must not contain two items with the same {}", list("", &names)),
-    )
+    unique(items.iter().map(whole), || Rule::UniqueBy(names.to_vec()))
 }

@@ -1,33 +1,27 @@
 //! Numbers, constants and lengths.
 
 use std::cmp::Ordering;
+use std::fmt::Display;
 
 use counterpart_formats::decimal::Decimal;
-use counterpart_model::{Bound, Integer, Literal, Number};
+use counterpart_model::{Bound, Integer, JsonType, Literal, Number};
 use serde_json::Value;
 
-use super::violation::{Checked, Fault, Rule, Unit, plural, wrong_type};
+use super::Checked;
+use crate::fault::{Count, Excess, Fault, LISTED, Rule, Unit};
 
 pub(super) fn integer(limits: &Integer, value: &Value) -> Checked {
     let unquoted = unquoted(value).filter(|_| limits.quoted);
     let value = unquoted.as_ref().unwrap_or(value);
     let number = whole(value).ok_or_else(|| match value {
-        Value::Number(number) => {
-            Fault::new(Rule::Type, format!("must be an integer, not {number}"))
-        }
-        other => wrong_type("an integer", other),
+        Value::Number(number) => Fault::new(Rule::Integer { found: number.to_string() }),
+        other => Fault::wrong_type(&[JsonType::Integer], other),
     })?;
     if number < limits.minimum {
-        return Err(Fault::new(
-            Rule::Minimum,
-            format!("must be at least {}, not {number}", limits.minimum),
-        ));
+        return Err(Fault::new(Rule::Minimum(excess(limits.minimum, number))));
     }
     if number > limits.maximum {
-        return Err(Fault::new(
-            Rule::Maximum,
-            format!("must be at most {}, not {number}", limits.maximum),
-        ));
+        return Err(Fault::new(Rule::Maximum(excess(limits.maximum, number))));
     }
     match limits.multiple_of {
         Some(factor) if number % i128::from(factor) != 0 => Err(not_multiple(&factor.to_string())),
@@ -38,11 +32,13 @@ pub(super) fn integer(limits: &Integer, value: &Value) -> Checked {
 pub(super) fn number(limits: &Number, value: &Value) -> Checked {
     let unquoted = unquoted(value).filter(|_| limits.quoted);
     let value = unquoted.as_ref().unwrap_or(value);
-    let number = value.as_f64().ok_or_else(|| wrong_type("a number", value))?;
+    let number = value.as_f64().ok_or_else(|| Fault::wrong_type(&[JsonType::Number], value))?;
     if limits.single && !value.to_string().parse().is_ok_and(f32::is_finite) {
-        let (rule, words) =
-            if number > 0.0 { (Rule::Maximum, "at most ") } else { (Rule::Minimum, "at least -") };
-        return Err(Fault::new(rule, format!("must be {words}{:e}, not {value}", f32::MAX)));
+        return Err(Fault::new(if number > 0.0 {
+            Rule::Maximum(excess(format!("{:e}", f32::MAX), value))
+        } else {
+            Rule::Minimum(excess(format!("{:e}", f32::MIN), value))
+        }));
     }
     // As in generated code, the limits of a type apply to the nearest `f64`.
     let order = |bound: &Bound| number.partial_cmp(&bound.value).unwrap_or(Ordering::Equal);
@@ -65,24 +61,22 @@ pub(super) fn exact_order(value: &Value, bound: &Bound) -> Ordering {
 
 /// `order` is that of the value and the limit.
 pub(super) fn minimum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
-    let (holds, words) =
-        if bound.exclusive { (order.is_gt(), "greater than") } else { (order.is_ge(), "at least") };
-    if holds {
-        Ok(())
-    } else {
-        Err(Fault::new(Rule::Minimum, format!("must be {words} {}, not {value}", bound.value)))
-    }
+    let holds = if bound.exclusive { order.is_gt() } else { order.is_ge() };
+    if holds { Ok(()) } else { Err(Fault::new(Rule::Minimum(beyond(bound, value)))) }
 }
 
 /// `order` is that of the value and the limit.
 pub(super) fn maximum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
-    let (holds, words) =
-        if bound.exclusive { (order.is_lt(), "less than") } else { (order.is_le(), "at most") };
-    if holds {
-        Ok(())
-    } else {
-        Err(Fault::new(Rule::Maximum, format!("must be {words} {}, not {value}", bound.value)))
-    }
+    let holds = if bound.exclusive { order.is_lt() } else { order.is_le() };
+    if holds { Ok(()) } else { Err(Fault::new(Rule::Maximum(beyond(bound, value)))) }
+}
+
+fn beyond(bound: &Bound, value: &Value) -> Excess {
+    Excess { is_exclusive: bound.exclusive, ..excess(bound.value, value) }
+}
+
+fn excess(limit: impl Display, found: impl Display) -> Excess {
+    Excess { limit: limit.to_string(), is_exclusive: false, found: found.to_string() }
 }
 
 pub(super) fn multiple(factor: &str, value: &Value) -> Checked {
@@ -91,22 +85,19 @@ pub(super) fn multiple(factor: &str, value: &Value) -> Checked {
 }
 
 fn not_multiple(factor: &str) -> Fault {
-    Fault::new(Rule::MultipleOf, format!("must be a multiple of {factor}"))
+    Fault::new(Rule::MultipleOf(factor.to_owned()))
 }
 
 /// Checks a number of characters, items or properties.
 pub(super) fn within(count: usize, min: Option<u64>, max: Option<u64>, unit: Unit) -> Checked {
-    let count = count as u64;
-    let noun = |limit: u64| if limit == 1 { unit.noun().to_owned() } else { plural(unit.noun()) };
+    let found = count as u64;
     match (min, max) {
-        (Some(min), _) if count < min => Err(Fault::new(
-            Rule::TooFew(unit),
-            format!("must have at least {min} {}, not {count}", noun(min)),
-        )),
-        (_, Some(max)) if count > max => Err(Fault::new(
-            Rule::TooMany(unit),
-            format!("must have at most {max} {}, not {count}", noun(max)),
-        )),
+        (Some(limit), _) if found < limit => {
+            Err(Fault::new(Rule::TooFew(unit, Count { limit, found })))
+        }
+        (_, Some(limit)) if found > limit => {
+            Err(Fault::new(Rule::TooMany(unit, Count { limit, found })))
+        }
         _ => Ok(()),
     }
 }
@@ -116,15 +107,13 @@ pub(super) fn one_of<'l>(
     literals: impl IntoIterator<Item = &'l Literal>,
     value: &Value,
 ) -> Checked {
-    const MOST: usize = 8;
     let literals: Vec<&Literal> = literals.into_iter().collect();
     if literals.iter().any(|literal| equals(literal, value)) {
         return Ok(());
     }
-    let shown: Vec<String> = literals.iter().take(MOST).map(|literal| literal.to_json()).collect();
-    let more = if literals.len() > MOST { ", …" } else { "" };
-    let one = if literals.len() == 1 { "" } else { "one of " };
-    Err(Fault::new(Rule::Enum, format!("must be {one}{}{more}", shown.join(", "))))
+
+    let values = literals.iter().take(LISTED + 1).map(|literal| literal.to_json());
+    Err(Fault::new(Rule::Enum(values.collect())))
 }
 
 /// The exact value of a number without a fraction.

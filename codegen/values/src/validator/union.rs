@@ -2,12 +2,13 @@
 
 use std::borrow::Cow;
 
-use counterpart_model::{TaggedUnion, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{JsonType, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion};
 use serde_json::{Map, Value};
 
+use super::Checked;
 use super::Validator;
 use super::memory::address;
-use super::violation::{Checked, Fault, Rule, list, wrong_type};
+use crate::fault::{Fault, Rule};
 use crate::union::tag_text;
 
 /// A discriminator that a union has read, and that the schema of its variant does not declare.
@@ -108,7 +109,7 @@ impl Validator<'_> {
     }
 
     pub(super) fn members<'v>(&self, value: &'v Value) -> Checked<Members<'v>> {
-        let all = value.as_object().ok_or_else(|| wrong_type("an object", value))?;
+        let all = value.as_object().ok_or_else(|| Fault::wrong_type(&[JsonType::Object], value))?;
         Ok(Members { all, hidden: self.hidden_tags(value) })
     }
 
@@ -123,8 +124,8 @@ impl Validator<'_> {
 }
 
 fn unknown_tag(variants: &[UnionVariant], property: &str) -> Fault {
-    let tags: Vec<&String> = variants.iter().flat_map(|variant| &variant.tags).collect();
-    Fault::new(Rule::Enum, format!("must be one of {}", list("", &tags))).below(property)
+    let tags = variants.iter().flat_map(|variant| &variant.tags).cloned().collect();
+    Fault::new(Rule::Tag(tags)).below(property)
 }
 
 /// The results of the alternatives that accept a value. If none does, the error is that of the
@@ -142,11 +143,8 @@ pub(super) fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Chec
         }
     }
     match (accepted.len(), rule) {
-        (0, _) => Err(closest.unwrap_or_else(Fault::not_allowed)),
+        (0, _) => Err(closest.unwrap_or_else(|| Fault::new(Rule::Never))),
         (1, _) | (_, UnionRule::AnyOf) => Ok(accepted),
-        (count, UnionRule::OneOf) => Err(Fault::new(
-            Rule::Ambiguous,
-            format!("must match one alternative of `oneOf`, and matches {count}"),
-        )),
+        (count, UnionRule::OneOf) => Err(Fault::new(Rule::Ambiguous(count))),
     }
 }

@@ -167,7 +167,7 @@ impl<'c> Search<'c> {
             if pair.encoding == Encoding::Json
                 || rejection::readings(candidate).into_iter().all(is_rejected)
             {
-                return Some((whole, fault.violation));
+                return Some((whole, fault.violation()));
             }
         }
         None

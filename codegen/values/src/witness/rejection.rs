@@ -8,7 +8,7 @@ use counterpart_model::Type;
 use serde_json::Value;
 
 use super::alternative::{Alternative, Key, alternatives};
-use crate::validator::{Fault, Rule, Unit};
+use crate::fault::{Fault, Rule, Unit};
 use crate::{Validator, Violation};
 
 /// The change that an example has to show.
@@ -36,20 +36,20 @@ impl Aim<'_> {
         match self.keyword {
             // Any change of a variant can make it overlap with another one, and limits that exclude
             // each other leave no value at all.
-            _ if matches!(rule, Rule::Ambiguous | Rule::Never) => true,
-            "maxLength" => *rule == Rule::TooMany(Unit::Character),
-            "minLength" => *rule == Rule::TooFew(Unit::Character),
-            "maxItems" => *rule == Rule::TooMany(Unit::Item),
-            "minItems" => *rule == Rule::TooFew(Unit::Item),
-            "maxProperties" => *rule == Rule::TooMany(Unit::Property),
-            "minProperties" => *rule == Rule::TooFew(Unit::Property),
-            "maximum" | "exclusiveMaximum" => *rule == Rule::Maximum,
-            "minimum" | "exclusiveMinimum" => *rule == Rule::Minimum,
-            "multipleOf" => *rule == Rule::MultipleOf,
-            "pattern" => *rule == Rule::Pattern,
-            "uniqueItems" => *rule == Rule::Unique,
+            _ if matches!(rule, Rule::Ambiguous(_) | Rule::Never) => true,
+            "maxLength" => matches!(rule, Rule::TooMany(Unit::Character, _)),
+            "minLength" => matches!(rule, Rule::TooFew(Unit::Character, _)),
+            "maxItems" => matches!(rule, Rule::TooMany(Unit::Item, _)),
+            "minItems" => matches!(rule, Rule::TooFew(Unit::Item, _)),
+            "maxProperties" => matches!(rule, Rule::TooMany(Unit::Property, _)),
+            "minProperties" => matches!(rule, Rule::TooFew(Unit::Property, _)),
+            "maximum" | "exclusiveMaximum" => matches!(rule, Rule::Maximum(_)),
+            "minimum" | "exclusiveMinimum" => matches!(rule, Rule::Minimum(_)),
+            "multipleOf" => matches!(rule, Rule::MultipleOf(_)),
+            "pattern" => matches!(rule, Rule::Pattern(_)),
+            "uniqueItems" => matches!(rule, Rule::Unique | Rule::UniqueBy(_)),
             // The format of an integer is its range.
-            "format" => matches!(rule, Rule::Format | Rule::Minimum | Rule::Maximum),
+            "format" => matches!(rule, Rule::Format(_) | Rule::Minimum(_) | Rule::Maximum(_)),
             "required" => match rule {
                 Rule::Required(names) => {
                     self.missing.is_none_or(|missing| names.iter().any(|name| name == missing))
@@ -57,7 +57,14 @@ impl Aim<'_> {
                 _ => false,
             },
             "nullable" => candidate.is_null(),
-            "type" | "enum" | "const" => matches!(rule, Rule::Type | Rule::Enum),
+            "type" | "enum" | "const" => matches!(
+                rule,
+                Rule::Type { .. }
+                    | Rule::Boolean { .. }
+                    | Rule::Integer { .. }
+                    | Rule::Enum(_)
+                    | Rule::Tag(_)
+            ),
             _ => true,
         }
     }
@@ -72,7 +79,7 @@ pub(super) fn reasons(
     keys: &[Key],
 ) -> Vec<Fault> {
     let Some(first) =
-        validator.find_fault(ty, value).err().filter(|first| first.rule != Rule::TooDeep)
+        validator.find_fault(ty, value).err().filter(|first| *first.rule != Rule::TooDeep)
     else {
         return Vec::new();
     };
@@ -106,18 +113,17 @@ pub(super) fn reasons(
                 );
             }
             None if rest.is_empty() && alternative.object(types).is_some() => {
-                found.push(Fault::new(Rule::Other, format!("has the unknown property `{step}`")));
+                found.push(Fault::new(Rule::Unknown(vec![step])));
             }
             None => {}
         }
     }
     let place = pointer(keys);
     let is_at_place = first
-        .violation
         .pointer
         .strip_prefix(&place)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-    if is_at_place || (has_variant && first.rule == Rule::Ambiguous) {
+    if is_at_place || (has_variant && matches!(*first.rule, Rule::Ambiguous(_))) {
         found.insert(0, first);
     }
     found

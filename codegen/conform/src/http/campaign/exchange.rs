@@ -4,16 +4,18 @@ use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use serde_json::Value;
 
 use super::Campaign;
-use super::findings::{Cause, Heading};
+use super::findings::Cause;
 use super::guard::Risk;
-use crate::http::client::{Request, Response, SendError};
+use crate::http::client::{Failure, Request, Response, SendError};
 use crate::http::draft::Draft;
+use crate::http::id::{Case, Key};
 use crate::http::overlay::Observation;
 use crate::http::paths::is_reading;
 use crate::http::report::Outcome;
 use crate::http::resources::Address;
 use crate::http::response::{Comparison, KindedMismatch, compare};
 use crate::http::success::Success;
+use crate::http::symptom::Heading;
 use crate::http::wire;
 
 /// An operation is given up after this many requests without a response, since each may take until
@@ -186,10 +188,11 @@ impl<'c> Campaign<'c> {
                 self.follow_up(at, probe, &exchange);
                 Some(exchange)
             }
-            Err(error) => {
+            Err(Failure { error, .. }) => {
                 self.is_unreachable = matches!(error, SendError::Unreachable(_));
                 self.progress[at].unanswered += 1;
-                self.report(at, Cause::NoResponse, (Outcome::Fail, &error.to_string()), &sent);
+                let cause = (Cause::NoResponse, Key::NoResponse);
+                self.report(at, cause, (Outcome::Fail, &error.to_string()), &sent);
                 None
             }
         }
@@ -289,10 +292,12 @@ impl<'c> Campaign<'c> {
             && comparison.status == Some(Status::Exact(status))
             && (probe.purpose == Purpose::Valid || !self.progress[at].is_established());
         if status >= 500 && !is_expected {
+            let description = format!("{} (status {status})", probe.description);
+            let key = Key::ServerError { case: Case::without_id(&probe.description), status };
             return self.report_case(
                 at,
                 (Outcome::Fail, Heading::ServerError),
-                &format!("{} (status {status})", probe.description),
+                (&description, key),
                 sent,
             );
         }
@@ -325,10 +330,10 @@ impl<'c> Campaign<'c> {
             return;
         }
 
-        for KindedMismatch { kind, mismatch } in comparison.mismatches {
+        for KindedMismatch { kind, key, mismatch } in comparison.mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
             let cause = Cause::Response(kind, mismatch.cause);
-            self.report(at, cause, (outcome, &mismatch.message), sent);
+            self.report(at, (cause, key), (outcome, &mismatch.message), sent);
         }
     }
 

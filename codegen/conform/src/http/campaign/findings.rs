@@ -6,11 +6,12 @@ use std::ops::Range;
 
 use super::exchange::Sent;
 use super::{Calls, Campaign, Progress};
+use crate::http::id::{Case, Gist, Key};
 use crate::http::paths::title;
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::results::Results;
 use crate::http::shell::quoted;
-use crate::http::symptom::{Kind, Symptom, gist};
+use crate::http::symptom::{Heading, Kind, Symptom};
 
 /// The findings for an operation, in the order of their requests.
 #[derive(Default)]
@@ -18,6 +19,7 @@ pub(super) struct Findings(Vec<Finding>);
 
 struct Finding {
     cause: Cause,
+    gist: Gist,
     outcome: Outcome,
     message: String,
     /// The description of the request, if the message introduces a list.
@@ -41,17 +43,6 @@ pub(super) enum Cause {
     DeletedIsFound(usize),
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Heading {
-    ServerError,
-    InvalidAccepted,
-    InvalidConverted,
-    ValidRefused,
-    RefusedByHiddenRule,
-    AcceptedWithoutCredentials,
-    CredentialsRefused,
-}
-
 impl Cause {
     fn kind(&self) -> Kind {
         match self {
@@ -68,23 +59,6 @@ impl Cause {
             | Self::LocationIsUnreadable
             | Self::NewIsNotFound
             | Self::DeletedIsFound(_) => Kind::LifeCycle,
-        }
-    }
-}
-
-impl Heading {
-    /// The ids that users store depend on these texts.
-    fn text(self) -> &'static str {
-        match self {
-            Self::ServerError => "requests cause a server error:",
-            Self::InvalidAccepted => "invalid requests are accepted:",
-            Self::InvalidConverted => "invalid values are converted instead of refused:",
-            Self::ValidRefused => "valid requests are refused:",
-            Self::RefusedByHiddenRule => "requests are refused by a rule that the document lacks:",
-            Self::AcceptedWithoutCredentials => {
-                "requests without the declared credentials are accepted:"
-            }
-            Self::CredentialsRefused => "requests with declared credentials get status 401:",
         }
     }
 }
@@ -107,11 +81,8 @@ impl Findings {
     }
 
     fn add(&mut self, finding: Finding) {
-        let kind = finding.cause.kind();
         let is_same = |other: &Finding| {
-            other.cause == finding.cause
-                && other.case == finding.case
-                && gist(kind, &other.message) == gist(kind, &finding.message)
+            other.cause == finding.cause && other.case == finding.case && other.gist == finding.gist
         };
         if !self.0.iter().any(is_same) {
             self.0.push(finding);
@@ -129,25 +100,31 @@ impl Campaign<'_> {
     pub(super) fn report(
         &mut self,
         at: usize,
-        cause: Cause,
+        (cause, key): (Cause, Key),
         (outcome, message): (Outcome, &str),
         sent: &Sent,
     ) {
-        let finding = self.finding(cause, (outcome, message), sent);
+        let gist = self.gist(&key);
+        let message = self.one_line(message);
+        let finding = Finding { cause, gist, outcome, message, case: None, sent: sent.clone() };
         self.progress[at].findings.add(finding);
     }
 
-    /// Adds a case to the list below a heading.
+    /// Adds a request with this description to the list below a heading.
     pub(super) fn report_case(
         &mut self,
         at: usize,
         (outcome, heading): (Outcome, Heading),
-        case: &str,
+        (description, key): (&str, Key),
         sent: &Sent,
     ) {
         let finding = Finding {
-            case: Some(self.one_line(case)),
-            ..self.finding(Cause::List(heading), (outcome, heading.text()), sent)
+            cause: Cause::List(heading),
+            gist: self.gist(&key),
+            outcome,
+            message: heading.text().to_owned(),
+            case: Some(self.one_line(description)),
+            sent: sent.clone(),
         };
         self.progress[at].findings.add(finding);
     }
@@ -157,17 +134,16 @@ impl Campaign<'_> {
         &mut self,
         at: usize,
         (outcome, heading): (Outcome, Heading),
-        case: &str,
+        case: &Case,
     ) {
-        let check = check(&title(self.operation(at)), outcome, heading.text().to_owned());
+        let check = check(&title(self.operation(at)), outcome, String::new());
         let has_succeeded = self.progress[at].reach.has_succeeded;
-        let kind = Cause::List(heading).kind();
-        let symptom = Symptom::difference(kind, check, Some(self.one_line(case)), has_succeeded);
-        self.untested.extend(symptom.id);
+        let gist = self.gist(&Key::List(heading, case.clone()));
+        self.untested.insert(gist.id(Cause::List(heading).kind(), &check, has_succeeded));
     }
 
-    fn finding(&self, cause: Cause, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
-        Finding { cause, outcome, message: self.one_line(message), case: None, sent: sent.clone() }
+    fn gist(&self, key: &Key) -> Gist {
+        key.gist(&|text| self.one_line(text))
     }
 
     /// A line break in a name from the document or the server must not begin a line of the report.
@@ -204,9 +180,10 @@ impl Campaign<'_> {
 
         // A command line may write a file, so there is only one for each cause.
         let mut lines: HashMap<String, String> = HashMap::new();
-        for Finding { cause, outcome, message, case, sent } in &progress.findings.0 {
+        for Finding { cause, gist, outcome, message, case, sent } in &progress.findings.0 {
             let check = check(&title(progress.operation), *outcome, message.clone());
-            let mut symptom = Symptom::difference(cause.kind(), check, case.clone(), has_succeeded);
+            let mut symptom =
+                Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;

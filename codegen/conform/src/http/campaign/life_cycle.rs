@@ -9,6 +9,7 @@ use super::exchange::{Exchange, Probe, Purpose};
 use super::findings::Cause;
 use super::{Campaign, Topic};
 use crate::http::draft::Draft;
+use crate::http::id::{Key, Survivor};
 use crate::http::names::is_id;
 use crate::http::paths::{ItemPath, is_reading, item_paths, template, title};
 use crate::http::report::Outcome;
@@ -77,7 +78,8 @@ impl<'c> Campaign<'c> {
 
         let fault = "a resource that was just created cannot be read";
         if read.is_some_and(|read| read.is_absent()) {
-            self.confirm_absence(at, &address, Cause::NewIsUnreadable, (outcome, fault));
+            let cause = (Cause::NewIsUnreadable, Key::NewIsUnreadable);
+            self.confirm_absence(at, &address, cause, (outcome, fault));
         }
 
         let fault = "the resource in `Location` cannot be read";
@@ -85,7 +87,8 @@ impl<'c> Campaign<'c> {
             && located != address
             && self.read(&located).is_some_and(|read| read.is_absent())
         {
-            self.confirm_absence(at, &located, Cause::LocationIsUnreadable, (outcome, fault));
+            let cause = (Cause::LocationIsUnreadable, Key::LocationIsUnreadable);
+            self.confirm_absence(at, &located, cause, (outcome, fault));
         }
     }
 
@@ -94,7 +97,7 @@ impl<'c> Campaign<'c> {
         &mut self,
         at: usize,
         address: &Address,
-        cause: Cause,
+        (cause, key): (Cause, Key),
         (outcome, fault): (Outcome, &str),
     ) {
         if !self.plan.checks(Topic::LifeCycle) || self.progress[at].findings.has(&cause) {
@@ -104,7 +107,7 @@ impl<'c> Campaign<'c> {
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
             let message = format!("{fault}: the status is {}", read.response.status);
-            self.report(at, cause, (outcome, &message), &read.sent);
+            self.report(at, (cause, key), (outcome, &message), &read.sent);
         }
     }
 
@@ -134,7 +137,8 @@ impl<'c> Campaign<'c> {
                 "a resource that was just created is not found: the status is {}",
                 exchange.response.status
             );
-            self.report(at, Cause::NewIsNotFound, (Outcome::Fail, &message), &exchange.sent);
+            let cause = (Cause::NewIsNotFound, Key::NewIsNotFound);
+            self.report(at, cause, (Outcome::Fail, &message), &exchange.sent);
         }
     }
 
@@ -262,19 +266,20 @@ impl<'c> Campaign<'c> {
             else {
                 continue;
             };
-            let (outcome, remark) = match &before {
-                _ if !has_reported_absence => (Outcome::Warn, ", as it does for any id"),
-                Some(before) if Some(at) == reader && *before != exchange.response.body => {
-                    (Outcome::Warn, ", with another body")
+            let (outcome, survivor, remark) = match &before {
+                _ if !has_reported_absence => {
+                    (Outcome::Warn, Survivor::LikeAnyId, ", as it does for any id")
                 }
-                _ => (Outcome::Fail, ""),
+                Some(before) if Some(at) == reader && *before != exchange.response.body => {
+                    (Outcome::Warn, Survivor::WithOtherBody, ", with another body")
+                }
+                _ => (Outcome::Fail, Survivor::Unchanged, ""),
             };
 
-            let message = format!(
-                "{} still succeeds for a deleted resource{remark}",
-                title(self.operation(at))
-            );
-            self.report(remover, cause, (outcome, &message), &exchange.sent);
+            let finder = title(self.operation(at));
+            let message = format!("{finder} still succeeds for a deleted resource{remark}");
+            let key = Key::DeletedIsFound(finder, survivor);
+            self.report(remover, (cause, key), (outcome, &message), &exchange.sent);
             // The other operations would only repeat this finding.
             break;
         }

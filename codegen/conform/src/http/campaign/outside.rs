@@ -8,7 +8,8 @@ use counterpart_model::{Method, Operation, Outside, PathPart, Server};
 
 use super::findings::check;
 use super::{Calls, Campaign};
-use crate::http::client::{Client, Request, Response, SendError};
+use crate::http::client::{Client, Failure, Request, Response, SendError};
+use crate::http::id::Key;
 use crate::http::names::is_removal;
 use crate::http::paths::{item_paths, last_segment, match_path, template};
 use crate::http::report::{Check, Outcome};
@@ -21,10 +22,11 @@ use crate::http::wire;
 /// The number of paths that are requested below each possible base path.
 const SAMPLES: usize = 4;
 
-/// The result of a request that belongs to no operation.
+/// A wrong response to a request that belongs to no operation.
 struct Judgement {
     outcome: Outcome,
     kind: Kind,
+    key: Key,
     message: String,
 }
 
@@ -108,8 +110,8 @@ impl Campaign<'_> {
             return Ok(());
         }
 
-        let response = match self.client.send(&request) {
-            Err(error @ SendError::Unreachable(_)) => return Err(error),
+        let response = match self.client.send_without(&request, &[]) {
+            Err(Failure { error: error @ SendError::Unreachable(_), .. }) => return Err(error),
             response => response,
         };
         if !self.is_passed_through(&request) && !self.is_declared(&request) {
@@ -154,8 +156,9 @@ impl Campaign<'_> {
                     continue;
                 }
 
-                let judgement = self.judge_outside(Outside::NoMethod, &self.client.send(&request));
-                if judgement.outcome != Outcome::Pass {
+                let response = self.client.send_without(&request, &[]);
+                let judgement = self.judge_outside(Outside::NoMethod, &response);
+                if judgement.is_some() {
                     let rule = "A method that the document does not declare is refused.";
                     self.report_outside((&format!("{method} {text}"), rule), judgement, &request);
                     break;
@@ -212,11 +215,20 @@ impl Campaign<'_> {
         })
     }
 
-    fn judge_outside(&self, kind: Outside, response: &Result<Response, SendError>) -> Judgement {
-        let judgement = |outcome, message| Judgement { outcome, kind: Kind::Outside, message };
+    /// Returns `None` if the response is right.
+    fn judge_outside(
+        &self,
+        kind: Outside,
+        response: &Result<Response, Failure>,
+    ) -> Option<Judgement> {
+        let judgement =
+            |outcome, key, message| Some(Judgement { outcome, kind: Kind::Outside, key, message });
         let response = match response {
             Ok(response) => response,
-            Err(error) => return judgement(Outcome::Fail, error.to_string()),
+            Err(Failure { breakdown, error }) => {
+                let key = Key::OutsideBreakdown(breakdown.clone());
+                return judgement(Outcome::Fail, key, error.to_string());
+            }
         };
 
         let declared = self.contract.outside.iter().find(|answer| answer.outside == kind);
@@ -224,42 +236,50 @@ impl Campaign<'_> {
         match (response.status, declared) {
             (status, Some(declared)) if status != declared.status => judgement(
                 Outcome::Fail,
+                Key::OutsideOtherStatus(status),
                 format!("the status is {status}; the document declares {}", declared.status),
             ),
-            (500, None) => Judgement {
+            (500, None) => Some(Judgement {
                 outcome: Outcome::Fail,
                 kind: Kind::ServerError,
+                key: Key::OutsideServerError,
                 message: "the request causes a server error (status 500)".to_owned(),
-            },
+            }),
             (status @ (0..=399 | 502..), None) => judgement(
                 Outcome::Warn,
+                Key::OutsideAccepted(status),
                 format!(
                     "the status is {status}, although the document does not declare this request"
                 ),
             ),
             (405, _) if response.header("allow").is_none() => judgement(
                 Outcome::Warn,
+                Key::OutsideWithoutAllow,
                 "the response with status 405 lacks the header field `Allow`, which HTTP requires"
                     .to_owned(),
             ),
-            _ => judgement(Outcome::Pass, String::new()),
+            _ => None,
         }
     }
 
     fn report_outside(
         &mut self,
         (id, rule): (&str, &str),
-        judgement: Judgement,
+        judgement: Option<Judgement>,
         request: &Request,
     ) {
-        let Judgement { outcome, kind, message } = judgement;
-        let check = Check { rule: rule.to_owned(), ..check(id, outcome, message) };
-
-        let symptom = if outcome == Outcome::Pass {
-            Symptom::note(check, "an undeclared request is refused")
-        } else {
-            let check = Check { curl: Some(self.client.curl(request)), ..check };
-            Symptom::difference(kind, check, None, true)
+        let check =
+            |outcome, message| Check { rule: rule.to_owned(), ..check(id, outcome, message) };
+        let symptom = match judgement {
+            Some(Judgement { outcome, kind, key, message }) => {
+                let check =
+                    Check { curl: Some(self.client.curl(request)), ..check(outcome, message) };
+                Symptom::difference(kind, check, None, &key.gist(&str::to_owned), true)
+            }
+            None => Symptom::note(
+                check(Outcome::Pass, String::new()),
+                "an undeclared request is refused",
+            ),
         };
         self.outside.push(symptom);
     }

@@ -4,11 +4,13 @@
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 
 use super::exchange::{Edit, Exchange, Probe, Purpose};
-use super::findings::{Cause, Heading, check};
+use super::findings::{Cause, check};
 use super::{Campaign, Progress, Topic};
 use crate::http::client::Client;
+use crate::http::id::{Case, Key};
 use crate::http::names::is_secret;
 use crate::http::report::{Check, Outcome};
+use crate::http::symptom::Heading;
 use crate::http::wire::percent_encoded;
 
 const ANONYMOUS: &str = "there are no credentials";
@@ -36,6 +38,13 @@ pub(super) fn hiding_keys(
         client.hide(value);
     }
     client
+}
+
+/// The way in which credentials are invalid.
+#[derive(Clone, Copy)]
+enum Flaw {
+    Wrong,
+    Malformed,
 }
 
 impl<'c> Campaign<'c> {
@@ -82,7 +91,11 @@ impl<'c> Campaign<'c> {
         }
 
         self.check_each_alternative(at, &alternatives);
-        let mut attempts = vec![(ANONYMOUS.to_owned(), self.keeping_only(&[]))];
+        // Wrong credentials are not the reason if the operation needs none.
+        if self.try_credentials(at, ANONYMOUS, Case::anonymous(), self.keeping_only(&[])) {
+            return;
+        }
+
         for schemes in &alternatives {
             for scheme in schemes {
                 let others: Vec<&Scheme> =
@@ -96,35 +109,41 @@ impl<'c> Campaign<'c> {
                 {
                     continue;
                 }
-                attempts.extend(
-                    (!others.is_empty()).then(|| (format!("`{name}` is missing"), without.clone())),
-                );
-                for (fault, edit) in self.wrong_credentials(scheme) {
-                    attempts.push((
-                        format!("`{name}` is {fault}"),
-                        [without.clone(), vec![edit]].concat(),
-                    ));
-                }
-            }
-        }
 
-        for (description, edits) in attempts {
-            if let Some(exchange) = self
-                .send_with(at, &description, edits)
-                .filter(|exchange| exchange.response.status < 300)
-            {
-                self.report_case(
-                    at,
-                    (Outcome::Fail, Heading::AcceptedWithoutCredentials),
-                    &description,
-                    &exchange.sent,
-                );
-                // Wrong credentials are not the reason if the operation needs none.
-                if description == ANONYMOUS {
-                    break;
+                if !others.is_empty() {
+                    let description = format!("`{name}` is missing");
+                    let case = Case::missing_credential(name);
+                    self.try_credentials(at, &description, case, without.clone());
+                }
+                for (flaw, edit) in self.wrong_credentials(scheme) {
+                    let (adjective, case) = match flaw {
+                        Flaw::Wrong => ("wrong", Case::wrong_credential(name)),
+                        Flaw::Malformed => ("malformed", Case::malformed_credential(name)),
+                    };
+                    let edits = [without.clone(), vec![edit]].concat();
+                    self.try_credentials(at, &format!("`{name}` is {adjective}"), case, edits);
                 }
             }
         }
+    }
+
+    /// Sends a request that the server must refuse. Returns true, and reports it, if it succeeds.
+    fn try_credentials(
+        &mut self,
+        at: usize,
+        description: &str,
+        case: Case,
+        edits: Vec<Edit>,
+    ) -> bool {
+        let exchange = self.send_with(at, description, edits);
+        let Some(exchange) = exchange.filter(|exchange| exchange.response.status < 300) else {
+            return false;
+        };
+
+        let heading = Heading::AcceptedWithoutCredentials;
+        let key = Key::List(heading, case);
+        self.report_case(at, (Outcome::Fail, heading), (description, key), &exchange.sent);
+        true
     }
 
     /// Each alternative for which the user has given credentials must be enough.
@@ -138,17 +157,13 @@ impl<'c> Campaign<'c> {
                 continue;
             }
 
-            let names: Vec<String> =
-                schemes.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
-            let description = format!("there is only {}", names.join(" with "));
+            let names: Vec<&str> = schemes.iter().map(|scheme| scheme.name.wire.as_str()).collect();
+            let description = format!("there is only `{}`", names.join("` with `"));
             let exchange = self.send_with(at, &description, self.keeping_only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
-                self.report_case(
-                    at,
-                    (Outcome::Fail, Heading::CredentialsRefused),
-                    &description,
-                    &exchange.sent,
-                );
+                let heading = Heading::CredentialsRefused;
+                let key = Key::List(heading, Case::only_credentials(&names));
+                self.report_case(at, (Outcome::Fail, heading), (&description, key), &exchange.sent);
             }
         }
     }
@@ -212,7 +227,7 @@ impl<'c> Campaign<'c> {
                            requires none";
             self.report(
                 at,
-                Cause::NeedsCredentials,
+                (Cause::NeedsCredentials, Key::NeedsCredentials),
                 (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
                 &exchange.sent,
             );
@@ -240,14 +255,14 @@ impl<'c> Campaign<'c> {
             .collect()
     }
 
-    /// Credentials that no server has issued, each with an adjective for it.
-    fn wrong_credentials(&self, scheme: &Scheme) -> Vec<(&'static str, Edit)> {
+    /// Credentials that no server has issued, each with its flaw.
+    fn wrong_credentials(&self, scheme: &Scheme) -> Vec<(Flaw, Edit)> {
         let authorization = |value: String| Edit::AddHeader("Authorization".to_owned(), value);
         let both = |word: &str, wrong: &str| {
             vec![
-                ("wrong", authorization(format!("{word} {wrong}"))),
-                ("malformed", authorization(word.to_owned())),
-                ("malformed", authorization(format!("{word} %"))),
+                (Flaw::Wrong, authorization(format!("{word} {wrong}"))),
+                (Flaw::Malformed, authorization(word.to_owned())),
+                (Flaw::Malformed, authorization(format!("{word} %"))),
             ]
         };
 
@@ -266,7 +281,7 @@ impl<'c> Campaign<'c> {
                     ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str())
                 });
                 vec![(
-                    "wrong",
+                    Flaw::Wrong,
                     Edit::AddHeader(
                         name.clone(),
                         word.map_or_else(|| WRONG.to_owned(), |word| format!("{word} {WRONG}")),
@@ -274,10 +289,10 @@ impl<'c> Campaign<'c> {
                 )]
             }
             SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
-                vec![("wrong", Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}")))]
+                vec![(Flaw::Wrong, Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}")))]
             }
             SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
-                vec![("wrong", Edit::AddQuery(name.clone(), WRONG.to_owned()))]
+                vec![(Flaw::Wrong, Edit::AddQuery(name.clone(), WRONG.to_owned()))]
             }
             SchemeKind::MutualTls => Vec::new(),
         }

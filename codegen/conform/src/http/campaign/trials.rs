@@ -9,6 +9,7 @@ use super::Campaign;
 use super::exchange::{Edit, Probe, Purpose};
 use crate::http::client::Client;
 use crate::http::draft::{Carrier, Draft, Encoding, Input, Spot};
+use crate::http::id::Case;
 use crate::http::paths::{is_reading, item_paths};
 use crate::http::report::Outcome;
 use crate::http::resources::{Address, State};
@@ -22,6 +23,8 @@ const LONGEST_PARAMETER: u64 = 1_024;
 const LONGEST_TEXT: u64 = 100_000;
 /// Maximum number of own and of found resources that a reading operation is called for.
 const RESOURCES: usize = 20;
+
+const REFUSED: Expectation = Expectation::Refused(Outcome::Fail);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Expectation {
@@ -37,6 +40,8 @@ pub(super) enum Expectation {
 pub(super) struct Trial<'c> {
     pub(super) probe: Probe<'c>,
     pub(super) expectation: Expectation,
+    /// Selects the id of the difference, if the response is not as expected.
+    pub(super) case: Case,
     /// The part in which the request differs from the baseline.
     pub(super) spot: Option<Spot>,
     /// Whether the trial adds an optional part. If that fails, the changes within the part prove
@@ -45,18 +50,23 @@ pub(super) struct Trial<'c> {
 }
 
 impl<'c> Trial<'c> {
-    pub(super) fn new(probe: Probe<'c>, expectation: Expectation) -> Self {
-        Self { probe, expectation, spot: None, is_addition: false }
+    pub(super) fn new(probe: Probe<'c>, expectation: Expectation, case: Case) -> Self {
+        Self { probe, expectation, case, spot: None, is_addition: false }
     }
 
-    fn edited(draft: &Draft<'c>, purpose: Purpose, description: &str, edits: Vec<Edit>) -> Self {
-        let expectation = if purpose == Purpose::Invalid {
-            Expectation::Refused(Outcome::Fail)
-        } else {
-            Expectation::Declared
-        };
-        Self::new(Probe { purpose, edits, ..Probe::valid(draft.clone(), description) }, expectation)
+    fn malformed(draft: &Draft<'c>, description: &str, edits: Vec<Edit>) -> Self {
+        let probe = edited(draft, Purpose::Malformed, description, edits);
+        Self::new(probe, Expectation::Declared, Case::without_id(description))
     }
+}
+
+fn edited<'c>(
+    draft: &Draft<'c>,
+    purpose: Purpose,
+    description: &str,
+    edits: Vec<Edit>,
+) -> Probe<'c> {
+    Probe { purpose, edits, ..Probe::valid(draft.clone(), description) }
 }
 
 impl<'c> Campaign<'c> {
@@ -70,7 +80,8 @@ impl<'c> Campaign<'c> {
             } else if input.is_required && input.is_in(Place::Header) {
                 let description = format!("{} is missing", input.subject(""));
                 let edit = Edit::RemoveHeader(input.name.to_owned());
-                trials.push(Trial::edited(base, Purpose::Invalid, &description, vec![edit]));
+                let probe = edited(base, Purpose::Invalid, &description, vec![edit]);
+                trials.push(Trial::new(probe, REFUSED, Case::missing(input)));
             }
         }
 
@@ -119,9 +130,8 @@ impl<'c> Campaign<'c> {
         if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
             let draft = base.with(index, Some(value));
             let edit = Edit::AddQuery(input.name.to_owned(), text);
-            trials.push(Trial::edited(
+            trials.push(Trial::malformed(
                 &draft,
-                Purpose::Malformed,
                 &format!("{} is sent twice", input.subject("")),
                 vec![edit],
             ));
@@ -152,7 +162,8 @@ impl<'c> Campaign<'c> {
             && value.as_array().is_some_and(|items| items.iter().any(Value::is_array));
         let shown = part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.client));
         let mut description = format!("{} is {shown}", input.subject(&pointer));
-        let expectation = match (validator.check(&input.ty, &value), intent) {
+        let mut case = Case::valid(input, &pointer, part);
+        let expectation = match (validator.find_fault(&input.ty, &value), intent) {
             (_, Intent::Beyond) => Expectation::Declared,
             (Err(_), Intent::Promised | Intent::Implied | Intent::Unusual) => return None,
             _ if is_ambiguous || is_list_in_part || has_separator(base, input, &value) => {
@@ -162,7 +173,9 @@ impl<'c> Campaign<'c> {
                 Expectation::Declared
             }
             (Err(fault), _) => {
-                description = format!("{} {}", input.subject(&fault.pointer), fault.message);
+                description =
+                    format!("{} {}", input.subject(&fault.pointer), fault.violation().message);
+                case = Case::invalid(input, &fault);
                 Expectation::Refused(if intent == Intent::Convertible {
                     Outcome::Warn
                 } else {
@@ -183,7 +196,8 @@ impl<'c> Campaign<'c> {
         let is_addition =
             intent == Intent::Structure && purpose == Purpose::Valid && part.is_some();
         let probe = Probe { purpose, ..Probe::valid(base.with(index, Some(value)), &description) };
-        Some(Trial { probe, expectation, spot: Some(Spot { input: index, pointer }), is_addition })
+        let spot = Some(Spot { input: index, pointer });
+        Some(Trial { probe, expectation, case, spot, is_addition })
     }
 
     /// Requests for other resources and for other media types of the response.
@@ -266,7 +280,7 @@ fn omission<'c>(base: &Draft<'c>, index: usize, input: &Input<'c>) -> Option<Tri
         Probe { purpose, ..Probe::valid(draft, &format!("{} is missing", input.subject(""))) };
     Some(Trial {
         spot: Some(Spot { input: index, pointer: String::new() }),
-        ..Trial::new(probe, expectation)
+        ..Trial::new(probe, expectation, Case::missing(input))
     })
 }
 
@@ -284,8 +298,7 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
         ]
     };
 
-    let malformed =
-        |description: &str, edits| Trial::edited(base, Purpose::Malformed, description, edits);
+    let malformed = |description: &str, edits| Trial::malformed(base, description, edits);
     let mut undeclared = malformed(
         "the body has a media type that is not declared",
         labelled("application/x-undeclared"),
@@ -296,7 +309,8 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
         .flat_map(|body| &body.media)
         .any(|media| media.media_type.contains('*'));
     if !takes_any && operation.errors.iter().any(|error| error.status == Status::Exact(415)) {
-        undeclared.expectation = Expectation::Refused(Outcome::Fail);
+        undeclared.expectation = REFUSED;
+        undeclared.case = Case::undeclared_media_type();
     }
 
     let mut trials = vec![
@@ -313,12 +327,9 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
         malformed("the body is not UTF-8", vec![Edit::Body(b"{\"a\":\"\xff\"}".to_vec())]),
     ];
     if matches!(media.content, Content::Json(_)) && (body.is_object() || body.is_array()) {
-        trials.push(Trial::edited(
-            base,
-            Purpose::Invalid,
-            "the body ends in the middle of the JSON",
-            vec![Edit::CutLastByte],
-        ));
+        let description = "the body ends in the middle of the JSON";
+        let probe = edited(base, Purpose::Invalid, description, vec![Edit::CutLastByte]);
+        trials.push(Trial::new(probe, REFUSED, Case::truncated_json()));
     }
     trials
 }

@@ -7,12 +7,14 @@ use counterpart_model::Type;
 use serde_json::Value;
 
 use super::exchange::{Exchange, Probe, Purpose};
-use super::findings::{Cause, Heading};
+use super::findings::Cause;
 use super::trials::{Expectation, Trial};
 use super::{Campaign, Topic};
 use crate::http::draft::{Draft, Layout, Spot};
+use crate::http::id::{Case, Key};
 use crate::http::names::is_id;
 use crate::http::report::Outcome;
+use crate::http::symptom::Heading;
 use crate::http::values::{Fill, Recipe};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,7 +87,7 @@ impl<'c> Campaign<'c> {
         let probe = Probe::valid(base.clone(), &format!("the body is `{}`", media.media_type));
         let reply = self.run_trial(
             at,
-            &Trial::new(probe, Expectation::Accepted(outcome)),
+            &Trial::new(probe, Expectation::Accepted(outcome), Case::other_media_type()),
             None,
             &[control],
         );
@@ -200,12 +202,9 @@ impl<'c> Campaign<'c> {
         let description = &trial.probe.description;
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
-                self.report_case(
-                    at,
-                    (outcome, acceptance_heading(outcome)),
-                    description,
-                    &exchange.sent,
-                );
+                let heading = acceptance_heading(outcome);
+                let key = Key::List(heading, trial.case.clone());
+                self.report_case(at, (outcome, heading), (description, key), &exchange.sent);
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
@@ -221,7 +220,8 @@ impl<'c> Campaign<'c> {
                     _ => (Outcome::Warn, Heading::RefusedByHiddenRule),
                 };
                 let case = format!("{description} (status {})", exchange.response.status);
-                self.report_case(at, (outcome, heading), &case, &exchange.sent);
+                let key = Key::List(heading, trial.case.clone());
+                self.report_case(at, (outcome, heading), (&case, key), &exchange.sent);
             }
             _ => {}
         }
@@ -270,7 +270,7 @@ impl<'c> Campaign<'c> {
             Expectation::Declared => Vec::new(),
         };
         for finding in possible {
-            self.note_untested_case(at, finding, &trial.probe.description);
+            self.note_untested_case(at, finding, &trial.case);
         }
     }
 

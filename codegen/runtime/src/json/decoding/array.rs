@@ -53,11 +53,13 @@ impl<'t> Value<'t> {
 
         let mut node = self.node + 1;
         for _ in 0..count {
+            // Between `read` and `push`, this step would cost each item a further copy, which is up
+            // to 1.2 % of the instructions for the bodies of public documents.
+            if items.len() == items.capacity() {
+                let more = items.len().min(count - items.len());
+                self.reserve(&mut items, more)?;
+            }
             if let Some(item) = read(self.at(node)) {
-                if items.len() == items.capacity() {
-                    let more = items.len().min(count - items.len());
-                    self.reserve(&mut items, more)?;
-                }
                 items.push(item);
             }
             node = self.tape.after(node);

@@ -198,11 +198,6 @@ impl LoadedDocument {
     }
 }
 
-/// Earlier interfaces omit some valid values and operations, so that their code stays the same.
-/// Tools that generate no code need all of them.
-pub(crate) const WITHOUT_CODE: [Difference; 2] =
-    [Difference::AllValidValues, Difference::CookieStyle];
-
 /// The options with which the document of a build is lowered.
 pub(crate) fn lowering_options(build: &Build) -> Options {
     let mut options = Options::default();
@@ -223,7 +218,7 @@ fn lower_for_tools<'w>(
     let mut options = lowering_options(&build);
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
-    options.differences.extend(WITHOUT_CODE);
+    options.differences.extend(Options::WITHOUT_CODE);
     counterpart_openapi::lower_with_options(
         resolver,
         &Settings { name: build.contract_name(), version: None },

@@ -37,7 +37,7 @@ pub(crate) fn with_differences(options: &Options) -> Options {
         options.differences.extend(V3);
     }
     if options.holds_all_values {
-        options.differences.extend([Difference::AllValidValues, Difference::CookieStyle]);
+        options.differences.extend(Options::WITHOUT_CODE);
     }
     options
 }

@@ -222,7 +222,7 @@ fn lower(
     if subject == Subject::Compared {
         // Webhooks matter to callers even if the interface has no code for them.
         options.differences.insert(Difference::Webhooks);
-        options.differences.extend(crate::document::WITHOUT_CODE);
+        options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
     }
     // Servers have no pagers, so nothing is suggested for them.
     if subject == Subject::Present && build.sides != Sides::Server {

@@ -90,6 +90,10 @@ pub struct Options {
 }
 
 impl Options {
+    /// Earlier interfaces omit some valid values and operations, so that their code stays the same.
+    /// Tools that generate no code need all of them, and add these differences.
+    pub const WITHOUT_CODE: [Difference; 2] = [Difference::AllValidValues, Difference::CookieStyle];
+
     fn has(&self, difference: Difference) -> bool {
         self.differences.contains(&difference)
     }

@@ -6,7 +6,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use counterpart_clients::console::printable;
-use counterpart_yaml::{Node, Position, Problem, Severity, read_with_aliases_and_tags};
+use counterpart_yaml::{Node, Position, Problem, ReadOptions, Severity};
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{ValidationError, Validator};
 use serde::de::DeserializeOwned;
@@ -53,8 +53,8 @@ impl Document {
         let mut tagged = Vec::new();
         match read_text(path) {
             Ok(text) => {
-                document.root =
-                    read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems);
+                let options = ReadOptions::default().with_aliases().with_tags(&mut tagged);
+                document.root = options.read(&text, &mut document.problems);
             }
             Err(error) => document.report("", format!("the file cannot be read: {error}")),
         }

@@ -53,13 +53,9 @@ impl Subscriber {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
     }
 
-    /// Sends requests with a reqwest client that is used as it is.
-    ///
-    /// **By default, such a client follows redirects**, so that a subscriber can send signed
-    /// requests on to a host that your check of its URL would refuse. Prefer a [`SubscriberPool`].
     #[cfg(feature = "reqwest-no-tls")]
-    pub fn with_client(client: reqwest::Client, url: &str) -> Self {
-        Self::connect(url, |origin| Arc::new(ReqwestTransport::with_client(client, origin)))
+    pub(crate) fn with_built_client(client: reqwest::Client, url: &str) -> Self {
+        Self::connect(url, |origin| Arc::new(ReqwestTransport::with_unknown_client(client, origin)))
     }
 
     /// Sends requests over any transport, such as an `axum::Router` in a test. It gets the path and
@@ -119,7 +115,7 @@ impl SubscriberPool {
 
     /// The subscriber at this URL.
     pub fn subscriber(&self, url: &str) -> Subscriber {
-        Subscriber::with_client(self.0.clone(), url)
+        Subscriber::with_built_client(self.0.clone(), url)
     }
 }
 

@@ -19,22 +19,11 @@ use tokio::net::TcpListener;
 
 impl Provider {
     /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there
-    /// is a `hub_url`.
+    /// is a hub.
     ///
     /// Unless the routes have these paths, `/metrics` counts the responses, and `/readyz` responds
     /// with 503 while the provider cannot use the control plane. After `shutdown`, running requests
     /// get 30 seconds.
-    pub async fn serve(
-        &self,
-        listener: TcpListener,
-        routes: Router,
-        hub_url: Option<&str>,
-        shutdown: impl Future<Output = ()> + Send + 'static,
-    ) -> Result<(), Error> {
-        self.serve_with(listener, routes, hub_url.map(Hub::new), shutdown).await
-    }
-
-    /// Like [`serve`](Self::serve), for a hub with a private authority or another token.
     pub async fn serve_with(
         &self,
         listener: TcpListener,

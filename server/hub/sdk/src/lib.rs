@@ -23,9 +23,9 @@
 //! [`run`] gives the program two commands:
 //!
 //! - `init` creates the API of the provider in the control plane, and enters the catalogue:
-//!   [`Provider::bootstrap`].
-//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve`]. It is the
-//!   default.
+//!   [`Provider::bootstrap_with`].
+//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve_with`]. It is
+//!   the default.
 //!
 //! [`Provider::control`] runs a controller for the objects of all tenants, [`Caller`] is the
 //! verified user of a request, and [`mcp`] serves tools for AI assistants. This crate has no
@@ -42,6 +42,7 @@ mod error;
 mod files;
 mod heartbeat;
 mod keys;
+mod legacy;
 mod manifest;
 mod provider;
 mod readiness;

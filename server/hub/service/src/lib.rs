@@ -22,7 +22,8 @@
 //!
 //! ```no_run
 //! # async fn example(settings: counterpart_hub::Settings) -> Result<(), counterpart_process::Failure> {
-//! let server = counterpart_hub::start(settings).await?;
+//! let options = counterpart_hub::Options::default();
+//! let server = counterpart_hub::start_with(settings, options).await?;
 //! println!("listening on http://{}", server.address());
 //! server.stop().await;
 //! # Ok(())
@@ -35,6 +36,7 @@ pub mod command;
 mod enablement;
 mod handlers;
 mod leader;
+mod legacy;
 mod mcp;
 mod monitor;
 mod platform;
@@ -51,7 +53,9 @@ mod signing_keys;
 mod tenants;
 
 pub use self::catalogue::AddressPolicy;
+#[doc(hidden)]
+pub use self::legacy::start;
 pub use self::platform::connect;
 pub use self::provision::{Provisioner, provider_kubeconfig};
-pub use self::serve::{RunningServer, start, start_with};
+pub use self::serve::{RunningServer, start_with};
 pub use self::settings::{Options, Settings};

@@ -58,11 +58,6 @@ impl RunningServer {
 
 /// Starts a hub. It accepts requests when this returns, even if the control plane does not respond
 /// yet. `/readyz` tells when the catalogue is complete.
-pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
-    start_with(settings, Options::default()).await
-}
-
-/// Like [`start`], with further settings.
 pub async fn start_with(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
     let plane = connect(&settings.kubeconfig).await?;
     let mut rules = options.token_rules.clone();

@@ -4,7 +4,7 @@ use crate::actor::Actor;
 use crate::write_private;
 use counterpart_hub::{connect, provider_kubeconfig};
 use counterpart_process::Failure;
-use counterpart_provider::{Manifest, Provider};
+use counterpart_provider::{BootstrapOptions, Hub, Manifest, Provider};
 use serde_json::{Value, json};
 use std::path::Path;
 use tokio::net::TcpListener;
@@ -55,7 +55,8 @@ impl Tour<'_> {
             ..quickstart::manifest()
         };
         let provider = Provider::open(manifest, &kubeconfig).await?;
-        provider.bootstrap(|kind, name| println!("{kind} {name} is up to date")).await?;
+        let report = |kind: &str, name: &str| println!("{kind} {name} is up to date");
+        provider.bootstrap_with(&BootstrapOptions::default(), report).await?;
         self.ada.show("/api/providers", "/items/0").await?;
 
         println!(
@@ -65,8 +66,9 @@ impl Tour<'_> {
         println!("$ quickstart serve --hub-url {hub}");
         tokio::spawn(async move {
             let routes = quickstart::start(&provider);
-            if let Err(error) =
-                provider.serve(listener, routes, Some(&hub), std::future::pending()).await
+            if let Err(error) = provider
+                .serve_with(listener, routes, Some(Hub::new(&hub)), std::future::pending())
+                .await
             {
                 eprintln!("the provider has stopped: {error}");
             }

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use counterpart_plugin_local::{Local, application, supervisor};
-use counterpart_plugin_sdk::serve_with_deploy;
+use counterpart_plugin_sdk::{Services, serve};
 
 fn main() -> ExitCode {
     let mut arguments = std::env::args_os().skip(1);
@@ -15,6 +15,6 @@ fn main() -> ExitCode {
         (Some(command), Some(folder)) if command == supervisor::COMMAND => {
             supervisor::run(folder.into())
         }
-        _ => serve_with_deploy(Local::new(), Local::new()),
+        _ => serve(Services::from(Local::new()).with_deploy(Local::new())),
     }
 }

@@ -6,7 +6,7 @@
 //! use counterpart_plugin_sdk::types::{Started, progress::Action};
 //! use counterpart_plugin_sdk::Call;
 //!
-//! /// `main` passes it to `serve_with_deploy`.
+//! /// `main` passes it to `Services::with_deploy`.
 //! struct Phases;
 //!
 //! impl Deploy for Phases {
@@ -34,7 +34,8 @@ use crate::supervisor::Supervisor;
 /// as all others.
 pub type PhaseError = plugin::operations::ExecError;
 
-/// Runs phases next to a provider. Pass both to [`serve_with_deploy`](crate::serve_with_deploy).
+/// Runs phases next to a provider. Pass it to
+/// [`Services::with_deploy`](crate::Services::with_deploy).
 pub trait Deploy: Send + Sync + 'static {
     /// Runs one phase. Call [`Profile::open`](crate::Profile::open) first, and return `NotFound`
     /// for an unknown name.

@@ -6,15 +6,13 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use counterpart_plugin_protocol::{Certificate, Handshake, PROTOCOL_VERSION, environment};
-use plugin::server::Provider;
 use tokio::signal::unix::{SignalKind, signal};
 use tonic::service::Routes;
 
-use crate::deploy::Deploy;
 use crate::listener::Listener;
+use crate::services::Services;
 use crate::shutdown::Shutdown;
 use crate::start_error::StartError;
-use crate::{log, services};
 
 /// Time for the last responses after the host has asked the plugin to end. Hosts in Go kill it
 /// after two seconds.
@@ -23,14 +21,10 @@ const LAST_RESPONSES: Duration = Duration::from_millis(1500);
 /// Runs a provider as a plugin until its host ends. Call it first in `main`, and return its result.
 ///
 /// If the program was started by a person, it explains itself and returns 2.
-pub fn serve<P: Provider>(provider: P) -> ExitCode {
-    exit_code(run::<P>(|shutdown| services::all(provider, &[], shutdown)))
-}
-
-/// Like [`serve`], for a provider that also offers the operation
-/// [`deploy-app-phase`](crate::deploy).
-pub fn serve_with_deploy<P: Provider>(provider: P, phases: impl Deploy) -> ExitCode {
-    exit_code(run::<P>(|shutdown| services::with_deploy(provider, phases, shutdown)))
+///
+/// It takes a [`Provider`](crate::Provider), or [`Services`] with optional operations.
+pub fn serve<P: Into<Services>>(provider: P) -> ExitCode {
+    exit_code(run(provider.into()))
 }
 
 fn exit_code(ended: Result<(), StartError>) -> ExitCode {
@@ -43,10 +37,10 @@ fn exit_code(ended: Result<(), StartError>) -> ExitCode {
     ExitCode::from(if matches!(error, StartError::NoHost) { 2 } else { 1 })
 }
 
-fn run<P: Provider>(services: impl FnOnce(&Shutdown) -> Routes) -> Result<(), StartError> {
+fn run(services: Services) -> Result<(), StartError> {
     let host =
         Host::from_environment(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
-    log::start::<P>();
+    (services.start_log)();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let shutdown = Shutdown::default();
@@ -118,7 +112,7 @@ pub(crate) struct Plugin {
 
 impl Plugin {
     pub(crate) fn start(
-        services: impl FnOnce(&Shutdown) -> Routes,
+        services: Services,
         host: &Host,
         shutdown: Shutdown,
     ) -> Result<Self, StartError> {
@@ -128,7 +122,7 @@ impl Plugin {
             address: listener.address(),
             certificate,
         };
-        Ok(Self { handshake, listener, services: services(&shutdown), shutdown })
+        Ok(Self { handshake, listener, services: services.into_routes(&shutdown), shutdown })
     }
 
     fn announce(&self, host: &Host) -> io::Result<()> {

@@ -1,5 +1,6 @@
-//! Services of go-plugin, which a plugin has to serve in addition to its own.
+//! The services of a plugin: its own, and those that go-plugin requires.
 
+use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
@@ -22,13 +23,72 @@ use tonic::{Request, Response, Status, Streaming};
 
 use crate::checkpoint::Relay;
 use crate::deploy::Deploy;
+use crate::log;
 use crate::shutdown::Shutdown;
 use crate::supervisor::Supervisor;
+
+/// A provider, together with the optional operations that it offers.
+///
+/// ```no_run
+/// use counterpart_plugin_sdk::deploy::Deploy;
+/// use counterpart_plugin_sdk::{Provider, Services, serve};
+///
+/// fn run(provider: impl Provider, phases: impl Deploy) -> std::process::ExitCode {
+///     serve(Services::from(provider).with_deploy(phases))
+/// }
+/// ```
+pub struct Services {
+    /// The log shows more of the crate that defines the provider.
+    pub(crate) start_log: fn(),
+    provider: Box<RouteProvider>,
+    phases: Option<Box<AddRoutes>>,
+}
+
+type RouteProvider = dyn FnOnce(&'static [&'static Method], &Shutdown) -> Routes + Send;
+type AddRoutes = dyn FnOnce(Routes, &Shutdown) -> Routes + Send;
+
+impl<P: Provider> From<P> for Services {
+    fn from(provider: P) -> Self {
+        Self {
+            start_log: log::start::<P>,
+            provider: Box::new(|additions, shutdown| all(provider, additions, shutdown)),
+            phases: None,
+        }
+    }
+}
+
+impl Services {
+    /// Also offers the operation [`deploy-app-phase`](crate::deploy).
+    #[must_use]
+    pub fn with_deploy(self, phases: impl Deploy) -> Self {
+        let add = |routes: Routes, shutdown: &Shutdown| {
+            routes.add_service(plugin_deploy::server::deploy(Supervisor::new(
+                phases,
+                &[],
+                shutdown,
+            )))
+        };
+        Self { phases: Some(Box::new(add)), ..self }
+    }
+
+    pub(crate) fn into_routes(self, shutdown: &Shutdown) -> Routes {
+        match self.phases {
+            Some(add) => add((self.provider)(plugin_deploy::method::METHODS, shutdown), shutdown),
+            None => (self.provider)(&[], shutdown),
+        }
+    }
+}
+
+impl fmt::Debug for Services {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Services").field("deploys", &self.phases.is_some()).finish_non_exhaustive()
+    }
+}
 
 /// The provider, together with its checkpoints and the services of go-plugin.
 ///
 /// `additions` are the operations of further services.
-pub(crate) fn all<P: Provider>(
+fn all<P: Provider>(
     provider: P,
     additions: &'static [&'static Method],
     shutdown: &Shutdown,
@@ -41,15 +101,6 @@ pub(crate) fn all<P: Provider>(
         .add_service(GrpcControllerServer::new(Control(shutdown.clone())))
         .add_service(GrpcStdioServer::new(Control(shutdown.clone())))
         .add_service(GrpcBrokerServer::new(Control(shutdown.clone())))
-}
-
-pub(crate) fn with_deploy(
-    provider: impl Provider,
-    phases: impl Deploy,
-    shutdown: &Shutdown,
-) -> Routes {
-    let phases = plugin_deploy::server::deploy(Supervisor::new(phases, &[], shutdown));
-    all(provider, plugin_deploy::method::METHODS, shutdown).add_service(phases)
 }
 
 struct Control(Shutdown);

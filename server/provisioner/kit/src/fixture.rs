@@ -5,7 +5,7 @@ use std::path::Path;
 use counterpart_conform::http::Document;
 use counterpart_model::{Content, Type};
 use counterpart_secret_names::is_secret_name;
-use counterpart_yaml::read;
+use counterpart_yaml::ReadOptions;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -107,7 +107,7 @@ impl Fixture {
 
     fn parse(text: &str) -> Result<Self, String> {
         let mut problems = Vec::new();
-        let node = read(text, &mut problems);
+        let node = ReadOptions::default().read(text, &mut problems);
         if let Some(problem) = problems.first() {
             return Err(problem.to_string());
         }

@@ -57,6 +57,7 @@ mod dynamic;
 mod effect;
 mod engine;
 mod fingerprint;
+mod legacy;
 mod operations;
 mod outcome;
 mod program;

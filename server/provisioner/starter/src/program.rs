@@ -101,12 +101,8 @@ impl ServerFlags {
     /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not
     /// complete by then continues after the next start. With a [token](TokenFlag), requests without
     /// it get status 401.
-    pub async fn serve(&self, service: Service) -> CommandResult {
-        self.serve_with_readiness(service, Readiness::default()).await
-    }
-
-    /// Like [`serve`](Self::serve), but `/readyz` also runs the checks from
-    /// [`Provisioner::readiness`].
+    ///
+    /// `/readyz` runs the checks from [`Provisioner::readiness`].
     pub async fn serve_with_readiness(&self, service: Service, probe: Readiness) -> CommandResult {
         let mut signals = Signals::listen()?;
         let token = self.read_token()?;

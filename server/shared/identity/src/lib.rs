@@ -44,6 +44,7 @@ pub mod flags;
 mod json;
 mod jwks;
 mod keys;
+mod legacy;
 mod mint;
 mod rules;
 mod subject;

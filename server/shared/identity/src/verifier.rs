@@ -1,7 +1,7 @@
 //! Verifies bearer tokens with the keys of a file or an issuer, and loads these keys again when
 //! they change.
 
-use crate::claims::{ExpectedClaims, PrincipalTypeClaim};
+use crate::claims::ExpectedClaims;
 use crate::early_reload::EarlyReload;
 use crate::jwks;
 use crate::keys::{InvalidKeys, Keys, Secret};
@@ -112,20 +112,6 @@ struct Inner {
 pub struct TokenVerifier(Arc<Inner>);
 
 impl TokenVerifier {
-    /// Loads the keys. Tokens need the claim `principal_type`.
-    pub fn open(source: KeySource, expected: ExpectedClaims) -> Result<Self, InvalidKeys> {
-        Self::open_for(source, expected, PrincipalTypeClaim::Required)
-    }
-
-    /// Loads the keys, for tokens whose principal type is in another claim or missing.
-    pub fn open_for(
-        source: KeySource,
-        expected: ExpectedClaims,
-        principal_type: PrincipalTypeClaim,
-    ) -> Result<Self, InvalidKeys> {
-        Self::open_with(source, expected, TokenRules { principal_type, ..TokenRules::default() })
-    }
-
     /// Loads the keys, for tokens that follow these rules.
     pub fn open_with(
         source: KeySource,

@@ -10,52 +10,41 @@ use crate::{Entry, Node, Position, Problem, Tagged, Value};
 /// Maximum nesting of lists and mappings.
 pub(crate) const MAX_DEPTH: usize = 64;
 
-/// Reads a document. Problems are added to `problems`; what can be understood is returned
-/// nevertheless.
-pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::Everything, Extra::None, problems)
+/// Reads documents. By default, aliases and tags are reported as problems.
+#[derive(Debug, Default)]
+pub struct ReadOptions<'t> {
+    resolves_aliases: bool,
+    tagged: Option<&'t mut Vec<Tagged>>,
 }
 
-/// Like [`read`], but aliases (`*name`) and merge keys (`<<: *name`) are resolved.
-///
-/// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus its
-/// text.
-pub fn read_with_aliases(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::Everything, Extra::Aliases, problems)
+impl<'t> ReadOptions<'t> {
+    /// Resolves aliases (`*name`) and merge keys (`<<: *name`). The alias of a scalar has the tag
+    /// of that scalar.
+    ///
+    /// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus
+    /// its text.
+    #[must_use]
+    pub fn with_aliases(self) -> Self {
+        Self { resolves_aliases: true, ..self }
+    }
+
+    /// Adds scalars with local tags to `tagged`. The tree has them without their tags.
+    #[must_use]
+    pub fn with_tags(self, tagged: &'t mut Vec<Tagged>) -> Self {
+        Self { tagged: Some(tagged), ..self }
+    }
+
+    /// Reads a document. Problems are added to `problems`; what can be understood is returned
+    /// nevertheless.
+    pub fn read(self, text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
+        read_scope(text, Scope::Everything, self, problems)
+    }
 }
 
-/// Like [`read`], but scalars with local tags are added to `tagged`, not reported. The tree has
-/// them without their tags.
-pub fn read_with_tags(
-    text: &str,
-    tagged: &mut Vec<Tagged>,
-    problems: &mut Vec<Problem>,
-) -> Option<Node> {
-    read_scope(text, Scope::Everything, Extra::Tags(tagged), problems)
-}
-
-/// Both [`read_with_aliases`] and [`read_with_tags`]. The alias of a scalar has the tag of that
-/// scalar.
-pub fn read_with_aliases_and_tags(
-    text: &str,
-    tagged: &mut Vec<Tagged>,
-    problems: &mut Vec<Problem>,
-) -> Option<Node> {
-    read_scope(text, Scope::Everything, Extra::AliasesAndTags(tagged), problems)
-}
-
-/// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top
-/// level only need to be valid YAML, and are returned empty. Tags are ignored.
+/// Reads a file that has sections for other programs. Lists and mappings below the top level only
+/// need to be valid YAML, and are returned empty. Tags are ignored.
 pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::TopLevel { depth: 0 }, Extra::None, problems)
-}
-
-/// A part of YAML that is only read on request.
-enum Extra<'t> {
-    None,
-    Aliases,
-    Tags(&'t mut Vec<Tagged>),
-    AliasesAndTags(&'t mut Vec<Tagged>),
+    read_scope(text, Scope::TopLevel { depth: 0 }, ReadOptions::default(), problems)
 }
 
 enum Scope {
@@ -82,7 +71,7 @@ impl Scope {
 fn read_scope(
     text: &str,
     scope: Scope,
-    extra: Extra<'_>,
+    ReadOptions { resolves_aliases, tagged }: ReadOptions<'_>,
     problems: &mut Vec<Problem>,
 ) -> Option<Node> {
     let options = granit_parser::options! {
@@ -91,12 +80,7 @@ fn read_scope(
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let anchors = matches!(extra, Extra::Aliases | Extra::AliasesAndTags(_)).then(Anchors::default);
-    let tagged = if let Extra::Tags(tagged) | Extra::AliasesAndTags(tagged) = extra {
-        Some(tagged)
-    } else {
-        None
-    };
+    let anchors = resolves_aliases.then(Anchors::default);
     let mut reader = Reader {
         scope,
         anchors,

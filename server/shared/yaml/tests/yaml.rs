@@ -2,18 +2,18 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_yaml::{Node, read, read_with_aliases, read_with_tags};
+use counterpart_yaml::{Node, ReadOptions};
 use serde_json::{Value, json};
 
 fn problems(text: &str) -> Vec<String> {
     let mut problems = Vec::new();
-    drop(read(text, &mut problems));
+    drop(ReadOptions::default().read(text, &mut problems));
     problems.iter().map(ToString::to_string).collect()
 }
 
 fn node(text: &str) -> Node {
     let mut problems = Vec::new();
-    let node = read(text, &mut problems);
+    let node = ReadOptions::default().read(text, &mut problems);
     assert_eq!(problems, []);
     node.unwrap()
 }
@@ -75,7 +75,7 @@ fn hostile_documents_end_with_a_problem() {
 
 fn with_aliases(text: &str) -> Result<Value, Vec<String>> {
     let mut problems = Vec::new();
-    match read_with_aliases(text, &mut problems) {
+    match ReadOptions::default().with_aliases().read(text, &mut problems) {
         Some(node) if problems.is_empty() => Ok(node.to_json()),
         _ => Err(problems.iter().map(ToString::to_string).collect()),
     }
@@ -125,7 +125,8 @@ fn aliases_cannot_expand_without_a_limit() {
 fn local_tags_are_returned_on_request() {
     let mut tagged = Vec::new();
     let mut problems = Vec::new();
-    let node = read_with_tags("a: !file 1.10\nb: !!str c\n", &mut tagged, &mut problems).unwrap();
+    let options = ReadOptions::default().with_tags(&mut tagged);
+    let node = options.read("a: !file 1.10\nb: !!str c\n", &mut problems).unwrap();
     let found: Vec<_> =
         tagged.iter().map(|found| (found.at, found.tag.as_str(), found.text.as_str())).collect();
     assert_eq!(found, [(node.locate("/a"), "!file", "1.10")]);

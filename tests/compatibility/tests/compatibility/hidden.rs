@@ -157,6 +157,35 @@ fn a_retry_policy_keeps_its_defaults_and_its_field() {
     assert_eq!(options.retry_policy, Some(RetryPolicy { max_attempts: 3, first_delay }));
 }
 
+#[test]
+fn each_function_that_reads_yaml_accepts_only_what_its_name_says() {
+    use counterpart_yaml::{read, read_with_aliases, read_with_aliases_and_tags, read_with_tags};
+
+    let accepted = |text: &str| {
+        let [mut plain, mut aliases, mut tags, mut both] = [const { Vec::new() }; 4];
+        read(text, &mut plain);
+        read_with_aliases(text, &mut aliases);
+        read_with_tags(text, &mut Vec::new(), &mut tags);
+        read_with_aliases_and_tags(text, &mut Vec::new(), &mut both);
+        [plain, aliases, tags, both].map(|problems| problems.is_empty())
+    };
+    assert_eq!(accepted("a: &one 1\nb: *one\n"), [false, true, false, true]);
+    assert_eq!(accepted("a: !env HOME\n"), [false, false, true, true]);
+}
+
+#[test]
+fn a_client_of_reqwest_that_is_used_as_it_is_may_send_a_request_again() {
+    use counterpart::client::{MiddlewareTransport, ReqwestTransport, Transport};
+    use counterpart::webhooks::Subscriber;
+
+    let url = "http://jars.example";
+    let client = reqwest::Client::new();
+    assert!(ReqwestTransport::with_client(client.clone(), url).may_send_again());
+    assert!(MiddlewareTransport::with_client(client.clone().into(), url).may_send_again());
+    assert!(Subscriber::with_client(client, url).may_send_again());
+    assert!(!ReqwestTransport::new(url).may_send_again());
+}
+
 // The others only have to keep their signatures. Frozen programs and crates use the runtime's
 // macros, `Pages`, `Paging`, `Polling` and the tables of servers.
 const _: fn(PathBuf) = counterpart_build::compile;
@@ -179,6 +208,55 @@ const _: fn(
 ) -> Result<(), conform::SendError> = conform::check_server;
 const _: fn(counterpart::Value<'_>) -> Option<String> = <String as counterpart::Decode>::decode;
 const _: fn(&String, &mut counterpart::Writer) = <String as counterpart::Encode>::encode;
+
+/// The short forms of the systems' functions.
+#[expect(dead_code, reason = "they only have to compile")]
+mod systems {
+    use std::process::ExitCode;
+
+    use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim, TokenVerifier};
+    use counterpart_plugin_sdk as plugin;
+
+    async fn hub(
+        provider: counterpart_provider::Provider,
+        listener: tokio::net::TcpListener,
+        settings: counterpart_hub::Settings,
+    ) -> Result<(), counterpart_provider::Error> {
+        let _: Option<counterpart_hub::RunningServer> = counterpart_hub::start(settings).await.ok();
+        provider.bootstrap(|_kind: &str, _name: &str| ()).await?;
+        provider.serve(listener, axum::Router::new(), Some("url"), std::future::pending()).await
+    }
+
+    async fn plugin<P: plugin::Provider + Clone>(
+        provider: P,
+        phases: impl plugin::deploy::Deploy + Clone,
+    ) -> [ExitCode; 2] {
+        plugin::testing::TestPlugin::in_process(provider.clone()).await;
+        plugin::testing::TestPlugin::in_process_with_deploy(provider.clone(), phases.clone()).await;
+        [plugin::serve::<P>(provider.clone()), plugin::serve_with_deploy::<P>(provider, phases)]
+    }
+
+    async fn provisioner(
+        flags: counterpart_provisioner_starter::ServerFlags,
+        service: counterpart::server::Service,
+        run: &counterpart_provisioner_kit::Run,
+    ) -> (Option<ExitCode>, Result<u8, String>) {
+        (flags.serve(service).await.ok(), counterpart_provisioner_kit::check(run))
+    }
+
+    async fn bundles(
+        settings: counterpart_server::Settings,
+    ) -> Option<counterpart_server::RunningServer> {
+        counterpart_server::start(settings).await.ok()
+    }
+
+    fn verifiers(keys: KeySource, claims: ExpectedClaims) -> [Option<TokenVerifier>; 2] {
+        [
+            TokenVerifier::open(keys.clone(), claims.clone()).ok(),
+            TokenVerifier::open_for(keys, claims, PrincipalTypeClaim::Required).ok(),
+        ]
+    }
+}
 
 /// A new name at the root of the model must not clash with those of the crates that use it.
 mod globs {

@@ -8,7 +8,7 @@ use counterpart_plugin_sdk::deploy::{
 };
 use counterpart_plugin_sdk::problem::{Credential, Internal};
 use counterpart_plugin_sdk::testing::TestPlugin;
-use counterpart_plugin_sdk::{Call, CallError, Outcome, Secret};
+use counterpart_plugin_sdk::{Call, CallError, Outcome, Secret, Services};
 use counterpart_plugin_tests::handler::Scripted;
 use nix::sys::signal::Signal;
 
@@ -128,8 +128,8 @@ impl Deploy for Failing {
 
 #[tokio::test]
 async fn errors_of_a_handler_arrive_without_secrets() {
-    let plugin =
-        TestPlugin::in_process_with_deploy(Scripted { script: Arc::default() }, Failing).await;
+    let services = Services::from(Scripted { script: Arc::default() }).with_deploy(Failing);
+    let plugin = TestPlugin::in_process(services).await;
     let refused = plugin.deploy_app_phase(None, "sign-in", b"").await;
     assert!(
         matches!(&refused, Err(CallError::Problem(DeployAppPhaseError::Credential(problem)))

@@ -95,7 +95,7 @@ mod tests {
     fn printed(settings: &str, schema: &Json) -> String {
         let mut secrets = Secrets::default();
         collect_secrets(
-            &counterpart_yaml::read(settings, &mut Vec::new()).unwrap(),
+            &counterpart_yaml::ReadOptions::default().read(settings, &mut Vec::new()).unwrap(),
             schema,
             &mut secrets,
         );

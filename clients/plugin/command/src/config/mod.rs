@@ -66,7 +66,8 @@ impl Configuration {
     pub(crate) fn read(text: &str) -> Result<Self, Vec<Problem>> {
         let mut tagged = Vec::new();
         let mut problems = Vec::new();
-        let root = counterpart_yaml::read_with_tags(text, &mut tagged, &mut problems);
+        let options = counterpart_yaml::ReadOptions::default().with_tags(&mut tagged);
+        let root = options.read(text, &mut problems);
         let references = References::new(tagged, &mut problems);
         if root.is_none() && problems.is_empty() {
             let at = Position { line: 1, column: 1 };

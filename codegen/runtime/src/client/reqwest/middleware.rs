@@ -17,9 +17,9 @@ use std::fmt;
 /// contain a URL.
 #[derive(Clone)]
 pub struct MiddlewareTransport {
-    client: ClientWithMiddleware,
+    pub(crate) client: ClientWithMiddleware,
     /// It has the base URL, and the same client without middleware.
-    plain: ReqwestTransport,
+    pub(crate) plain: ReqwestTransport,
 }
 
 impl MiddlewareTransport {
@@ -43,15 +43,6 @@ impl MiddlewareTransport {
         let plain =
             ReqwestTransport::with_settings(client.clone(), &base.into(), super::Settings::Builder);
         Ok(Self { client: add_middleware(ClientBuilder::new(client)).build(), plain })
-    }
-
-    /// Uses a client as it is.
-    ///
-    /// **By default, the reqwest client inside follows redirects**, and sends API keys and
-    /// signatures on to the other server. Middleware does not see these requests. Prefer
-    /// [`with_builder`](Self::with_builder).
-    pub fn with_client(client: ClientWithMiddleware, base: impl Into<String>) -> Self {
-        Self { plain: ReqwestTransport::with_client(client.as_ref().clone(), base), client }
     }
 
     /// `ClientWithMiddleware::execute` would skip the client's `RequestInitialiser`s.

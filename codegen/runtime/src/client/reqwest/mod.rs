@@ -123,12 +123,9 @@ impl ReqwestTransport {
         Ok(Self::with_settings(build_client(builder)?, &base.into(), Settings::Builder))
     }
 
-    /// Like [`new`](Self::new), with a reqwest client that is used as it is.
-    ///
-    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the
-    /// other server. A [`Verdict`](super::Verdict) then never rules out an effect. Prefer
-    /// [`with_builder`](Self::with_builder).
-    pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
+    /// Uses a client as it is. It may follow redirects, so a [`Verdict`](super::Verdict) never
+    /// rules out an effect.
+    pub(crate) fn with_unknown_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_settings(client, &base.into(), Settings::Unknown)
     }
 

@@ -41,9 +41,34 @@ pub type Reqwest = client::ReqwestTransport;
 #[cfg(feature = "reqwest-no-tls")]
 impl client::ReqwestTransport {
     #[doc(hidden)]
-    #[deprecated = "use `with_client`"]
+    #[deprecated = "use `with_builder`"]
     pub fn with(client: reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_client(client, base)
+    }
+
+    /// By default, a client of reqwest follows redirects, and takes API keys and signatures along.
+    #[doc(hidden)]
+    pub fn with_client(client: reqwest::Client, base: impl Into<String>) -> Self {
+        Self::with_unknown_client(client, base)
+    }
+}
+
+#[cfg(feature = "reqwest-middleware")]
+impl client::MiddlewareTransport {
+    #[doc(hidden)]
+    pub fn with_client(
+        client: reqwest_middleware::ClientWithMiddleware,
+        base: impl Into<String>,
+    ) -> Self {
+        Self { plain: client::ReqwestTransport::with_client(client.as_ref().clone(), base), client }
+    }
+}
+
+#[cfg(feature = "reqwest-no-tls")]
+impl crate::webhooks::Subscriber {
+    #[doc(hidden)]
+    pub fn with_client(client: reqwest::Client, url: &str) -> Self {
+        Self::with_built_client(client, url)
     }
 }
 

@@ -95,11 +95,6 @@ impl Provider {
     ///
     /// If the kubeconfig is that of another workspace, or the manifest would make objects of
     /// tenants unreadable, this fails before it changes anything.
-    pub async fn bootstrap(&self, report: impl FnMut(&str, &str)) -> Result<(), Error> {
-        self.bootstrap_with(&BootstrapOptions::default(), report).await
-    }
-
-    /// Like [`bootstrap`](Self::bootstrap), with further settings.
     pub async fn bootstrap_with(
         &self,
         options: &BootstrapOptions,

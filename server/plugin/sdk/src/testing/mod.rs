@@ -37,21 +37,19 @@ use counterpart_plugin_protocol::{
     Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment, transcode,
 };
 use plugin::client::Client;
-use plugin::server::Provider;
 use plugin::types::StoredPlan;
 use plugin::version::V1_0_0;
 use plugin_deploy::types::DeployAppPhaseRequest;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, BufReader};
 use tokio::process::{Child, Command};
 use tokio::task::JoinHandle;
-use tonic::service::Routes;
 use tonic::transport::Channel;
 
 pub use self::checkpoints::Checkpoints;
 pub use self::life_cycle::Sample;
-use crate::deploy::{Deploy, DeployAppPhaseError};
+use crate::deploy::DeployAppPhaseError;
 use crate::serve::{Host, Plugin};
-use crate::services;
+use crate::services::Services;
 use crate::shutdown::Shutdown;
 
 /// Time that a plugin has to end, generous enough for a busy machine.
@@ -68,18 +66,10 @@ pub struct TestPlugin {
 }
 
 impl TestPlugin {
-    /// Serves a provider in this process.
-    pub async fn in_process(provider: impl Provider) -> Self {
-        Self::serve(|shutdown| services::all(provider, &[], shutdown)).await
-    }
-
-    /// Like [`in_process`](Self::in_process), with the phases of a deployment.
-    pub async fn in_process_with_deploy(provider: impl Provider, phases: impl Deploy) -> Self {
-        Self::serve(|shutdown| services::with_deploy(provider, phases, shutdown)).await
-    }
-
-    async fn serve(services: impl FnOnce(&Shutdown) -> Routes) -> Self {
-        let plugin = Plugin::start(services, &Host::in_process(), Shutdown::default())
+    /// Serves a [`Provider`](crate::Provider) in this process, or [`Services`] with optional
+    /// operations.
+    pub async fn in_process(provider: impl Into<Services>) -> Self {
+        let plugin = Plugin::start(provider.into(), &Host::in_process(), Shutdown::default())
             .expect("the plugin starts");
         let address = plugin.handshake.address.clone();
         drop(tokio::spawn(plugin.run()));

@@ -33,11 +33,6 @@ pub(crate) fn schema() -> Result<Arc<Schema>, Failure> {
     Ok(Arc::new(Schema::parse(AUTHORIZATION_SCHEMA)?))
 }
 
-/// Starts a server on SQLite with the embedded checker. It accepts requests when this returns.
-pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
-    start_with_options(settings, Options::default()).await
-}
-
 /// Starts a server. It accepts requests when this returns.
 pub async fn start_with_options(
     settings: Settings,

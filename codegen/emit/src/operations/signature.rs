@@ -6,6 +6,7 @@ use super::content::multipart_name;
 use super::place_in_request;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
+use crate::types::limits::with_limits;
 use crate::types::named_docs;
 
 /// A parameter or the body.
@@ -32,10 +33,11 @@ pub(crate) struct Output {
 pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec<Input<'c>> {
     let mut inputs = Vec::new();
     for parameter in &operation.parameters {
+        let docs = named_docs(&parameter.docs, &parameter.name);
         inputs.push(Input {
             field: &parameter.name.rust,
             ty: spelled(&parameter.ty, scope),
-            docs: named_docs(&parameter.docs, &parameter.name),
+            docs: with_limits(docs, &parameter.ty, &parameter.presence, scope),
             is_required: parameter.presence == Presence::Required,
             is_deprecated: parameter.deprecated,
             is_unchecked: false,

@@ -6,6 +6,7 @@ use counterpart::{Events, Json, JsonObject, Lines, decode, encode_to_string};
 use counterpart_build::{Build, Interface, PageRule, Product, Sides};
 use counterpart_diagnostic::Severity;
 use counterpart_test_support::root;
+use futures_util::StreamExt;
 use generated::operations::{
     AddJarResponse, WatchJarsResponse, WatchNotesResponse, WatchShapesResponse, WatchSizesResponse,
 };
@@ -85,6 +86,23 @@ fn streams_have_the_types_of_their_values() {
     let product = generate(&build(Interface::V4));
     let operations = product.files.iter().find(|file| file.path == "operations.rs").unwrap();
     assert_eq!(operations.text.matches(".done()").count(), 1);
+}
+
+#[tokio::test]
+async fn streams_of_a_gateway_and_of_unions_are_read() {
+    let answering = |media_type: &'static str, body: &'static str| {
+        let response = move || async move { ([("content-type", media_type)], body) };
+        generated::client::Client::new(axum::Router::new().fallback(response))
+    };
+
+    let lines = "{\"result\":{\"lid\":\"a\"}}\n{\"result\":{\"lid\":\"b\"}}\n";
+    let jars = answering("application/json", lines).watch_jars().await.unwrap();
+    let lids: Vec<_> = jars.map(|line| line.unwrap().result.unwrap().lid.unwrap()).collect().await;
+    assert_eq!(lids, ["a", "b"]);
+
+    let events = "data: 4\n\ndata: 5\n\ndata: [DONE]\n\n";
+    let sizes = answering("text/event-stream", events).watch_sizes().await.unwrap();
+    assert_eq!(sizes.map(|event| event.unwrap().data).collect::<Vec<_>>().await, [4, 5]);
 }
 
 #[test]

@@ -165,6 +165,7 @@ fn comments_have_the_rules_of_the_contract() {
 
     for expected in [
         "/// From 1 to 100. Default: `20`.\npub limit: Option<i64>",
+        "/// From 1 to 100. Default: `20`.\nlimit(limit: i64)",
         "default i64 = 20 => \"`20`\"",
         "/// The heading of a task.\n///\n/// From 1 to 80 characters.\npub title:",
         "/// Format `email`.\npub r#type:",

@@ -37,6 +37,16 @@ paths:
           description: Done.
           headers: { ETag: { schema: { type: string } } }
         '404': { description: Missing., content: { application/json: { schema: { $ref: '#/components/schemas/Report' } } } }
+  /loose/{case}:
+    parameters: *case
+    get:
+      operationId: Loose
+      tags: [problem]
+      responses:
+        '204': { description: Done. }
+        '404':
+          description: Missing.
+          content: { application/json: { schema: { type: object, properties: { number: { type: integer } } } } }
   /range/{case}:
     parameters: *case
     get:

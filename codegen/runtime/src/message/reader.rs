@@ -149,7 +149,6 @@ impl<'t> Reader<'t> {
     }
 
     /// The number of nodes in the content that the types which have read it do not declare.
-    #[cfg(feature = "client")]
     pub(crate) fn take_undeclared(&self) -> u32 {
         self.content.map_or(0, |content| content.tape.notes.replace_undeclared(0))
     }

@@ -37,7 +37,8 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     /// further out has a function. With `None`, the error stays internal.
     ///
     /// A type can have several functions. The response is the first problem that the operation
-    /// declares. If it declares none, the error stays internal, and the log names the problem.
+    /// declares, preferably with all its properties. If it declares none, the error stays internal,
+    /// and the log names the problem.
     pub fn map_error<E: Error + 'static>(
         mut self,
         map: impl Fn(&E) -> Option<P> + Send + Sync + 'static,
@@ -77,6 +78,12 @@ pub(super) enum Mapped {
     Internal(Option<String>),
 }
 
+/// Whether the operation's type for the body has all properties of a problem.
+enum Fit {
+    Whole,
+    Partial,
+}
+
 impl ErrorMappings {
     pub(super) fn apply(
         &self,
@@ -91,14 +98,24 @@ impl ErrorMappings {
         let Some(error) = known else { return Mapped::Internal(None) };
 
         let mut undeclared = Vec::new();
+        let mut partial = None;
         for problem in self.0.iter().filter_map(|mapping| mapping.problem_of(error)) {
             let mut draft = write_response(context, &*problem, false).draft;
             match declared.accept(&mut draft) {
-                Ok(()) => return Mapped::Problem(draft.status),
+                Ok(Fit::Whole) => return Mapped::Problem(draft.status),
+                Ok(Fit::Partial) => partial = partial.or(Some(problem)),
                 Err(reasons) if reasons.is_empty() => undeclared.push(problem.to_string()),
                 Err(reasons) => {
                     undeclared.push(format!("{problem} in this form ({})", reasons.join("; ")));
                 }
+            }
+        }
+
+        // A type without required properties accepts any body, so a later function may fit better.
+        if let Some(problem) = partial {
+            let mut draft = write_response(context, &*problem, false).draft;
+            if declared.accept(&mut draft).is_ok() {
+                return Mapped::Problem(draft.status);
             }
         }
 
@@ -117,7 +134,7 @@ impl fmt::Debug for ErrorMappings {
 impl DeclaredErrors<'_> {
     /// Reads a problem as an error of the operation. If the operation has a response for its status
     /// and code, the error says why the problem does not fit it.
-    fn accept(&mut self, draft: &mut Draft) -> Result<(), Vec<String>> {
+    fn accept(&mut self, draft: &mut Draft) -> Result<Fit, Vec<String>> {
         let (variant, spec) = self.response_for(draft).ok_or_else(Vec::new)?;
         if !draft.faults.is_empty() {
             return Err(std::mem::take(&mut draft.faults));
@@ -126,14 +143,18 @@ impl DeclaredErrors<'_> {
         let payload = std::mem::take(&mut draft.payload);
         let message = as_message(draft, payload, variant, spec).map_err(|reason| vec![reason])?;
         let mut is_read = false;
-        let faults = message.visit(&mut |reader| is_read = (self.read)(reader));
+        let mut dropped = 0;
+        let faults = message.visit(&mut |reader| {
+            is_read = (self.read)(reader);
+            dropped = reader.take_undeclared();
+        });
         if !faults.is_empty() {
             return Err(faults.sentences(spec.fields));
         }
         if !is_read {
             return Err(vec!["the body is missing, or has another media type".to_owned()]);
         }
-        Ok(())
+        Ok(if dropped == 0 { Fit::Whole } else { Fit::Partial })
     }
 
     /// The response that a client would take the problem for, and its index: one with the closest

@@ -127,6 +127,10 @@ impl ProblemService for App {
         Ok(ReportedResponse::Ok { etag })
     }
 
+    async fn loose(&self, _: Call, request: LooseRequest) -> LooseResult {
+        load(&request.case)
+    }
+
     async fn ranged(&self, _: Call, request: RangedRequest) -> RangedResult {
         load(&request.case)
     }
@@ -201,6 +205,8 @@ async fn a_mapped_problem_gets_the_form_that_the_operation_declares() {
         ("/bare/missing", 404, ""),
         ("/reason/missing", 404, r#"{"message":"missing"}"#),
         ("/report/missing", 404, r#"{"number":7}"#),
+        ("/loose/missing", 404, r#"{"number":7}"#),
+        ("/loose/file", 404, "{}"),
         ("/range/missing", 404, r#"{"message":"missing"}"#),
         ("/reason/owner", 403, r#"{"message":"not yours"}"#),
         ("/reason/teapot", 403, r#"{"message":"tea"}"#),

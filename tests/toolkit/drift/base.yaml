@@ -71,6 +71,7 @@ paths:
       summary: Counts keys.
       responses:
         '200': { description: How many., content: { application/json: { schema: { $ref: '#/components/schemas/Count' } } } }
+        '410': { description: The keys are lost. }
 components:
   securitySchemes: { bearer: { type: http, scheme: bearer } }
   schemas:

@@ -1,30 +1,26 @@
 //! A client of the contract `vault`, written by hand against the base version.
 
-use vault::client::Client;
-use vault::counterpart::client::{CallError, Transport};
-use vault::operations::*;
-use vault::{problem, types, version};
+use vault::counterpart::client::Error;
+use vault::prelude::*;
 
-pub fn connect(transport: impl Transport + 'static) -> Client {
-    Client::new(transport, version::V1_4_0)
+pub fn connect(service: Service) -> Client {
+    Client::new(service, version::V1_4_0)
 }
 
-pub async fn read(client: &Client) -> Result<i64, CallError<GetChestError>> {
-    match client.get_chest(&GetChestRequest::new(7)).await? {
-        GetChestResponse::Ok(types::Chest { id, health }) => match health {
-            types::Health::Up => Ok(id),
-            types::Health::Down | types::Health::Idle => Ok(0),
-        },
+pub async fn read(client: &Client) -> Result<i64, Error> {
+    let types::Chest { id, health } = client.get_chest(7).await?;
+    match health {
+        types::Health::Up => Ok(id),
+        types::Health::Down | types::Health::Idle => Ok(0),
     }
 }
 
 pub async fn fill(client: &Client) -> String {
     let body = types::Filling { mode: types::Mode::Soft, weight: 3 };
-    match client.fill_chest(&FillChestRequest { id: 7, limit: None, body }).await {
+    match client.fill_chest(7, body).limit(10).await {
         Ok(FillChestResponse::Ok(_)) => "filled".to_owned(),
         Ok(FillChestResponse::NoContent) => "was full".to_owned(),
-        Err(CallError::Problem(problem)) => refused(problem),
-        Err(_) => "no answer".to_owned(),
+        Err(error) => error.into_problem().map_or_else(|_| "no answer".to_owned(), refused),
     }
 }
 
@@ -38,7 +34,7 @@ fn refused(problem: FillChestError) -> String {
     }
 }
 
-pub async fn count(client: &Client) -> Result<i64, CallError<CountKeysError>> {
-    let CountKeysResponse::Ok(types::Count { count }) = client.count_keys(&CountKeysRequest {}).await?;
+pub async fn count(client: &Client) -> Result<i64, Error> {
+    let types::Count { count } = client.count_keys().await?;
     Ok(count)
 }

@@ -32,13 +32,28 @@ pub(crate) const ROWS: &[Row] = &[
         client: &[Code("E0063", "colour", "fn fill")],
     },
     Row {
-        name: "optional parameter added to a request that the client makes with a constructor",
+        name: "optional parameter added",
         edits: &[(
             "      operationId: GetChest\n",
             "      operationId: GetChest\n      parameters: [{ name: owner, in: query, schema: { type: string } }]\n",
         )],
         server: &[Code("E0027", "owner", "fn get_chest")],
         client: &[Version],
+    },
+    Row {
+        name: "required parameter added",
+        edits: &[(
+            "      operationId: GetChest\n",
+            "      operationId: GetChest\n      parameters: [{ name: owner, in: query, required: true, schema: { type: string } }]\n",
+        )],
+        server: &[Code("E0027", "owner", "fn get_chest")],
+        client: &[Code("E0061", "argument", "fn read")],
+    },
+    Row {
+        name: "optional parameter renamed",
+        edits: &[("name: limit", "name: most")],
+        server: &[Code("E0026", "limit", "fn fill_chest")],
+        client: &[Code("E0599", "limit", "fn fill")],
     },
     Row {
         name: "request property removed",
@@ -112,8 +127,8 @@ pub(crate) const ROWS: &[Row] = &[
             "        '200': { description: How many.",
             "        '202': { description: Later. }\n        '200': { description: How many.",
         )],
-        server: &[Version],
-        client: &[Code("E0005", "refutable", "fn count")],
+        server: &[Code("E0308", "mismatched", "fn count_keys"), Version],
+        client: &[Code("E0308", "mismatched", "fn count")],
     },
     Row {
         name: "success status removed",
@@ -165,6 +180,18 @@ pub(crate) const ROWS: &[Row] = &[
         ],
         server: &[Code("E0425", "ChestFull", "fn fit"), Code("E0422", "ChestFull", "fn fit")],
         client: &[Code("E0422", "ChestFull", "fn refused")],
+    },
+    Row {
+        name: "mapped problem removed from all operations",
+        edits: &[("chest_full, chest_locked, gate", "chest_full, gate")],
+        server: &[Code("E0599", "ChestLocked", "fn problem_of")],
+        client: &[Code("E0599", "ChestLocked", "fn refused")],
+    },
+    Row {
+        name: "status removed that a function names",
+        edits: &[("        '410': { description: The keys are lost. }\n", "")],
+        server: &[Code("E0277", "Gone", "fn count_keys")],
+        client: &[Version],
     },
     Row {
         name: "problem property's type changed",
@@ -265,8 +292,8 @@ pub(crate) const ROWS: &[Row] = &[
             "        '200': { description: How many.,",
             "        '200': { description: How many., headers: { Age: { required: true, schema: { type: integer } } },",
         )],
-        server: &[Code("E0533", "Ok", "fn count_keys")],
-        client: &[Code("E0164", "Ok", "fn count")],
+        server: &[Code("E0308", "mismatched", "fn count_keys")],
+        client: &[Version],
     },
     Row {
         name: "problem code added to an operation of one trait",
@@ -351,5 +378,48 @@ pub(crate) const ROWS: &[Row] = &[
         edits: &[("summary: Counts keys.", "summary: Expected how many keys there are.")],
         server: &[Nothing],
         client: &[Nothing],
+    },
+];
+
+/// A sample for the code in `v1/`.
+pub(crate) const V1_ROWS: &[Row] = &[
+    Row {
+        name: "operation added",
+        edits: &[(
+            "  /keys:\n",
+            "  /keys/{id}:\n    get:\n      operationId: GetKey\n      tags: [keys]\n      parameters: [{ name: id, in: path, required: true, schema: { type: string } }]\n      responses: { '204': { description: It is there. } }\n      x-counterpart: { problems: [invalid_request] }\n  /keys:\n",
+        )],
+        server: &[Code("E0046", "get_key", "impl Keys for Vault"), Version],
+        client: &[Nothing],
+    },
+    Row {
+        name: "success status added to one",
+        edits: &[(
+            "        '200': { description: How many.",
+            "        '202': { description: Later. }\n        '200': { description: How many.",
+        )],
+        server: &[Version],
+        client: &[Code("E0005", "refutable", "fn count")],
+    },
+    Row {
+        name: "problem code removed from an operation",
+        edits: &[
+            ("chest_not_found, chest_full, chest_locked", "chest_not_found, chest_locked"),
+            (
+                "[invalid_request, permission_denied, chest_not_found, gate",
+                "[invalid_request, permission_denied, chest_not_found, chest_full, gate",
+            ),
+        ],
+        server: &[Code("E0277", "FillChestError", "fn fill_chest")],
+        client: &[Code("E0599", "ChestFull", "fn refused")],
+    },
+    Row {
+        name: "response header added",
+        edits: &[(
+            "        '200': { description: How many.,",
+            "        '200': { description: How many., headers: { Age: { required: true, schema: { type: integer } } },",
+        )],
+        server: &[Code("E0533", "Ok", "fn count_keys")],
+        client: &[Code("E0164", "Ok", "fn count")],
     },
 ];

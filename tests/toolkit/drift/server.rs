@@ -1,10 +1,7 @@
 //! An implementation of the contract `vault`, written by hand against the base version.
 
-use vault::counterpart::server::{Call, Failure, Granted};
 use vault::gate::chest::Manage;
-use vault::operations::*;
-use vault::server::{Chests, Keys};
-use vault::{problem, types, version};
+use vault::prelude::*;
 
 pub struct Vault;
 
@@ -16,20 +13,28 @@ fn fit(weight: i32) -> Result<(), problem::ChestFull> {
     if weight > 10 { Err(problem::ChestFull { detail: "ten at most".to_owned(), left: Some(10) }) } else { Ok(()) }
 }
 
+fn find<E: From<status::Gone>>(keys: usize) -> Result<(), Failure<E>> {
+    if keys == 0 { Err(status::Gone.into()) } else { Ok(()) }
+}
+
+pub fn problem_of(error: &std::fs::TryLockError) -> Option<Problem> {
+    Some(Problem::ChestLocked(problem::ChestLocked::new(error.to_string())))
+}
+
 impl Chests for Vault {
     type Implements = version::V1_4_0;
 
-    async fn get_chest(&self, _call: Call<Granted<Manage>>, request: GetChestRequest) -> Result<GetChestResponse, Failure<GetChestError>> {
+    async fn get_chest(&self, _call: Call<Granted<Manage>>, request: GetChestRequest) -> GetChestResult {
         let GetChestRequest { id } = request;
         let id = load(id)?;
-        Ok(GetChestResponse::Ok(types::Chest { id, health: types::Health::Up }))
+        Ok(types::Chest { id, health: types::Health::Up })
     }
 
     async fn fill_chest(
         &self,
         _call: Call<Granted<Manage>>,
         request: FillChestRequest,
-    ) -> Result<FillChestResponse, Failure<FillChestError>> {
+    ) -> FillChestResult {
         let FillChestRequest { id, limit: _, body } = request;
         let types::Filling { mode, weight } = body;
         let id = load(id)?;
@@ -44,8 +49,9 @@ impl Chests for Vault {
 impl Keys for Vault {
     type Implements = version::V1_4_0;
 
-    async fn count_keys(&self, _call: Call<()>, request: CountKeysRequest) -> Result<CountKeysResponse, Failure<CountKeysError>> {
+    async fn count_keys(&self, _call: Call<()>, request: CountKeysRequest) -> CountKeysResult {
         let CountKeysRequest {} = request;
-        Ok(CountKeysResponse::Ok(types::Count { count: 3 }))
+        find(3)?;
+        Ok(types::Count { count: 3 })
     }
 }

@@ -8,58 +8,75 @@ mod rows;
 
 use std::path::Path;
 
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate, write};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
 use counterpart_diagnostic::render;
 use counterpart_test_support::drift::{Row, VersionError, Workspace, write_if_changed};
 use counterpart_test_support::root;
-use rows::ROWS;
+use rows::{ROWS, V1_ROWS};
 
 const BASE: &str = include_str!("../../drift/base.yaml");
-const SERVER: &str = include_str!("../../drift/server.rs");
-const CLIENT: &str = include_str!("../../drift/client.rs");
+
+/// Code that is written for the base contract, and the changes that it is compiled against.
+struct Table {
+    prefix: &'static str,
+    interface: Interface,
+    server: &'static str,
+    client: &'static str,
+    rows: &'static [Row],
+}
 
 #[test]
 fn changes_break_the_code_that_uses_them_and_no_other() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("drift");
-    let workspace = Workspace { prefix: "openapi", folder };
-    for (index, row) in ROWS.iter().enumerate() {
-        write_row(&workspace, index, row);
+    check(&Table {
+        prefix: "openapi",
+        interface: Interface::V4,
+        server: include_str!("../../drift/server.rs"),
+        client: include_str!("../../drift/client.rs"),
+        rows: ROWS,
+    });
+}
+
+#[test]
+fn they_do_so_with_an_earlier_interface() {
+    check(&Table {
+        prefix: "openapi-v1",
+        interface: Interface::V1,
+        server: include_str!("../../drift/v1/server.rs"),
+        client: include_str!("../../drift/v1/client.rs"),
+        rows: V1_ROWS,
+    });
+}
+
+fn check(table: &Table) {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("drift-{}", table.prefix));
+    let workspace = Workspace { prefix: table.prefix, folder };
+    for (index, row) in table.rows.iter().enumerate() {
+        write_contract(&workspace, index, row, table.interface);
+        workspace.write_sides(index, table.server, table.client, "");
     }
+
     let version = VersionError {
         message: "contract `vault` is now 1.5.0",
         names: &["GetChest", "FillChest", "CountKeys", "GetKey"],
     };
-    let wrong = workspace.check(ROWS, &[], version);
+    let wrong = workspace.check(table.rows, &[], version);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-fn write_row(workspace: &Workspace, index: usize, row: &Row) {
+fn write_contract(workspace: &Workspace, index: usize, row: &Row, interface: Interface) {
     let contract = workspace.folder.join(workspace.package(index, "contract"));
-    write_if_changed(
-        &contract.join("openapi.yaml"),
-        &row.edit(&BASE.replace("version: 1.4.0", "version: 1.5.0")),
-    );
-    write_if_changed(&contract.join("published/1.4.0.yaml"), BASE);
-    let vault = workspace.package(index, "vault");
-    let product = generate(&settings(&contract, &vault), &mut |_| ());
+    let document = contract.join("openapi.yaml");
+    let published = contract.join("published/1.4.0.yaml");
+    write_if_changed(&document, &row.edit(&BASE.replace("version: 1.4.0", "version: 1.5.0")));
+    write_if_changed(&published, BASE);
+
+    let name = workspace.package(index, "vault");
+    let folder = workspace.folder.join(&name);
+    let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
+    let layout = Layout::Crate(Package { name, runtime, membership: Membership::Plain });
+    let build = Build::new(document).name("vault").interface(interface).layout(layout);
+    let product = build.published(vec![published]).generate(&mut |_| ()).unwrap().into_product();
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
     assert!(!product.has_errors(), "{}: {text}", row.name);
-    write::write(&workspace.folder.join(vault), &product.files).unwrap();
-    workspace.write_sides(index, SERVER, CLIENT, "");
-}
-
-fn settings(contract: &Path, package: &str) -> Settings {
-    let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-    Settings {
-        shown: "openapi.yaml".to_owned(),
-        name: "vault".to_owned(),
-        published: vec![contract.join("published/1.4.0.yaml")],
-        layout: Layout::Crate(Package {
-            name: package.to_owned(),
-            runtime,
-            membership: Membership::Plain,
-        }),
-        command: "cargo test".to_owned(),
-        ..Settings::new(contract.join("openapi.yaml"))
-    }
+    write::write(&folder, &product.files).unwrap();
 }

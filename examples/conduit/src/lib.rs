@@ -1,14 +1,16 @@
 //! Conduit, the backend of the RealWorld project, on SQLite.
 
+mod errors;
 mod handlers;
 mod sessions;
 
 use std::path::Path;
 
-use conduit_api::counterpart::server::Service;
-use conduit_api::server::Router;
+use conduit_api::prelude::*;
 use sqlx::SqlitePool;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode};
+
+use crate::errors::Mistake;
 
 /// Everything that handlers share. It implements the traits of `conduit_api::server`.
 #[derive(Debug, Clone)]
@@ -28,6 +30,8 @@ impl App {
 
     /// The service of the contract, whose paths begin with `/api` in production.
     pub fn into_service(self) -> Service {
-        Router::shared(self).into_service()
+        Router::shared(self)
+            .map_error(|mistake: &Mistake| Some(mistake.to_problem()))
+            .into_service()
     }
 }

@@ -3,7 +3,7 @@
 use std::error::Error;
 
 use conduit::App;
-use conduit_api::counterpart::server::serve;
+use conduit_api::prelude::serve;
 use tower_http::cors::CorsLayer;
 
 #[tokio::main]

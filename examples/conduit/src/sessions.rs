@@ -1,9 +1,7 @@
 //! Sessions: users log in once, and present a token from then on.
 
-use conduit_api::counterpart::server::{
-    Caller, Failure, Internal, SecurityRequirement, Token, Unauthenticated,
-};
-use conduit_api::server::{Authenticator, Credentials};
+use conduit_api::counterpart::server::{Internal, Token};
+use conduit_api::prelude::*;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::{ClientOptions, Credential, TokenSource, Transport};
+use counterpart::client::{Credential, IntoTransport, TokenSource};
 
 mod articles;
 mod comments;
@@ -13,29 +13,34 @@ mod profiles;
 mod tags;
 mod users;
 
-/// A platform for articles. Users write articles and comments, follow each other, and mark
-/// favorites. The API is the one of the RealWorld project.
-#[derive(Debug, Clone)]
-pub struct Client(counterpart::client::Client);
+pub use self::articles::*;
+pub use self::comments::*;
+pub use self::favorites::*;
+pub use self::profiles::*;
+pub use self::tags::*;
+pub use self::users::*;
+
+pub use counterpart::client::Error;
+
+counterpart::client! {
+    /// A platform for articles. Users write articles and comments, follow each other, and mark
+    /// favorites. The API is the one of the RealWorld project.
+    pub struct Client;
+}
 
 impl Client {
-    /// Creates a client that sends its requests over `transport`.
-    pub fn new(transport: impl Transport + 'static) -> Self {
-        let client = counterpart::client::Client::new(transport);
+    /// Creates a client. `server` is the base URL, or a transport such as a service in the same
+    /// process.
+    pub fn new(server: impl IntoTransport) -> Self {
+        let client = counterpart::client::Client::for_server(server, "", &[]);
         let client = client.with_secret_properties(&["password"]);
         Self(client.named("conduit-api"))
     }
 
-    /// Replaces the options.
-    #[must_use]
-    pub fn with_options(self, options: ClientOptions) -> Self {
-        Self(self.0.with_options(options))
-    }
-
     /// Sets the credentials of the security scheme `Token`.
     ///
-    /// If an operation has `security`, only the first alternative whose credentials are all set is
-    /// sent, unless the client has `ClientOptions::with_all_credentials`.
+    /// A request has every credential that the `security` of its operation names, and all of them
+    /// if it has no `security`.
     ///
     /// `Token `, followed by the token that `Register` and `Login` return.
     #[must_use]

@@ -6,11 +6,15 @@
 
 use counterpart::problem_bodies;
 use counterpart::server::{
-    AuthenticationFuture, Caller, Exchange, Failure, Handler, HandlerFuture, PresentedCredentials,
-    SecurityRequirement, Service, Token, Unauthenticated,
+    AuthenticationFuture, Caller, Exchange, Failure, Handler, HandlerFuture, MappedRouter,
+    PresentedCredentials, SecurityRequirement, Service, Token, Unauthenticated,
 };
 use crate::types;
 use crate::surface::SURFACE;
+
+mod problem;
+
+pub use self::problem::Problem;
 
 mod articles;
 mod comments;
@@ -74,7 +78,18 @@ where
 {
     /// Returns a tower service, which also converts into an `axum::Router`.
     pub fn into_service(self) -> Service {
-        Service::new(&SURFACE, self)
+        Service::new(&SURFACE, self).limit_decoded_size()
+    }
+
+    /// Turns errors of type `E`, which handlers return with `?`, into problems of the contract.
+    ///
+    /// If `map` returns `None`, or a problem that the operation does not declare, the error stays
+    /// internal. Call this once for each type of error.
+    pub fn map_error<E: ::std::error::Error + 'static>(
+        self,
+        map: impl Fn(&E) -> Option<Problem> + Send + Sync + 'static,
+    ) -> MappedRouter<Problem> {
+        MappedRouter::new(self.into_service()).map_error(map)
     }
 }
 

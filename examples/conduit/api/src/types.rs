@@ -11,7 +11,7 @@ object! {
         pub email: String = required "email" string,
         pub password: String = secret "password" string,
     }
-    new(email: String, password: String);
+    new(email: impl Into<String>, password: impl Into<String>) into(email, password);
 }
 
 object! {
@@ -20,7 +20,11 @@ object! {
         pub email: String = required "email" string,
         pub password: String = secret "password" string,
     }
-    new(email: String, password: String, username: String);
+    new(
+        email: impl Into<String>,
+        password: impl Into<String>,
+        username: impl Into<String>,
+    ) into(email, password, username);
 }
 
 object! {
@@ -31,7 +35,14 @@ object! {
         pub bio: Option<String> = optional "bio" string_if,
         pub image: Option<String> = optional "image" string_if,
     }
-    new();
+    new() into();
+    setters {
+        with_bio(bio: String),
+        with_email(email: String),
+        with_image(image: String),
+        with_password(password: String),
+        with_username(username: String),
+    }
 }
 
 object! {
@@ -43,12 +54,20 @@ object! {
         pub image: String = required "image" string,
         pub token: String = required "token" string,
     }
+    new(
+        bio: impl Into<String>,
+        email: impl Into<String>,
+        image: impl Into<String>,
+        token: impl Into<String>,
+        username: impl Into<String>,
+    ) into(bio, email, image, token, username);
 }
 
 object! {
     pub struct UserResponse, open {
         pub user: User = required "user" value,
     }
+    new(user: User) into();
 }
 
 object! {
@@ -60,12 +79,19 @@ object! {
         /// Whether the caller follows this user.
         pub following: bool = required "following" boolean,
     }
+    new(
+        bio: impl Into<String>,
+        following: bool,
+        image: impl Into<String>,
+        username: impl Into<String>,
+    ) into(bio, image, username);
 }
 
 object! {
     pub struct ProfileResponse, open {
         pub profile: Profile = required "profile" value,
     }
+    new(profile: Profile) into();
 }
 
 object! {
@@ -75,7 +101,14 @@ object! {
         pub body: String = required "body" string,
         pub tag_list: Option<Vec<String>> = optional "tagList" items_if(0, usize::MAX),
     }
-    new(body: String, description: String, title: String);
+    new(
+        body: impl Into<String>,
+        description: impl Into<String>,
+        title: impl Into<String>,
+    ) into(body, description, title);
+    setters {
+        with_tag_list(tag_list: Vec<String>),
+    }
 }
 
 object! {
@@ -84,7 +117,12 @@ object! {
         pub description: Option<String> = optional "description" string_if,
         pub body: Option<String> = optional "body" string_if,
     }
-    new();
+    new() into();
+    setters {
+        with_body(body: String),
+        with_description(description: String),
+        with_title(title: String),
+    }
 }
 
 object! {
@@ -96,7 +134,9 @@ object! {
         pub description: String = required "description" string,
         pub body: String = required "body" string,
         pub tag_list: Vec<String> = required "tagList" items(0, usize::MAX),
+        /// Format `date-time`.
         pub created_at: DateTime = required "createdAt" value,
+        /// Format `date-time`.
         pub updated_at: DateTime = required "updatedAt" value,
         /// Whether the article is a favorite of the caller.
         pub favorited: bool = required "favorited" boolean,
@@ -104,12 +144,26 @@ object! {
         pub favorites_count: i64 = required "favoritesCount" i64(i64::MIN, i64::MAX),
         pub author: Profile = required "author" value,
     }
+    new(
+        author: Profile,
+        body: impl Into<String>,
+        created_at: DateTime,
+        description: impl Into<String>,
+        favorited: bool,
+        favorites_count: i64,
+        slug: impl Into<String>,
+        tag_list: Vec<String>,
+        title: impl Into<String>,
+        updated_at: DateTime,
+    ) into(body, description, slug, title);
 }
 
 object! {
     pub struct ArticleResponse, open {
+        /// An article with its text.
         pub article: Article = required "article" value,
     }
+    new(article: Article) into();
 }
 
 object! {
@@ -120,7 +174,9 @@ object! {
         pub title: String = required "title" string,
         pub description: String = required "description" string,
         pub tag_list: Vec<String> = required "tagList" items(0, usize::MAX),
+        /// Format `date-time`.
         pub created_at: DateTime = required "createdAt" value,
+        /// Format `date-time`.
         pub updated_at: DateTime = required "updatedAt" value,
         /// Whether the article is a favorite of the caller.
         pub favorited: bool = required "favorited" boolean,
@@ -128,6 +184,17 @@ object! {
         pub favorites_count: i64 = required "favoritesCount" i64(i64::MIN, i64::MAX),
         pub author: Profile = required "author" value,
     }
+    new(
+        author: Profile,
+        created_at: DateTime,
+        description: impl Into<String>,
+        favorited: bool,
+        favorites_count: i64,
+        slug: impl Into<String>,
+        tag_list: Vec<String>,
+        title: impl Into<String>,
+        updated_at: DateTime,
+    ) into(description, slug, title);
 }
 
 object! {
@@ -136,101 +203,116 @@ object! {
         /// Number of articles on all pages.
         pub articles_count: i64 = required "articlesCount" i64(i64::MIN, i64::MAX),
     }
+    new(articles: Vec<ArticlePreview>, articles_count: i64) into();
 }
 
 object! {
     pub struct NewComment, open {
         pub body: String = required "body" string,
     }
-    new(body: String);
+    new(body: impl Into<String>) into(body);
 }
 
 object! {
     pub struct Comment, open {
         pub id: i64 = required "id" i64(i64::MIN, i64::MAX),
+        /// Format `date-time`.
         pub created_at: DateTime = required "createdAt" value,
+        /// Format `date-time`.
         pub updated_at: DateTime = required "updatedAt" value,
         pub body: String = required "body" string,
         pub author: Profile = required "author" value,
     }
+    new(
+        author: Profile,
+        body: impl Into<String>,
+        created_at: DateTime,
+        id: i64,
+        updated_at: DateTime,
+    ) into(body);
 }
 
 object! {
     pub struct CommentResponse, open {
         pub comment: Comment = required "comment" value,
     }
+    new(comment: Comment) into();
 }
 
 object! {
     pub struct CommentsResponse, open {
         pub comments: Vec<Comment> = required "comments" items(0, usize::MAX),
     }
+    new(comments: Vec<Comment>) into();
 }
 
 object! {
     pub struct TagsResponse, open {
         pub tags: Vec<String> = required "tags" items(0, usize::MAX),
     }
+    new(tags: Vec<String>) into();
 }
 
 object! {
     pub struct Invalid, open {
         pub errors: Reasons = required "errors" value,
     }
+    new(errors: Reasons) into();
 }
 
 object! {
     pub struct Reasons, open {
         pub body: Vec<String> = required "body" items(0, usize::MAX),
     }
+    new(body: Vec<String>) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `Register`.
     pub struct RegisterBody, open {
         pub user: NewUser = required "user" value,
     }
-    new(user: NewUser);
+    new(user: NewUser) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `Login`.
     pub struct LoginBody, open {
         pub user: Login = required "user" value,
     }
-    new(user: Login);
+    new(user: Login) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `UpdateCurrentUser`.
     pub struct UpdateCurrentUserBody, open {
         pub user: UserChange = required "user" value,
     }
-    new(user: UserChange);
+    new(user: UserChange) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `CreateArticle`.
     pub struct CreateArticleBody, open {
         pub article: NewArticle = required "article" value,
     }
-    new(article: NewArticle);
+    new(article: NewArticle) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `UpdateArticle`.
     pub struct UpdateArticleBody, open {
         pub article: ArticleChange = required "article" value,
     }
-    new(article: ArticleChange);
+    new(article: ArticleChange) into();
 }
 
 object! {
-    /// `schema`
+    /// The type of the body of a request to `CreateComment`.
     pub struct CreateCommentBody, open {
         pub comment: NewComment = required "comment" value,
     }
-    new(comment: NewComment);
+    new(comment: NewComment) into();
 }
 
 counterpart::eq_by_json! {

@@ -2,53 +2,39 @@
 
 mod query;
 
-use conduit_api::counterpart::server::{Call, Failure};
-use conduit_api::operations::*;
-use conduit_api::{server, types};
+use conduit_api::prelude::*;
 use uuid::Uuid;
 
 use self::query::Filter;
-use super::invalid;
 use crate::App;
+use crate::errors::Mistake;
 
-impl server::Articles for App {
-    async fn list_articles(
-        &self,
-        call: Call,
-        request: ListArticlesRequest,
-    ) -> Result<ListArticlesResponse, Failure<ListArticlesError>> {
+impl Articles for App {
+    async fn list_articles(&self, call: Call, request: ListArticlesRequest) -> ListArticlesResult {
         let offset = request.offset.unwrap_or(0);
         let limit = request.limit();
         let ListArticlesRequest { tag, author, favorited, .. } = request;
         let filter = Filter { tag, author, favorited, followed_by: None };
-        Ok(ListArticlesResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))
+        Ok(self.articles(call.caller(), &filter, offset, limit).await?)
     }
 
-    async fn get_feed(
-        &self,
-        call: Call,
-        request: GetFeedRequest,
-    ) -> Result<GetFeedResponse, Failure<GetFeedError>> {
+    async fn get_feed(&self, call: Call, request: GetFeedRequest) -> GetFeedResult {
         let offset = request.offset.unwrap_or(0);
         let limit = request.limit();
         let filter =
             Filter { followed_by: Some(call.caller().subject().to_owned()), ..Filter::default() };
-        Ok(GetFeedResponse::Ok(self.articles(call.caller(), &filter, offset, limit).await?))
+        Ok(self.articles(call.caller(), &filter, offset, limit).await?)
     }
 
-    async fn get_article(
-        &self,
-        call: Call,
-        request: GetArticleRequest,
-    ) -> Result<GetArticleResponse, Failure<GetArticleError>> {
-        Ok(GetArticleResponse::Ok(self.article(call.caller(), &request.slug).await?))
+    async fn get_article(&self, call: Call, request: GetArticleRequest) -> GetArticleResult {
+        Ok(self.article(call.caller(), &request.slug).await?)
     }
 
     async fn create_article(
         &self,
         call: Call,
         request: CreateArticleRequest,
-    ) -> Result<CreateArticleResponse, Failure<CreateArticleError>> {
+    ) -> CreateArticleResult {
         let types::NewArticle { title, description, body, tag_list } = request.body.article;
         let slug = new_slug(&title);
         let mut transaction = self.database.begin().await?;
@@ -71,14 +57,14 @@ impl server::Articles for App {
                 .await?;
         }
         transaction.commit().await?;
-        Ok(CreateArticleResponse::Created(self.article(call.caller(), &slug).await?))
+        Ok(self.article(call.caller(), &slug).await?)
     }
 
     async fn update_article(
         &self,
         call: Call,
         request: UpdateArticleRequest,
-    ) -> Result<UpdateArticleResponse, Failure<UpdateArticleError>> {
+    ) -> UpdateArticleResult {
         let types::ArticleChange { title, description, body } = request.body.article;
         let slug: Option<String> = sqlx::query_scalar(
             "update articles set slug = coalesce(?, slug), title = coalesce(?, title),
@@ -94,24 +80,24 @@ impl server::Articles for App {
         .bind(call.caller().subject())
         .fetch_optional(&self.database)
         .await?;
-        let slug = slug.ok_or_else(|| invalid("you have no article with this slug"))?;
-        Ok(UpdateArticleResponse::Ok(self.article(call.caller(), &slug).await?))
+        let slug = slug.ok_or(Mistake::NotOwnArticle)?;
+        Ok(self.article(call.caller(), &slug).await?)
     }
 
     async fn delete_article(
         &self,
         call: Call,
         request: DeleteArticleRequest,
-    ) -> Result<DeleteArticleResponse, Failure<DeleteArticleError>> {
+    ) -> DeleteArticleResult {
         let deleted = sqlx::query("delete from articles where slug = ? and author = ?")
             .bind(request.slug)
             .bind(call.caller().subject())
             .execute(&self.database)
             .await?;
         if deleted.rows_affected() == 0 {
-            return Err(invalid("you have no article with this slug").into());
+            return Err(Mistake::NotOwnArticle.into());
         }
-        Ok(DeleteArticleResponse::NoContent)
+        Ok(())
     }
 }
 

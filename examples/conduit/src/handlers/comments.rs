@@ -1,35 +1,30 @@
 //! Comments on articles.
 
 use conduit_api::counterpart::DateTime;
-use conduit_api::counterpart::server::{Call, Caller, Failure, Internal};
-use conduit_api::operations::*;
-use conduit_api::{server, types};
+use conduit_api::counterpart::server::Internal;
+use conduit_api::prelude::*;
 use sqlx::sqlite::SqliteRow;
 use sqlx::{QueryBuilder, Row, Sqlite};
 
-use super::invalid;
 use super::profiles::profile;
 use crate::App;
+use crate::errors::Mistake;
 
-impl server::Comments for App {
-    async fn list_comments(
-        &self,
-        call: Call,
-        request: ListCommentsRequest,
-    ) -> Result<ListCommentsResponse, Failure<ListCommentsError>> {
+impl Comments for App {
+    async fn list_comments(&self, call: Call, request: ListCommentsRequest) -> ListCommentsResult {
         let article = self.article_id(&request.slug).await?;
         let mut query = select(call.caller());
         query.push(" where article = ").push_bind(article).push(" order by comments.id");
         let rows = query.build().fetch_all(&self.database).await?;
         let comments = rows.iter().map(comment).collect::<Result<_, _>>()?;
-        Ok(ListCommentsResponse::Ok(types::CommentsResponse { comments }))
+        Ok(types::CommentsResponse { comments })
     }
 
     async fn create_comment(
         &self,
         call: Call,
         request: CreateCommentRequest,
-    ) -> Result<CreateCommentResponse, Failure<CreateCommentError>> {
+    ) -> CreateCommentResult {
         let article = self.article_id(&request.slug).await?;
         let id: i64 = sqlx::query_scalar(
             "insert into comments (article, author, body) values (?, ?, ?) returning id",
@@ -42,14 +37,14 @@ impl server::Comments for App {
         let mut query = select(call.caller());
         query.push(" where comments.id = ").push_bind(id);
         let comment = comment(&query.build().fetch_one(&self.database).await?)?;
-        Ok(CreateCommentResponse::Ok(types::CommentResponse { comment }))
+        Ok(types::CommentResponse { comment })
     }
 
     async fn delete_comment(
         &self,
         call: Call,
         request: DeleteCommentRequest,
-    ) -> Result<DeleteCommentResponse, Failure<DeleteCommentError>> {
+    ) -> DeleteCommentResult {
         let article = self.article_id(&request.slug).await?;
         let deleted =
             sqlx::query("delete from comments where id = ? and article = ? and author = ?")
@@ -59,19 +54,19 @@ impl server::Comments for App {
                 .execute(&self.database)
                 .await?;
         if deleted.rows_affected() == 0 {
-            return Err(invalid("you have no comment with this id on the article").into());
+            return Err(Mistake::NotOwnComment.into());
         }
-        Ok(DeleteCommentResponse::NoContent)
+        Ok(())
     }
 }
 
 impl App {
-    async fn article_id<E: From<types::Invalid>>(&self, slug: &str) -> Result<i64, Failure<E>> {
+    async fn article_id(&self, slug: &str) -> Result<i64, Internal> {
         let id = sqlx::query_scalar("select id from articles where slug = ?")
             .bind(slug)
             .fetch_optional(&self.database)
             .await?;
-        Ok(id.ok_or_else(|| invalid("there is no article with this slug"))?)
+        Ok(id.ok_or(Mistake::NoArticle)?)
     }
 }
 

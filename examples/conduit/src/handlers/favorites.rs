@@ -1,17 +1,11 @@
 //! Favorite articles.
 
-use conduit_api::counterpart::server::{Call, Failure};
-use conduit_api::operations::*;
-use conduit_api::server;
+use conduit_api::prelude::*;
 
 use crate::App;
 
-impl server::Favorites for App {
-    async fn add_favorite(
-        &self,
-        call: Call,
-        request: AddFavoriteRequest,
-    ) -> Result<AddFavoriteResponse, Failure<AddFavoriteError>> {
+impl Favorites for App {
+    async fn add_favorite(&self, call: Call, request: AddFavoriteRequest) -> AddFavoriteResult {
         sqlx::query(
             "insert or ignore into favorites (user, article) select ?, id from articles where \
              slug = ?",
@@ -20,14 +14,14 @@ impl server::Favorites for App {
         .bind(&request.slug)
         .execute(&self.database)
         .await?;
-        Ok(AddFavoriteResponse::Ok(self.article(call.caller(), &request.slug).await?))
+        Ok(self.article(call.caller(), &request.slug).await?)
     }
 
     async fn remove_favorite(
         &self,
         call: Call,
         request: RemoveFavoriteRequest,
-    ) -> Result<RemoveFavoriteResponse, Failure<RemoveFavoriteError>> {
+    ) -> RemoveFavoriteResult {
         sqlx::query(
             "delete from favorites where user = ? and article = (select id from articles where \
              slug = ?)",
@@ -36,6 +30,6 @@ impl server::Favorites for App {
         .bind(&request.slug)
         .execute(&self.database)
         .await?;
-        Ok(RemoveFavoriteResponse::Ok(self.article(call.caller(), &request.slug).await?))
+        Ok(self.article(call.caller(), &request.slug).await?)
     }
 }

@@ -1,28 +1,19 @@
 //! Profiles of users, and who follows whom.
 
-use conduit_api::counterpart::server::{Call, Caller, Failure};
-use conduit_api::operations::*;
-use conduit_api::{server, types};
+use conduit_api::counterpart::server::Internal;
+use conduit_api::prelude::*;
 use sqlx::Row;
 use sqlx::sqlite::SqliteRow;
 
-use super::invalid;
 use crate::App;
+use crate::errors::Mistake;
 
-impl server::Profiles for App {
-    async fn get_profile(
-        &self,
-        call: Call,
-        request: GetProfileRequest,
-    ) -> Result<GetProfileResponse, Failure<GetProfileError>> {
-        Ok(GetProfileResponse::Ok(self.profile(call.caller(), &request.username).await?))
+impl Profiles for App {
+    async fn get_profile(&self, call: Call, request: GetProfileRequest) -> GetProfileResult {
+        Ok(self.profile(call.caller(), &request.username).await?)
     }
 
-    async fn follow(
-        &self,
-        call: Call,
-        request: FollowRequest,
-    ) -> Result<FollowResponse, Failure<FollowError>> {
+    async fn follow(&self, call: Call, request: FollowRequest) -> FollowResult {
         sqlx::query(
             "insert or ignore into follows (follower, followed) select ?, id from users where \
              username = ?",
@@ -31,14 +22,10 @@ impl server::Profiles for App {
         .bind(&request.username)
         .execute(&self.database)
         .await?;
-        Ok(FollowResponse::Ok(self.profile(call.caller(), &request.username).await?))
+        Ok(self.profile(call.caller(), &request.username).await?)
     }
 
-    async fn unfollow(
-        &self,
-        call: Call,
-        request: UnfollowRequest,
-    ) -> Result<UnfollowResponse, Failure<UnfollowError>> {
+    async fn unfollow(&self, call: Call, request: UnfollowRequest) -> UnfollowResult {
         sqlx::query(
             "delete from follows where follower = ? and followed = (select id from users where \
              username = ?)",
@@ -47,16 +34,16 @@ impl server::Profiles for App {
         .bind(&request.username)
         .execute(&self.database)
         .await?;
-        Ok(UnfollowResponse::Ok(self.profile(call.caller(), &request.username).await?))
+        Ok(self.profile(call.caller(), &request.username).await?)
     }
 }
 
 impl App {
-    async fn profile<E: From<types::Invalid>>(
+    async fn profile(
         &self,
         reader: &Caller,
         username: &str,
-    ) -> Result<types::ProfileResponse, Failure<E>> {
+    ) -> Result<types::ProfileResponse, Internal> {
         let row = sqlx::query(
             "select username, bio, image,
                exists (select 1 from follows where follower = ? and followed = users.id) as following
@@ -66,7 +53,7 @@ impl App {
         .bind(username)
         .fetch_optional(&self.database)
         .await?;
-        let row = row.ok_or_else(|| invalid("there is no user with this name"))?;
+        let row = row.ok_or(Mistake::NoUser)?;
         Ok(types::ProfileResponse { profile: profile(&row)? })
     }
 }

@@ -1,20 +1,14 @@
 //! Tags of articles.
 
-use conduit_api::counterpart::server::{Call, Failure};
-use conduit_api::operations::*;
-use conduit_api::{server, types};
+use conduit_api::prelude::*;
 
 use crate::App;
 
-impl server::Tags for App {
-    async fn list_tags(
-        &self,
-        _: Call,
-        _: ListTagsRequest,
-    ) -> Result<ListTagsResponse, Failure<ListTagsError>> {
+impl Tags for App {
+    async fn list_tags(&self, _: Call, _: ListTagsRequest) -> ListTagsResult {
         let tags = sqlx::query_scalar("select distinct tag from tags order by tag")
             .fetch_all(&self.database)
             .await?;
-        Ok(ListTagsResponse::Ok(types::TagsResponse { tags }))
+        Ok(types::TagsResponse { tags })
     }
 }

@@ -1,21 +1,16 @@
 //! Registration, login, and the caller's own data.
 
-use conduit_api::counterpart::server::{Call, Caller, Failure, Internal, Token};
-use conduit_api::operations::*;
-use conduit_api::{server, types};
+use conduit_api::counterpart::server::{Internal, Token};
+use conduit_api::prelude::*;
 use password_auth::{generate_hash, verify_password};
 use sqlx::Row;
 use tokio::task::spawn_blocking;
 
-use super::invalid;
 use crate::App;
+use crate::errors::Mistake;
 
-impl server::Users for App {
-    async fn register(
-        &self,
-        _: Call,
-        request: RegisterRequest,
-    ) -> Result<RegisterResponse, Failure<RegisterError>> {
+impl Users for App {
+    async fn register(&self, _: Call, request: RegisterRequest) -> RegisterResult {
         let types::NewUser { username, email, password } = request.body.user;
         let user: Option<String> = sqlx::query_scalar(
             "insert into users (username, email, password_hash) values (?, ?, ?) on conflict do \
@@ -26,16 +21,12 @@ impl server::Users for App {
         .bind(hash(password).await?)
         .fetch_optional(&self.database)
         .await?;
-        let user = user.ok_or_else(|| invalid("username or email is already taken"))?;
+        let user = user.ok_or(Mistake::NameTaken)?;
         let caller = self.start_session(user).await?;
-        Ok(RegisterResponse::Created(self.user(&caller).await?))
+        Ok(self.user(&caller).await?)
     }
 
-    async fn login(
-        &self,
-        _: Call,
-        request: LoginRequest,
-    ) -> Result<LoginResponse, Failure<LoginError>> {
+    async fn login(&self, _: Call, request: LoginRequest) -> LoginResult {
         let types::Login { email, password } = request.body.user;
         let found: Option<(String, String)> =
             sqlx::query_as("select id, password_hash from users where email = ?")
@@ -47,22 +38,18 @@ impl server::Users for App {
             return Err(LoginError::Unauthorized.into());
         }
         let caller = self.start_session(user).await?;
-        Ok(LoginResponse::Ok(self.user(&caller).await?))
+        Ok(self.user(&caller).await?)
     }
 
-    async fn get_current_user(
-        &self,
-        call: Call,
-        _: GetCurrentUserRequest,
-    ) -> Result<GetCurrentUserResponse, Failure<GetCurrentUserError>> {
-        Ok(GetCurrentUserResponse::Ok(self.user(call.caller()).await?))
+    async fn get_current_user(&self, call: Call, _: GetCurrentUserRequest) -> GetCurrentUserResult {
+        Ok(self.user(call.caller()).await?)
     }
 
     async fn update_current_user(
         &self,
         call: Call,
         request: UpdateCurrentUserRequest,
-    ) -> Result<UpdateCurrentUserResponse, Failure<UpdateCurrentUserError>> {
+    ) -> UpdateCurrentUserResult {
         let types::UserChange { username, email, password, bio, image } = request.body.user;
         let password_hash = match password {
             Some(password) => Some(hash(password).await?),
@@ -81,9 +68,9 @@ impl server::Users for App {
         .execute(&self.database)
         .await?;
         if updated.rows_affected() == 0 {
-            return Err(invalid("username or email is already taken").into());
+            return Err(Mistake::NameTaken.into());
         }
-        Ok(UpdateCurrentUserResponse::Ok(self.user(call.caller()).await?))
+        Ok(self.user(call.caller()).await?)
     }
 }
 

@@ -1,10 +1,7 @@
 //! Calls the service through the generated client, without a network.
 
 use conduit::App;
-use conduit_api::client::Client;
-use conduit_api::counterpart::client::CallError;
-use conduit_api::operations::*;
-use conduit_api::types;
+use conduit_api::prelude::*;
 
 /// A service with an empty database, which is deleted when the test ends.
 struct Fixture {
@@ -26,30 +23,24 @@ impl Fixture {
             email: format!("{name}@example.com"),
             password: "correct horse battery staple".to_owned(),
         };
-        let request = RegisterRequest { body: types::RegisterBody { user } };
-        let RegisterResponse::Created(created) =
-            self.client.register(&request).await.expect("a new name");
+        let created = self.client.register(types::RegisterBody { user }).await.expect("a new name");
         self.client.clone().with_token(format!("Token {}", created.user.token))
     }
 }
 
 async fn publish(client: &Client, title: &str) -> types::Article {
-    let article = types::NewArticle::new(
-        title.to_owned(),
-        "An example.".to_owned(),
-        "Once upon a time.".to_owned(),
-    );
-    let request = CreateArticleRequest { body: types::CreateArticleBody { article } };
-    let CreateArticleResponse::Created(created) =
-        client.create_article(&request).await.expect("a valid article");
-    created.article
+    let article = types::NewArticle {
+        title: title.to_owned(),
+        description: "An example.".to_owned(),
+        body: "Once upon a time.".to_owned(),
+        tag_list: None,
+    };
+    let created = client.create_article(types::CreateArticleBody { article }).await;
+    created.expect("a valid article").article
 }
 
 async fn list(client: &Client) -> types::ArticlesResponse {
-    let request = ListArticlesRequest::default();
-    let ListArticlesResponse::Ok(page) =
-        client.list_articles(&request).await.expect("a page of articles");
-    page
+    client.list_articles().await.expect("a page of articles")
 }
 
 #[tokio::test]
@@ -58,7 +49,7 @@ async fn readers_see_their_own_favorites() {
     let ada = fixture.register("ada").await;
     let bob = fixture.register("bob").await;
     let slug = publish(&ada, "How to train your dragon").await.slug;
-    bob.add_favorite(&AddFavoriteRequest { slug }).await.expect("an article");
+    bob.add_favorite(slug).await.expect("an article");
 
     for (reader, favorited) in [(&bob, true), (&ada, false), (&fixture.client, false)] {
         let article = &list(reader).await.articles[0];
@@ -73,13 +64,12 @@ async fn only_authors_change_their_articles() {
     let bob = fixture.register("bob").await;
     let slug = publish(&ada, "How to train your dragon").await.slug;
 
-    let request = DeleteArticleRequest { slug };
-    match bob.delete_article(&request).await {
-        Err(CallError::Problem(DeleteArticleError::UnprocessableContent(invalid))) => {
-            assert_eq!(invalid.errors.body, ["you have no article with this slug"]);
-        }
-        other => panic!("{other:?}"),
-    }
-    ada.delete_article(&request).await.expect("an article of her own");
+    let error = bob.delete_article(&slug).await.expect_err("an article of another user");
+    let Some(DeleteArticleError::UnprocessableContent(invalid)) = error.problem() else {
+        panic!("{error}");
+    };
+    assert_eq!(invalid.errors.body, ["you have no article with this slug"]);
+
+    ada.delete_article(slug).await.expect("an article of her own");
     assert_eq!(list(&ada).await.articles_count, 0);
 }

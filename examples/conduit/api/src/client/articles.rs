@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -15,44 +16,38 @@ impl Client {
     ///
     /// `GET /articles`
     #[inline]
-    pub fn list_articles(
-        &self,
-        request: &ListArticlesRequest,
-    ) -> CallFuture<'_, ListArticlesResponse, ListArticlesError> {
-        self.0.call(request)
+    pub fn list_articles(&self) -> ListArticlesCall {
+        self.call(ListArticlesRequest {
+            tag: None,
+            author: None,
+            favorited: None,
+            offset: None,
+            limit: None,
+        })
     }
 
     /// Publishes an article.
     ///
     /// `POST /articles`
     #[inline]
-    pub fn create_article(
-        &self,
-        request: &CreateArticleRequest,
-    ) -> CallFuture<'_, CreateArticleResponse, CreateArticleError> {
-        self.0.call(request)
+    pub fn create_article(&self, body: types::CreateArticleBody) -> CreateArticleCall {
+        self.call(CreateArticleRequest { body })
     }
 
     /// Lists articles of the users that the caller follows, newest first.
     ///
     /// `GET /articles/feed`
     #[inline]
-    pub fn get_feed(
-        &self,
-        request: &GetFeedRequest,
-    ) -> CallFuture<'_, GetFeedResponse, GetFeedError> {
-        self.0.call(request)
+    pub fn get_feed(&self) -> GetFeedCall {
+        self.call(GetFeedRequest { offset: None, limit: None })
     }
 
     /// Returns an article.
     ///
     /// `GET /articles/{slug}`
     #[inline]
-    pub fn get_article(
-        &self,
-        request: &GetArticleRequest,
-    ) -> CallFuture<'_, GetArticleResponse, GetArticleError> {
-        self.0.call(request)
+    pub fn get_article(&self, slug: impl Into<String>) -> GetArticleCall {
+        self.call(GetArticleRequest { slug: slug.into() })
     }
 
     /// Changes the properties of an article that the request contains.
@@ -63,9 +58,10 @@ impl Client {
     #[inline]
     pub fn update_article(
         &self,
-        request: &UpdateArticleRequest,
-    ) -> CallFuture<'_, UpdateArticleResponse, UpdateArticleError> {
-        self.0.call(request)
+        slug: impl Into<String>,
+        body: types::UpdateArticleBody,
+    ) -> UpdateArticleCall {
+        self.call(UpdateArticleRequest { slug: slug.into(), body })
     }
 
     /// Deletes an article and its comments.
@@ -74,10 +70,65 @@ impl Client {
     ///
     /// `DELETE /articles/{slug}`
     #[inline]
-    pub fn delete_article(
-        &self,
-        request: &DeleteArticleRequest,
-    ) -> CallFuture<'_, DeleteArticleResponse, DeleteArticleError> {
-        self.0.call(request)
+    pub fn delete_article(&self, slug: impl Into<String>) -> DeleteArticleCall {
+        self.call(DeleteArticleRequest { slug: slug.into() })
     }
+}
+
+call! {
+    /// Call of `ListArticles`. It is sent when it is awaited, and gives `types::ArticlesResponse`.
+    pub struct ListArticlesCall for Client:
+    ListArticlesRequest => ListArticlesResponse | ListArticlesError {
+        /// Only articles with this tag.
+        tag(tag: String),
+        /// Only articles of this user.
+        author(author: String),
+        /// Only favorites of this user.
+        favorited(favorited: String),
+        /// Number of articles to skip.
+        offset(offset: i64),
+        /// Maximum number of articles in the response.
+        limit(limit: i64),
+    }
+    output types::ArticlesResponse = ListArticlesResponse::into_inner;
+}
+
+call! {
+    /// Call of `CreateArticle`. It is sent when it is awaited, and gives `types::ArticleResponse`.
+    pub struct CreateArticleCall for Client:
+    CreateArticleRequest => CreateArticleResponse | CreateArticleError {}
+    output types::ArticleResponse = CreateArticleResponse::into_inner;
+}
+
+call! {
+    /// Call of `GetFeed`. It is sent when it is awaited, and gives `types::ArticlesResponse`.
+    pub struct GetFeedCall for Client:
+    GetFeedRequest => GetFeedResponse | GetFeedError {
+        /// Number of articles to skip.
+        offset(offset: i64),
+        /// Maximum number of articles in the response.
+        limit(limit: i64),
+    }
+    output types::ArticlesResponse = GetFeedResponse::into_inner;
+}
+
+call! {
+    /// Call of `GetArticle`. It is sent when it is awaited, and gives `types::ArticleResponse`.
+    pub struct GetArticleCall for Client:
+    GetArticleRequest => GetArticleResponse | GetArticleError {}
+    output types::ArticleResponse = GetArticleResponse::into_inner;
+}
+
+call! {
+    /// Call of `UpdateArticle`. It is sent when it is awaited, and gives `types::ArticleResponse`.
+    pub struct UpdateArticleCall for Client:
+    UpdateArticleRequest => UpdateArticleResponse | UpdateArticleError {}
+    output types::ArticleResponse = UpdateArticleResponse::into_inner;
+}
+
+call! {
+    /// Call of `DeleteArticle`. It is sent when it is awaited, and gives `()`.
+    pub struct DeleteArticleCall for Client:
+    DeleteArticleRequest => DeleteArticleResponse | DeleteArticleError {}
+    output () = drop;
 }

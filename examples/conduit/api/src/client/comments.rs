@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -13,11 +14,8 @@ impl Client {
     ///
     /// `GET /articles/{slug}/comments`
     #[inline]
-    pub fn list_comments(
-        &self,
-        request: &ListCommentsRequest,
-    ) -> CallFuture<'_, ListCommentsResponse, ListCommentsError> {
-        self.0.call(request)
+    pub fn list_comments(&self, slug: impl Into<String>) -> ListCommentsCall {
+        self.call(ListCommentsRequest { slug: slug.into() })
     }
 
     /// Comments on an article.
@@ -26,9 +24,10 @@ impl Client {
     #[inline]
     pub fn create_comment(
         &self,
-        request: &CreateCommentRequest,
-    ) -> CallFuture<'_, CreateCommentResponse, CreateCommentError> {
-        self.0.call(request)
+        slug: impl Into<String>,
+        body: types::CreateCommentBody,
+    ) -> CreateCommentCall {
+        self.call(CreateCommentRequest { slug: slug.into(), body })
     }
 
     /// Deletes a comment.
@@ -37,10 +36,28 @@ impl Client {
     ///
     /// `DELETE /articles/{slug}/comments/{id}`
     #[inline]
-    pub fn delete_comment(
-        &self,
-        request: &DeleteCommentRequest,
-    ) -> CallFuture<'_, DeleteCommentResponse, DeleteCommentError> {
-        self.0.call(request)
+    pub fn delete_comment(&self, slug: impl Into<String>, id: i64) -> DeleteCommentCall {
+        self.call(DeleteCommentRequest { slug: slug.into(), id })
     }
+}
+
+call! {
+    /// Call of `ListComments`. It is sent when it is awaited, and gives `types::CommentsResponse`.
+    pub struct ListCommentsCall for Client:
+    ListCommentsRequest => ListCommentsResponse | ListCommentsError {}
+    output types::CommentsResponse = ListCommentsResponse::into_inner;
+}
+
+call! {
+    /// Call of `CreateComment`. It is sent when it is awaited, and gives `types::CommentResponse`.
+    pub struct CreateCommentCall for Client:
+    CreateCommentRequest => CreateCommentResponse | CreateCommentError {}
+    output types::CommentResponse = CreateCommentResponse::into_inner;
+}
+
+call! {
+    /// Call of `DeleteComment`. It is sent when it is awaited, and gives `()`.
+    pub struct DeleteCommentCall for Client:
+    DeleteCommentRequest => DeleteCommentResponse | DeleteCommentError {}
+    output () = drop;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -13,21 +14,29 @@ impl Client {
     ///
     /// `POST /articles/{slug}/favorite`
     #[inline]
-    pub fn add_favorite(
-        &self,
-        request: &AddFavoriteRequest,
-    ) -> CallFuture<'_, AddFavoriteResponse, AddFavoriteError> {
-        self.0.call(request)
+    pub fn add_favorite(&self, slug: impl Into<String>) -> AddFavoriteCall {
+        self.call(AddFavoriteRequest { slug: slug.into() })
     }
 
     /// Removes an article from the caller's favorites.
     ///
     /// `DELETE /articles/{slug}/favorite`
     #[inline]
-    pub fn remove_favorite(
-        &self,
-        request: &RemoveFavoriteRequest,
-    ) -> CallFuture<'_, RemoveFavoriteResponse, RemoveFavoriteError> {
-        self.0.call(request)
+    pub fn remove_favorite(&self, slug: impl Into<String>) -> RemoveFavoriteCall {
+        self.call(RemoveFavoriteRequest { slug: slug.into() })
     }
+}
+
+call! {
+    /// Call of `AddFavorite`. It is sent when it is awaited, and gives `types::ArticleResponse`.
+    pub struct AddFavoriteCall for Client:
+    AddFavoriteRequest => AddFavoriteResponse | AddFavoriteError {}
+    output types::ArticleResponse = AddFavoriteResponse::into_inner;
+}
+
+call! {
+    /// Call of `RemoveFavorite`. It is sent when it is awaited, and gives `types::ArticleResponse`.
+    pub struct RemoveFavoriteCall for Client:
+    RemoveFavoriteRequest => RemoveFavoriteResponse | RemoveFavoriteError {}
+    output types::ArticleResponse = RemoveFavoriteResponse::into_inner;
 }

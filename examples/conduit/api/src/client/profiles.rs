@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -15,29 +16,44 @@ impl Client {
     ///
     /// `GET /profiles/{username}`
     #[inline]
-    pub fn get_profile(
-        &self,
-        request: &GetProfileRequest,
-    ) -> CallFuture<'_, GetProfileResponse, GetProfileError> {
-        self.0.call(request)
+    pub fn get_profile(&self, username: impl Into<String>) -> GetProfileCall {
+        self.call(GetProfileRequest { username: username.into() })
     }
 
     /// Follows a user.
     ///
     /// `POST /profiles/{username}/follow`
     #[inline]
-    pub fn follow(&self, request: &FollowRequest) -> CallFuture<'_, FollowResponse, FollowError> {
-        self.0.call(request)
+    pub fn follow(&self, username: impl Into<String>) -> FollowCall {
+        self.call(FollowRequest { username: username.into() })
     }
 
     /// Stops following a user.
     ///
     /// `DELETE /profiles/{username}/follow`
     #[inline]
-    pub fn unfollow(
-        &self,
-        request: &UnfollowRequest,
-    ) -> CallFuture<'_, UnfollowResponse, UnfollowError> {
-        self.0.call(request)
+    pub fn unfollow(&self, username: impl Into<String>) -> UnfollowCall {
+        self.call(UnfollowRequest { username: username.into() })
     }
+}
+
+call! {
+    /// Call of `GetProfile`. It is sent when it is awaited, and gives `types::ProfileResponse`.
+    pub struct GetProfileCall for Client:
+    GetProfileRequest => GetProfileResponse | GetProfileError {}
+    output types::ProfileResponse = GetProfileResponse::into_inner;
+}
+
+call! {
+    /// Call of `Follow`. It is sent when it is awaited, and gives `types::ProfileResponse`.
+    pub struct FollowCall for Client:
+    FollowRequest => FollowResponse | FollowError {}
+    output types::ProfileResponse = FollowResponse::into_inner;
+}
+
+call! {
+    /// Call of `Unfollow`. It is sent when it is awaited, and gives `types::ProfileResponse`.
+    pub struct UnfollowCall for Client:
+    UnfollowRequest => UnfollowResponse | UnfollowError {}
+    output types::ProfileResponse = UnfollowResponse::into_inner;
 }

@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -13,10 +14,14 @@ impl Client {
     ///
     /// `GET /tags`
     #[inline]
-    pub fn list_tags(
-        &self,
-        request: &ListTagsRequest,
-    ) -> CallFuture<'_, ListTagsResponse, ListTagsError> {
-        self.0.call(request)
+    pub fn list_tags(&self) -> ListTagsCall {
+        self.call(ListTagsRequest {})
     }
+}
+
+call! {
+    /// Call of `ListTags`. It is sent when it is awaited, and gives `types::TagsResponse`.
+    pub struct ListTagsCall for Client:
+    ListTagsRequest => ListTagsResponse | ListTagsError {}
+    output types::TagsResponse = ListTagsResponse::into_inner;
 }

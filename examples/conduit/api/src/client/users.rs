@@ -4,7 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::client::CallFuture;
+use counterpart::call;
+use crate::types;
 use crate::operations::*;
 use super::Client;
 
@@ -13,40 +14,59 @@ impl Client {
     ///
     /// `POST /users`
     #[inline]
-    pub fn register(
-        &self,
-        request: &RegisterRequest,
-    ) -> CallFuture<'_, RegisterResponse, RegisterError> {
-        self.0.call(request)
+    pub fn register(&self, body: types::RegisterBody) -> RegisterCall {
+        self.call(RegisterRequest { body })
     }
 
     /// Logs in with an email address and a password.
     ///
     /// `POST /users/login`
     #[inline]
-    pub fn login(&self, request: &LoginRequest) -> CallFuture<'_, LoginResponse, LoginError> {
-        self.0.call(request)
+    pub fn login(&self, body: types::LoginBody) -> LoginCall {
+        self.call(LoginRequest { body })
     }
 
     /// Returns the caller.
     ///
     /// `GET /user`
     #[inline]
-    pub fn get_current_user(
-        &self,
-        request: &GetCurrentUserRequest,
-    ) -> CallFuture<'_, GetCurrentUserResponse, GetCurrentUserError> {
-        self.0.call(request)
+    pub fn get_current_user(&self) -> GetCurrentUserCall {
+        self.call(GetCurrentUserRequest {})
     }
 
     /// Changes the caller's properties that the request contains.
     ///
     /// `PUT /user`
     #[inline]
-    pub fn update_current_user(
-        &self,
-        request: &UpdateCurrentUserRequest,
-    ) -> CallFuture<'_, UpdateCurrentUserResponse, UpdateCurrentUserError> {
-        self.0.call(request)
+    pub fn update_current_user(&self, body: types::UpdateCurrentUserBody) -> UpdateCurrentUserCall {
+        self.call(UpdateCurrentUserRequest { body })
     }
+}
+
+call! {
+    /// Call of `Register`. It is sent when it is awaited, and gives `types::UserResponse`.
+    pub struct RegisterCall for Client:
+    RegisterRequest => RegisterResponse | RegisterError {}
+    output types::UserResponse = RegisterResponse::into_inner;
+}
+
+call! {
+    /// Call of `Login`. It is sent when it is awaited, and gives `types::UserResponse`.
+    pub struct LoginCall for Client:
+    LoginRequest => LoginResponse | LoginError {}
+    output types::UserResponse = LoginResponse::into_inner;
+}
+
+call! {
+    /// Call of `GetCurrentUser`. It is sent when it is awaited, and gives `types::UserResponse`.
+    pub struct GetCurrentUserCall for Client:
+    GetCurrentUserRequest => GetCurrentUserResponse | GetCurrentUserError {}
+    output types::UserResponse = GetCurrentUserResponse::into_inner;
+}
+
+call! {
+    /// Call of `UpdateCurrentUser`. It is sent when it is awaited, and gives `types::UserResponse`.
+    pub struct UpdateCurrentUserCall for Client:
+    UpdateCurrentUserRequest => UpdateCurrentUserResponse | UpdateCurrentUserError {}
+    output types::UserResponse = UpdateCurrentUserResponse::into_inner;
 }

@@ -18,12 +18,16 @@ request! {
         /// Only favorites of this user.
         pub favorited: Option<String> = query("favorited") => optional string,
         /// Number of articles to skip.
-        pub offset: Option<u64> = query("offset").whole() => optional u64(0, u64::MAX),
+        ///
+        /// At least 0.
+        pub offset: Option<i64> = query("offset").whole() => optional i64(0, i64::MAX),
         /// Maximum number of articles in the response.
-        pub limit: Option<u64> =
-            query("limit").whole() => optional u64(1, u64::MAX) default u64 = 20,
+        ///
+        /// At least 1. Default: `20`.
+        pub limit: Option<i64> =
+            query("limit").whole() => optional i64(1, i64::MAX) default i64 = 20 => "`20`",
     }
-    new();
+    new() into();
 }
 
 responses! {
@@ -36,13 +40,19 @@ responses! {
     inner Ok(0: types::ArticlesResponse);
 }
 
+/// Errors of `ListArticles`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum ListArticlesError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `ListArticles`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListArticlesError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for ListArticlesError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from CreateArticleError { Unauthorized, UnprocessableContent(body) };
@@ -51,7 +61,15 @@ problems! {
     from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
     from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `ListArticles`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type ListArticlesResult =
+    Result<types::ArticlesResponse, counterpart::server::Failure<ListArticlesError>>;
 
 request! {
     /// Request of `CreateArticle`.
@@ -59,7 +77,7 @@ request! {
     pub struct CreateArticleRequest: POST "/articles" [["Token"]] {
         pub body: types::CreateArticleBody = json("application/json") => required value,
     }
-    new(body: types::CreateArticleBody);
+    new(body: types::CreateArticleBody) into();
 }
 
 responses! {
@@ -72,13 +90,19 @@ responses! {
     inner Created(0: types::ArticleResponse);
 }
 
+/// Errors of `CreateArticle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum CreateArticleError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `CreateArticle`.
-    #[derive(Clone, PartialEq)]
-    pub enum CreateArticleError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for CreateArticleError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListArticlesError { Unauthorized, UnprocessableContent(body) };
@@ -87,19 +111,31 @@ problems! {
     from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
     from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `CreateArticle`.
+///
+/// `Ok` is the response `201 Created`.
+#[cfg(feature = "server")]
+pub type CreateArticleResult =
+    Result<types::ArticleResponse, counterpart::server::Failure<CreateArticleError>>;
 
 request! {
     /// Request of `GetFeed`.
     #[derive(Clone)]
     pub struct GetFeedRequest: GET "/articles/feed" [["Token"]] {
         /// Number of articles to skip.
-        pub offset: Option<u64> = query("offset").whole() => optional u64(0, u64::MAX),
+        ///
+        /// At least 0.
+        pub offset: Option<i64> = query("offset").whole() => optional i64(0, i64::MAX),
         /// Maximum number of articles in the response.
-        pub limit: Option<u64> =
-            query("limit").whole() => optional u64(1, u64::MAX) default u64 = 20,
+        ///
+        /// At least 1. Default: `20`.
+        pub limit: Option<i64> =
+            query("limit").whole() => optional i64(1, i64::MAX) default i64 = 20 => "`20`",
     }
-    new();
+    new() into();
 }
 
 responses! {
@@ -112,13 +148,19 @@ responses! {
     inner Ok(0: types::ArticlesResponse);
 }
 
+/// Errors of `GetFeed`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum GetFeedError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `GetFeed`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetFeedError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for GetFeedError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListArticlesError { Unauthorized, UnprocessableContent(body) };
@@ -127,7 +169,15 @@ problems! {
     from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
     from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `GetFeed`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type GetFeedResult =
+    Result<types::ArticlesResponse, counterpart::server::Failure<GetFeedError>>;
 
 request! {
     /// Request of `GetArticle`.
@@ -136,7 +186,7 @@ request! {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
     }
-    new(slug: String);
+    new(slug: impl Into<String>) into(slug);
 }
 
 responses! {
@@ -149,15 +199,27 @@ responses! {
     inner Ok(0: types::ArticleResponse);
 }
 
+/// Errors of `GetArticle`.
+#[derive(Clone, PartialEq)]
+pub enum GetArticleError {
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `GetArticle`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetArticleError {
-        /// `422 Unprocessable Content`: The request cannot be processed.
+    impl for GetArticleError {
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     body UnprocessableContent(types::Invalid);
+    status UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `GetArticle`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type GetArticleResult =
+    Result<types::ArticleResponse, counterpart::server::Failure<GetArticleError>>;
 
 request! {
     /// Request of `UpdateArticle`.
@@ -167,7 +229,7 @@ request! {
         pub slug: String = path("slug") => required string,
         pub body: types::UpdateArticleBody = json("application/json") => required value,
     }
-    new(slug: String, body: types::UpdateArticleBody);
+    new(slug: impl Into<String>, body: types::UpdateArticleBody) into(slug);
 }
 
 responses! {
@@ -180,13 +242,19 @@ responses! {
     inner Ok(0: types::ArticleResponse);
 }
 
+/// Errors of `UpdateArticle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum UpdateArticleError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `UpdateArticle`.
-    #[derive(Clone, PartialEq)]
-    pub enum UpdateArticleError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for UpdateArticleError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListArticlesError { Unauthorized, UnprocessableContent(body) };
@@ -195,7 +263,15 @@ problems! {
     from GetArticleError { UnprocessableContent(body) };
     from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `UpdateArticle`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type UpdateArticleResult =
+    Result<types::ArticleResponse, counterpart::server::Failure<UpdateArticleError>>;
 
 request! {
     /// Request of `DeleteArticle`.
@@ -204,7 +280,7 @@ request! {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
     }
-    new(slug: String);
+    new(slug: impl Into<String>) into(slug);
 }
 
 responses! {
@@ -216,13 +292,19 @@ responses! {
     }
 }
 
+/// Errors of `DeleteArticle`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum DeleteArticleError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `DeleteArticle`.
-    #[derive(Clone, PartialEq)]
-    pub enum DeleteArticleError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for DeleteArticleError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListArticlesError { Unauthorized, UnprocessableContent(body) };
@@ -231,4 +313,11 @@ problems! {
     from GetArticleError { UnprocessableContent(body) };
     from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `DeleteArticle`.
+///
+/// `Ok` is the response `204 No Content`.
+#[cfg(feature = "server")]
+pub type DeleteArticleResult = Result<(), counterpart::server::Failure<DeleteArticleError>>;

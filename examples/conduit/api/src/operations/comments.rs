@@ -14,7 +14,7 @@ request! {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
     }
-    new(slug: String);
+    new(slug: impl Into<String>) into(slug);
 }
 
 responses! {
@@ -27,19 +27,33 @@ responses! {
     inner Ok(0: types::CommentsResponse);
 }
 
+/// Errors of `ListComments`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum ListCommentsError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `ListComments`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListCommentsError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for ListCommentsError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from CreateCommentError { Unauthorized, UnprocessableContent(body) };
     from DeleteCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `ListComments`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type ListCommentsResult =
+    Result<types::CommentsResponse, counterpart::server::Failure<ListCommentsError>>;
 
 request! {
     /// Request of `CreateComment`.
@@ -49,7 +63,7 @@ request! {
         pub slug: String = path("slug") => required string,
         pub body: types::CreateCommentBody = json("application/json") => required value,
     }
-    new(slug: String, body: types::CreateCommentBody);
+    new(slug: impl Into<String>, body: types::CreateCommentBody) into(slug);
 }
 
 responses! {
@@ -62,19 +76,33 @@ responses! {
     inner Ok(0: types::CommentResponse);
 }
 
+/// Errors of `CreateComment`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum CreateCommentError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `CreateComment`.
-    #[derive(Clone, PartialEq)]
-    pub enum CreateCommentError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for CreateCommentError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListCommentsError { Unauthorized, UnprocessableContent(body) };
     from DeleteCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `CreateComment`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type CreateCommentResult =
+    Result<types::CommentResponse, counterpart::server::Failure<CreateCommentError>>;
 
 request! {
     /// Request of `DeleteComment`.
@@ -85,7 +113,7 @@ request! {
         /// ID of the comment.
         pub id: i64 = path("id").whole() => required i64(i64::MIN, i64::MAX),
     }
-    new(slug: String, id: i64);
+    new(slug: impl Into<String>, id: i64) into(slug);
 }
 
 responses! {
@@ -97,16 +125,29 @@ responses! {
     }
 }
 
+/// Errors of `DeleteComment`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum DeleteCommentError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `DeleteComment`.
-    #[derive(Clone, PartialEq)]
-    pub enum DeleteCommentError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for DeleteCommentError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from ListCommentsError { Unauthorized, UnprocessableContent(body) };
     from CreateCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `DeleteComment`.
+///
+/// `Ok` is the response `204 No Content`.
+#[cfg(feature = "server")]
+pub type DeleteCommentResult = Result<(), counterpart::server::Failure<DeleteCommentError>>;

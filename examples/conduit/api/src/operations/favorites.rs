@@ -14,7 +14,7 @@ request! {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
     }
-    new(slug: String);
+    new(slug: impl Into<String>) into(slug);
 }
 
 responses! {
@@ -27,18 +27,32 @@ responses! {
     inner Ok(0: types::ArticleResponse);
 }
 
+/// Errors of `AddFavorite`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum AddFavoriteError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `AddFavorite`.
-    #[derive(Clone, PartialEq)]
-    pub enum AddFavoriteError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for AddFavoriteError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from RemoveFavoriteError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `AddFavorite`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type AddFavoriteResult =
+    Result<types::ArticleResponse, counterpart::server::Failure<AddFavoriteError>>;
 
 request! {
     /// Request of `RemoveFavorite`.
@@ -47,7 +61,7 @@ request! {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
     }
-    new(slug: String);
+    new(slug: impl Into<String>) into(slug);
 }
 
 responses! {
@@ -60,15 +74,29 @@ responses! {
     inner Ok(0: types::ArticleResponse);
 }
 
+/// Errors of `RemoveFavorite`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum RemoveFavoriteError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `RemoveFavorite`.
-    #[derive(Clone, PartialEq)]
-    pub enum RemoveFavoriteError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for RemoveFavoriteError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from AddFavoriteError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `RemoveFavorite`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type RemoveFavoriteResult =
+    Result<types::ArticleResponse, counterpart::server::Failure<RemoveFavoriteError>>;

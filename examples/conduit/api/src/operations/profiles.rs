@@ -14,7 +14,7 @@ request! {
         /// Name of the user.
         pub username: String = path("username") => required string,
     }
-    new(username: String);
+    new(username: impl Into<String>) into(username);
 }
 
 responses! {
@@ -27,19 +27,33 @@ responses! {
     inner Ok(0: types::ProfileResponse);
 }
 
+/// Errors of `GetProfile`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum GetProfileError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `GetProfile`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetProfileError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for GetProfileError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from FollowError { Unauthorized, UnprocessableContent(body) };
     from UnfollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `GetProfile`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type GetProfileResult =
+    Result<types::ProfileResponse, counterpart::server::Failure<GetProfileError>>;
 
 request! {
     /// Request of `Follow`.
@@ -48,7 +62,7 @@ request! {
         /// Name of the user.
         pub username: String = path("username") => required string,
     }
-    new(username: String);
+    new(username: impl Into<String>) into(username);
 }
 
 responses! {
@@ -61,19 +75,32 @@ responses! {
     inner Ok(0: types::ProfileResponse);
 }
 
+/// Errors of `Follow`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum FollowError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `Follow`.
-    #[derive(Clone, PartialEq)]
-    pub enum FollowError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for FollowError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from GetProfileError { Unauthorized, UnprocessableContent(body) };
     from UnfollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `Follow`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type FollowResult = Result<types::ProfileResponse, counterpart::server::Failure<FollowError>>;
 
 request! {
     /// Request of `Unfollow`.
@@ -82,7 +109,7 @@ request! {
         /// Name of the user.
         pub username: String = path("username") => required string,
     }
-    new(username: String);
+    new(username: impl Into<String>) into(username);
 }
 
 responses! {
@@ -95,16 +122,30 @@ responses! {
     inner Ok(0: types::ProfileResponse);
 }
 
+/// Errors of `Unfollow`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum UnfollowError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `Unfollow`.
-    #[derive(Clone, PartialEq)]
-    pub enum UnfollowError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for UnfollowError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from GetProfileError { Unauthorized, UnprocessableContent(body) };
     from FollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `Unfollow`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type UnfollowResult =
+    Result<types::ProfileResponse, counterpart::server::Failure<UnfollowError>>;

@@ -11,7 +11,7 @@ request! {
     /// Request of `ListTags`.
     #[derive(Clone)]
     pub struct ListTagsRequest: GET "/tags" {}
-    new();
+    new() into();
 }
 
 responses! {
@@ -24,12 +24,23 @@ responses! {
     inner Ok(0: types::TagsResponse);
 }
 
+/// Errors of `ListTags`.
+#[derive(Clone, PartialEq)]
+pub enum ListTagsError {
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `ListTags`.
-    #[derive(Clone, PartialEq)]
-    pub enum ListTagsError {
-        /// `422 Unprocessable Content`: The request cannot be processed.
+    impl for ListTagsError {
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     body UnprocessableContent(types::Invalid);
+    status UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `ListTags`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type ListTagsResult = Result<types::TagsResponse, counterpart::server::Failure<ListTagsError>>;

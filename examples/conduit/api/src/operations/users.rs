@@ -13,7 +13,7 @@ request! {
     pub struct RegisterRequest: POST "/users" {
         pub body: types::RegisterBody = json("application/json") => required value,
     }
-    new(body: types::RegisterBody);
+    new(body: types::RegisterBody) into();
 }
 
 responses! {
@@ -26,15 +26,26 @@ responses! {
     inner Created(0: types::UserResponse);
 }
 
+/// Errors of `Register`.
+#[derive(Clone, PartialEq)]
+pub enum RegisterError {
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `Register`.
-    #[derive(Clone, PartialEq)]
-    pub enum RegisterError {
-        /// `422 Unprocessable Content`: The request cannot be processed.
+    impl for RegisterError {
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     body UnprocessableContent(types::Invalid);
+    status UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `Register`.
+///
+/// `Ok` is the response `201 Created`.
+#[cfg(feature = "server")]
+pub type RegisterResult = Result<types::UserResponse, counterpart::server::Failure<RegisterError>>;
 
 request! {
     /// Request of `Login`.
@@ -42,7 +53,7 @@ request! {
     pub struct LoginRequest: POST "/users/login" {
         pub body: types::LoginBody = json("application/json") => required value,
     }
-    new(body: types::LoginBody);
+    new(body: types::LoginBody) into();
 }
 
 responses! {
@@ -55,26 +66,39 @@ responses! {
     inner Ok(0: types::UserResponse);
 }
 
+/// Errors of `Login`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum LoginError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `Login`.
-    #[derive(Clone, PartialEq)]
-    pub enum LoginError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for LoginError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from RegisterError { UnprocessableContent(body) };
     from GetCurrentUserError { Unauthorized, UnprocessableContent(body) };
     from UpdateCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `Login`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type LoginResult = Result<types::UserResponse, counterpart::server::Failure<LoginError>>;
 
 request! {
     /// Request of `GetCurrentUser`.
     #[derive(Clone)]
     pub struct GetCurrentUserRequest: GET "/user" [["Token"]] {}
-    new();
+    new() into();
 }
 
 responses! {
@@ -87,20 +111,34 @@ responses! {
     inner Ok(0: types::UserResponse);
 }
 
+/// Errors of `GetCurrentUser`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum GetCurrentUserError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `GetCurrentUser`.
-    #[derive(Clone, PartialEq)]
-    pub enum GetCurrentUserError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for GetCurrentUserError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from RegisterError { UnprocessableContent(body) };
     from LoginError { Unauthorized, UnprocessableContent(body) };
     from UpdateCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `GetCurrentUser`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type GetCurrentUserResult =
+    Result<types::UserResponse, counterpart::server::Failure<GetCurrentUserError>>;
 
 request! {
     /// Request of `UpdateCurrentUser`.
@@ -108,7 +146,7 @@ request! {
     pub struct UpdateCurrentUserRequest: PUT "/user" [["Token"]] {
         pub body: types::UpdateCurrentUserBody = json("application/json") => required value,
     }
-    new(body: types::UpdateCurrentUserBody);
+    new(body: types::UpdateCurrentUserBody) into();
 }
 
 responses! {
@@ -121,17 +159,31 @@ responses! {
     inner Ok(0: types::UserResponse);
 }
 
+/// Errors of `UpdateCurrentUser`.
+#[derive(Clone, PartialEq)]
+#[allow(clippy::all, reason = "the contract decides")]
+pub enum UpdateCurrentUserError {
+    /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    Unauthorized,
+    /// `422 Unprocessable Content`: The request cannot be processed.
+    UnprocessableContent(types::Invalid),
+}
+
 problems! {
-    /// Errors of `UpdateCurrentUser`.
-    #[derive(Clone, PartialEq)]
-    pub enum UpdateCurrentUserError {
-        /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
+    impl for UpdateCurrentUserError {
         401 Unauthorized,
-        /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
     from RegisterError { UnprocessableContent(body) };
     from LoginError { Unauthorized, UnprocessableContent(body) };
     from GetCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
+    status Unauthorized, UnprocessableContent(types::Invalid);
 }
+
+/// Result of the handler of `UpdateCurrentUser`.
+///
+/// `Ok` is the response `200 OK`.
+#[cfg(feature = "server")]
+pub type UpdateCurrentUserResult =
+    Result<types::UserResponse, counterpart::server::Failure<UpdateCurrentUserError>>;

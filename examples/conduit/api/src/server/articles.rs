@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Articles and the feed.
@@ -18,7 +18,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListArticlesRequest,
-    ) -> impl Future<Output = Result<ListArticlesResponse, Failure<ListArticlesError>>> + Send;
+    ) -> impl Future<Output = ListArticlesResult> + Send;
 
     /// Publishes an article.
     ///
@@ -27,7 +27,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: CreateArticleRequest,
-    ) -> impl Future<Output = Result<CreateArticleResponse, Failure<CreateArticleError>>> + Send;
+    ) -> impl Future<Output = CreateArticleResult> + Send;
 
     /// Lists articles of the users that the caller follows, newest first.
     ///
@@ -36,7 +36,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: GetFeedRequest,
-    ) -> impl Future<Output = Result<GetFeedResponse, Failure<GetFeedError>>> + Send;
+    ) -> impl Future<Output = GetFeedResult> + Send;
 
     /// Returns an article.
     ///
@@ -45,7 +45,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: GetArticleRequest,
-    ) -> impl Future<Output = Result<GetArticleResponse, Failure<GetArticleError>>> + Send;
+    ) -> impl Future<Output = GetArticleResult> + Send;
 
     /// Changes the properties of an article that the request contains.
     ///
@@ -56,7 +56,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: UpdateArticleRequest,
-    ) -> impl Future<Output = Result<UpdateArticleResponse, Failure<UpdateArticleError>>> + Send;
+    ) -> impl Future<Output = UpdateArticleResult> + Send;
 
     /// Deletes an article and its comments.
     ///
@@ -67,7 +67,7 @@ pub trait Articles: Send + Sync + 'static {
         &self,
         call: Call,
         request: DeleteArticleRequest,
-    ) -> impl Future<Output = Result<DeleteArticleResponse, Failure<DeleteArticleError>>> + Send;
+    ) -> impl Future<Output = DeleteArticleResult> + Send;
 }
 
 /// An implementation of [`Articles`], or [`Unimplemented`].
@@ -80,12 +80,30 @@ pub trait ArticlesHandlers: Send + Sync + 'static {
 impl<S: Articles> ArticlesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListArticles" => exchange.respond(|call, request| self.list_articles(call, request)),
-            "CreateArticle" => exchange.respond(|call, request| self.create_article(call, request)),
-            "GetFeed" => exchange.respond(|call, request| self.get_feed(call, request)),
-            "GetArticle" => exchange.respond(|call, request| self.get_article(call, request)),
-            "UpdateArticle" => exchange.respond(|call, request| self.update_article(call, request)),
-            "DeleteArticle" => exchange.respond(|call, request| self.delete_article(call, request)),
+            "ListArticles" => exchange.respond_with(
+                |call, request| self.list_articles(call, request),
+                ListArticlesResponse::Ok,
+            ),
+            "CreateArticle" => exchange.respond_with(
+                |call, request| self.create_article(call, request),
+                CreateArticleResponse::Created,
+            ),
+            "GetFeed" => exchange.respond_with(
+                |call, request| self.get_feed(call, request),
+                GetFeedResponse::Ok,
+            ),
+            "GetArticle" => exchange.respond_with(
+                |call, request| self.get_article(call, request),
+                GetArticleResponse::Ok,
+            ),
+            "UpdateArticle" => exchange.respond_with(
+                |call, request| self.update_article(call, request),
+                UpdateArticleResponse::Ok,
+            ),
+            "DeleteArticle" => exchange.respond_with(
+                |call, request| self.delete_article(call, request),
+                |()| DeleteArticleResponse::NoContent,
+            ),
             _ => exchange.unknown(),
         }
     }

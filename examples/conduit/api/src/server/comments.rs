@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Comments on articles.
@@ -16,7 +16,7 @@ pub trait Comments: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListCommentsRequest,
-    ) -> impl Future<Output = Result<ListCommentsResponse, Failure<ListCommentsError>>> + Send;
+    ) -> impl Future<Output = ListCommentsResult> + Send;
 
     /// Comments on an article.
     ///
@@ -25,7 +25,7 @@ pub trait Comments: Send + Sync + 'static {
         &self,
         call: Call,
         request: CreateCommentRequest,
-    ) -> impl Future<Output = Result<CreateCommentResponse, Failure<CreateCommentError>>> + Send;
+    ) -> impl Future<Output = CreateCommentResult> + Send;
 
     /// Deletes a comment.
     ///
@@ -36,7 +36,7 @@ pub trait Comments: Send + Sync + 'static {
         &self,
         call: Call,
         request: DeleteCommentRequest,
-    ) -> impl Future<Output = Result<DeleteCommentResponse, Failure<DeleteCommentError>>> + Send;
+    ) -> impl Future<Output = DeleteCommentResult> + Send;
 }
 
 /// An implementation of [`Comments`], or [`Unimplemented`].
@@ -49,9 +49,18 @@ pub trait CommentsHandlers: Send + Sync + 'static {
 impl<S: Comments> CommentsHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListComments" => exchange.respond(|call, request| self.list_comments(call, request)),
-            "CreateComment" => exchange.respond(|call, request| self.create_comment(call, request)),
-            "DeleteComment" => exchange.respond(|call, request| self.delete_comment(call, request)),
+            "ListComments" => exchange.respond_with(
+                |call, request| self.list_comments(call, request),
+                ListCommentsResponse::Ok,
+            ),
+            "CreateComment" => exchange.respond_with(
+                |call, request| self.create_comment(call, request),
+                CreateCommentResponse::Ok,
+            ),
+            "DeleteComment" => exchange.respond_with(
+                |call, request| self.delete_comment(call, request),
+                |()| DeleteCommentResponse::NoContent,
+            ),
             _ => exchange.unknown(),
         }
     }

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Favorite articles of a user.
@@ -16,7 +16,7 @@ pub trait Favorites: Send + Sync + 'static {
         &self,
         call: Call,
         request: AddFavoriteRequest,
-    ) -> impl Future<Output = Result<AddFavoriteResponse, Failure<AddFavoriteError>>> + Send;
+    ) -> impl Future<Output = AddFavoriteResult> + Send;
 
     /// Removes an article from the caller's favorites.
     ///
@@ -25,7 +25,7 @@ pub trait Favorites: Send + Sync + 'static {
         &self,
         call: Call,
         request: RemoveFavoriteRequest,
-    ) -> impl Future<Output = Result<RemoveFavoriteResponse, Failure<RemoveFavoriteError>>> + Send;
+    ) -> impl Future<Output = RemoveFavoriteResult> + Send;
 }
 
 /// An implementation of [`Favorites`], or [`Unimplemented`].
@@ -38,9 +38,13 @@ pub trait FavoritesHandlers: Send + Sync + 'static {
 impl<S: Favorites> FavoritesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "AddFavorite" => exchange.respond(|call, request| self.add_favorite(call, request)),
-            "RemoveFavorite" => exchange.respond(
-                |call, request| self.remove_favorite(call, request)
+            "AddFavorite" => exchange.respond_with(
+                |call, request| self.add_favorite(call, request),
+                AddFavoriteResponse::Ok,
+            ),
+            "RemoveFavorite" => exchange.respond_with(
+                |call, request| self.remove_favorite(call, request),
+                RemoveFavoriteResponse::Ok,
             ),
             _ => exchange.unknown(),
         }

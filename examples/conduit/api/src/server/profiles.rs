@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Public profiles of users.
@@ -18,7 +18,7 @@ pub trait Profiles: Send + Sync + 'static {
         &self,
         call: Call,
         request: GetProfileRequest,
-    ) -> impl Future<Output = Result<GetProfileResponse, Failure<GetProfileError>>> + Send;
+    ) -> impl Future<Output = GetProfileResult> + Send;
 
     /// Follows a user.
     ///
@@ -27,7 +27,7 @@ pub trait Profiles: Send + Sync + 'static {
         &self,
         call: Call,
         request: FollowRequest,
-    ) -> impl Future<Output = Result<FollowResponse, Failure<FollowError>>> + Send;
+    ) -> impl Future<Output = FollowResult> + Send;
 
     /// Stops following a user.
     ///
@@ -36,7 +36,7 @@ pub trait Profiles: Send + Sync + 'static {
         &self,
         call: Call,
         request: UnfollowRequest,
-    ) -> impl Future<Output = Result<UnfollowResponse, Failure<UnfollowError>>> + Send;
+    ) -> impl Future<Output = UnfollowResult> + Send;
 }
 
 /// An implementation of [`Profiles`], or [`Unimplemented`].
@@ -49,9 +49,18 @@ pub trait ProfilesHandlers: Send + Sync + 'static {
 impl<S: Profiles> ProfilesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "GetProfile" => exchange.respond(|call, request| self.get_profile(call, request)),
-            "Follow" => exchange.respond(|call, request| self.follow(call, request)),
-            "Unfollow" => exchange.respond(|call, request| self.unfollow(call, request)),
+            "GetProfile" => exchange.respond_with(
+                |call, request| self.get_profile(call, request),
+                GetProfileResponse::Ok,
+            ),
+            "Follow" => exchange.respond_with(
+                |call, request| self.follow(call, request),
+                FollowResponse::Ok,
+            ),
+            "Unfollow" => exchange.respond_with(
+                |call, request| self.unfollow(call, request),
+                UnfollowResponse::Ok,
+            ),
             _ => exchange.unknown(),
         }
     }

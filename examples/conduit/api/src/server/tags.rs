@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Tags of articles.
@@ -16,7 +16,7 @@ pub trait Tags: Send + Sync + 'static {
         &self,
         call: Call,
         request: ListTagsRequest,
-    ) -> impl Future<Output = Result<ListTagsResponse, Failure<ListTagsError>>> + Send;
+    ) -> impl Future<Output = ListTagsResult> + Send;
 }
 
 /// An implementation of [`Tags`], or [`Unimplemented`].
@@ -29,7 +29,10 @@ pub trait TagsHandlers: Send + Sync + 'static {
 impl<S: Tags> TagsHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "ListTags" => exchange.respond(|call, request| self.list_tags(call, request)),
+            "ListTags" => exchange.respond_with(
+                |call, request| self.list_tags(call, request),
+                ListTagsResponse::Ok,
+            ),
             _ => exchange.unknown(),
         }
     }

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Registration and login.
@@ -16,16 +16,12 @@ pub trait Users: Send + Sync + 'static {
         &self,
         call: Call,
         request: RegisterRequest,
-    ) -> impl Future<Output = Result<RegisterResponse, Failure<RegisterError>>> + Send;
+    ) -> impl Future<Output = RegisterResult> + Send;
 
     /// Logs in with an email address and a password.
     ///
     /// `POST /users/login`
-    fn login(
-        &self,
-        call: Call,
-        request: LoginRequest,
-    ) -> impl Future<Output = Result<LoginResponse, Failure<LoginError>>> + Send;
+    fn login(&self, call: Call, request: LoginRequest) -> impl Future<Output = LoginResult> + Send;
 
     /// Returns the caller.
     ///
@@ -34,7 +30,7 @@ pub trait Users: Send + Sync + 'static {
         &self,
         call: Call,
         request: GetCurrentUserRequest,
-    ) -> impl Future<Output = Result<GetCurrentUserResponse, Failure<GetCurrentUserError>>> + Send;
+    ) -> impl Future<Output = GetCurrentUserResult> + Send;
 
     /// Changes the caller's properties that the request contains.
     ///
@@ -43,9 +39,7 @@ pub trait Users: Send + Sync + 'static {
         &self,
         call: Call,
         request: UpdateCurrentUserRequest,
-    ) -> impl Future<
-        Output = Result<UpdateCurrentUserResponse, Failure<UpdateCurrentUserError>>
-    > + Send;
+    ) -> impl Future<Output = UpdateCurrentUserResult> + Send;
 }
 
 /// An implementation of [`Users`], or [`Unimplemented`].
@@ -58,13 +52,21 @@ pub trait UsersHandlers: Send + Sync + 'static {
 impl<S: Users> UsersHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
-            "Register" => exchange.respond(|call, request| self.register(call, request)),
-            "Login" => exchange.respond(|call, request| self.login(call, request)),
-            "GetCurrentUser" => exchange.respond(
-                |call, request| self.get_current_user(call, request)
+            "Register" => exchange.respond_with(
+                |call, request| self.register(call, request),
+                RegisterResponse::Created,
             ),
-            "UpdateCurrentUser" => exchange.respond(
-                |call, request| self.update_current_user(call, request)
+            "Login" => exchange.respond_with(
+                |call, request| self.login(call, request),
+                LoginResponse::Ok,
+            ),
+            "GetCurrentUser" => exchange.respond_with(
+                |call, request| self.get_current_user(call, request),
+                GetCurrentUserResponse::Ok,
+            ),
+            "UpdateCurrentUser" => exchange.respond_with(
+                |call, request| self.update_current_user(call, request),
+                UpdateCurrentUserResponse::Ok,
             ),
             _ => exchange.unknown(),
         }

@@ -1,13 +1,13 @@
 //! Reads articles as a reader sees them: with their own favorites, and the authors that they
 //! follow.
 
-use conduit_api::counterpart::server::{Caller, Failure, Internal};
+use conduit_api::counterpart::server::{Caller, Internal};
 use conduit_api::{counterpart, types};
 use sqlx::sqlite::SqliteRow;
 use sqlx::{QueryBuilder, Row, Sqlite};
 
 use crate::App;
-use crate::handlers::invalid;
+use crate::errors::Mistake;
 use crate::handlers::profiles::profile;
 
 /// The articles to list. Each field that is set excludes others.
@@ -43,15 +43,15 @@ impl Filter {
 }
 
 impl App {
-    pub(in crate::handlers) async fn article<E: From<types::Invalid>>(
+    pub(in crate::handlers) async fn article(
         &self,
         reader: &Caller,
         slug: &str,
-    ) -> Result<types::ArticleResponse, Failure<E>> {
+    ) -> Result<types::ArticleResponse, Internal> {
         let mut query = select(reader);
         query.push(" and slug = ").push_bind(slug);
         let row = query.build().fetch_optional(&self.database).await?;
-        let row = row.ok_or_else(|| invalid("there is no article with this slug"))?;
+        let row = row.ok_or(Mistake::NoArticle)?;
         Ok(types::ArticleResponse { article: article(&row)? })
     }
 
@@ -59,8 +59,8 @@ impl App {
         &self,
         reader: &Caller,
         filter: &Filter,
-        offset: u64,
-        limit: u64,
+        offset: i64,
+        limit: i64,
     ) -> Result<types::ArticlesResponse, Internal> {
         let mut count = QueryBuilder::new(
             "select count(*) from articles join users on users.id = articles.author where true",
@@ -70,9 +70,8 @@ impl App {
 
         let mut page = select(reader);
         filter.push_to(&mut page);
-        page.push(" order by articles.id desc limit ")
-            .push_bind(i64::try_from(limit).unwrap_or(i64::MAX));
-        page.push(" offset ").push_bind(i64::try_from(offset).unwrap_or(i64::MAX));
+        page.push(" order by articles.id desc limit ").push_bind(limit);
+        page.push(" offset ").push_bind(offset);
         let rows = page.build().fetch_all(&self.database).await?;
         let articles =
             rows.iter().map(|row| Ok(preview(article(row)?))).collect::<Result<_, Internal>>()?;

@@ -84,6 +84,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
         Interface::V4,
         &[
             Difference::OwnedCalls,
+            Difference::ScopesOfCalls,
             Difference::HandlerResults,
             Difference::PlainErrorEnums,
             Difference::ClosedParts,

@@ -80,6 +80,9 @@ pub enum Difference {
     /// A method of the client takes the required inputs, and returns a call with setters for the
     /// others.
     OwnedCalls,
+    /// With client credentials, each call asks for its own scopes, and not for those of all
+    /// operations.
+    ScopesOfCalls,
     /// A handler returns the body of its only success, and the router maps the application's
     /// errors.
     HandlerResults,

@@ -6,47 +6,45 @@
 //! response that a client receives. Generated crates re-export it as `counterpart`, so programs do
 //! not have to depend on it themselves.
 //!
-//! The examples below use the crate `provisioner`, generated from a contract for services that
-//! create cloud resources.
+//! The examples below use crates that `counterpart init` has generated: `api` for a portal where a
+//! team orders repositories, and `gitea` for the service that keeps them.
 //!
 //! # Implementing a server
 //!
-//! Implement the generated trait, convert the generated router into a [`Service`](server::Service),
-//! and serve it with [`serve`](server::serve()), with [axum], or with anything else that accepts a
-//! tower service:
+//! Implement the generated trait. Each method receives a [`Call`](server::Call) and the validated
+//! request, and returns the body of its response or a [`Failure`](server::Failure): one of the
+//! errors that the contract lists for this operation, or an internal failure. Nothing else
+//! compiles, and `?` converts both.
+//!
+//! The generated router makes the handlers a [`Service`](server::Service). Serve it with
+//! [`serve`](server::serve()), with [axum], or with anything else that accepts a tower service:
 //!
 //! ```no_run
-//! use provisioner::server::{Provisioner, Router};
+//! use api::prelude::*;
+//! use api::types::{Refusal, Repository};
 //!
-//! async fn serve(handlers: impl Provisioner) -> std::io::Result<()> {
-//!     let service = Router { provisioner: handlers }.into_service();
+//! struct Portal;
+//!
+//! impl Api for Portal {
+//!     async fn order_repository(&self, _: Call, request: OrderRepositoryRequest) -> OrderRepositoryResult {
+//!         let name = request.body.name;
+//!         if name == "admin" {
+//!             return Err(Refusal::new("this name is reserved").into());
+//!         }
+//!         let clone_url = create_on_disk(&name)?;
+//!         Ok(Repository { name, clone_url })
+//!     }
+//!
+//!     async fn list_repositories(&self, _: Call, _: ListRepositoriesRequest) -> ListRepositoriesResult {
+//!         Ok(Vec::new())
+//!     }
+//! }
+//!
+//! async fn run() -> std::io::Result<()> {
 //!     let listener = tokio::net::TcpListener::bind("127.0.0.1:8080").await?;
-//!     counterpart::server::serve(listener, service).await
+//!     counterpart::server::serve(listener, Router { api: Portal }.into_service()).await
 //! }
-//! ```
-//!
-//! Each method receives a [`Call`](server::Call) and the validated request, and returns a response
-//! or a [`Failure`](server::Failure): one of the errors that the contract lists for this operation,
-//! or an internal failure. Nothing else compiles. `?` converts both:
-//!
-//! ```
-//! use counterpart::server::{Call, Failure};
-//! use provisioner::operations::{GetOperationError, GetOperationRequest, GetOperationResponse};
-//! use provisioner::types::{OperationId, OperationOutcome};
-//!
-//! async fn get_operation(
-//!     _: Call,
-//!     request: GetOperationRequest,
-//! ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
-//!     let outcome = find(&request.operation_id)?.ok_or(GetOperationError::NotFound)?;
-//!     Ok(GetOperationResponse::Ok(outcome))
-//! }
-//!
-//! fn find(id: &OperationId) -> std::io::Result<Option<OperationOutcome>> {
-//!     // ...
-//! #   let _ = id;
-//! #   Ok(None)
-//! }
+//! # fn create_on_disk(_: &str) -> std::io::Result<String> { Ok(String::new()) }
 //! ```
 //!
 //! Invalid requests never reach a handler. The contract defines in which order they are checked,
@@ -54,23 +52,26 @@
 //!
 //! # Calling a server
 //!
-//! A generated client sends its requests over a [`Transport`](client::Transport): a
-//! [`ReqwestTransport`](client::ReqwestTransport), or in tests the service itself, without a
-//! network:
+//! A generated client sends its requests to a URL, or over a [`Transport`](client::Transport). In
+//! tests, that is the service itself, without a network. A call gives the body of the response, or
+//! an [`Error`](client::Error) that has the problem which the operation documents:
 //!
-//! ```
-//! use counterpart::client::{CallError, ReqwestTransport};
-//! use provisioner::client::Client;
-//! use provisioner::operations::{GetOperationError, GetOperationRequest, GetOperationResponse};
-//! use provisioner::types::{OperationId, OperationOutcome};
+//! ```no_run
+//! use gitea::prelude::*;
 //!
-//! async fn outcome(operation_id: OperationId) -> Option<OperationOutcome> {
-//!     let client = Client::new(ReqwestTransport::new("http://localhost:8080"), provisioner::version::V0_2_0);
-//!     match client.get_operation(&GetOperationRequest { operation_id }).await {
-//!         Ok(GetOperationResponse::Ok(outcome)) => Some(outcome),
-//!         Err(CallError::Problem(GetOperationError::NotFound)) => None,
-//!         Err(error) => panic!("{error}"),
+//! async fn create_and_list() -> Result<(), gitea::client::Error> {
+//!     let client = Client::new("https://git.example/api/v1");
+//!     match client.create_current_user_repo().body(types::CreateRepoOption::new("site")).await {
+//!         Ok(_) => println!("created"),
+//!         Err(error) => match error.problem() {
+//!             Some(CreateCurrentUserRepoError::Conflict) => println!("it exists already"),
+//!             _ => return Err(error.into()),
+//!         },
 //!     }
+//!
+//!     let all = client.user_current_list_repos().limit(50).items().collect_all().await?;
+//!     println!("{} repositories", all.len());
+//!     Ok(())
 //! }
 //! ```
 //!

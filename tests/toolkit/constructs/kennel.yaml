@@ -78,11 +78,13 @@ paths:
   /barks:
     get:
       operationId: watchBarks
+      security: [{ login: [read] }]
       responses:
         '200': { description: Barks., content: { text/event-stream: { schema: { $ref: '#/components/schemas/Dog' } } } }
   /baths:
     post:
       operationId: bathe
+      security: [{ login: [read, bathe] }]
       parameters: [{ name: wait, in: query, schema: { type: boolean } }]
       responses:
         '202':
@@ -98,6 +100,7 @@ paths:
   /baths/{id}:
     get:
       operationId: getBath
+      security: [{ login: [read] }]
       parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
       responses:
         '200': { description: The bath., content: { application/json: { schema: { $ref: '#/components/schemas/Bath' } } } }
@@ -110,6 +113,9 @@ webhooks:
       responses: { '204': { description: Stored. } }
 components:
   securitySchemes:
+    login:
+      type: oauth2
+      flows: { clientCredentials: { tokenUrl: /token, scopes: { bathe: '', read: '' } } }
     header: { type: apiKey, in: header, name: X-Key }
     token: { type: http, scheme: bearer }
   schemas:

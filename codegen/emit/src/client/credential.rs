@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 
 use crate::print::Sheet;
@@ -55,7 +56,16 @@ pub(super) fn print_credential_method(
     if has_flows {
         sheet.code(format!("let flows = {};", flows_value(scheme, scope)));
     }
-    sheet.code(format!("Self(self.0.with_credential({wire}, {ty}::{credential}))"));
+    if has_flows && scope.interface.has(Difference::ScopesOfCalls) {
+        sheet.code(format!(
+            "let scopes: &[(&str, &[&str])] = {};",
+            scopes_table(scheme, scope.contract)
+        ));
+        sheet.code(format!("let credential = {ty}::{credential}.with_scopes_by_request(scopes);"));
+        sheet.code(format!("Self(self.0.with_credential({wire}, credential))"));
+    } else {
+        sheet.code(format!("Self(self.0.with_credential({wire}, {ty}::{credential}))"));
+    }
     sheet.close("}");
 }
 
@@ -73,24 +83,38 @@ fn flows_value(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
     format!("{ty} {{ token_url: {token_url}, scopes: {scopes}, refresh_url: {refresh_url} }}")
 }
 
-/// The scopes with which a client can call every operation. Servers refuse a request for more than
-/// the client may have, so only one alternative of each operation counts: the first one whose
-/// scopes the flow offers.
+/// `&[("ListPetsRequest", &["read"])]`. The scopes are sorted, so that equal sets share a token.
+fn scopes_table(scheme: &Scheme, contract: &Contract) -> String {
+    list(contract.operations.iter().filter_map(|operation| {
+        let scopes: BTreeSet<&str> = scopes_of(operation, scheme, contract).collect();
+        let request = string(&operation.names.request);
+        (!scopes.is_empty())
+            .then(|| format!("({request}, {})", list(scopes.into_iter().map(string))))
+    }))
+}
+
+/// The scopes with which a client can call every operation.
 fn required_scopes<'c>(scheme: &Scheme, contract: &'c Contract) -> BTreeSet<&'c str> {
-    let of_operation = |operation: &'c Operation| {
-        let mut requirements =
-            operation.security.alternatives.iter().flat_map(|alternative| &alternative.schemes);
-        requirements.find(|(id, scopes)| {
-            let is_this_scheme =
-                contract.schemes.get(id.0 as usize).is_some_and(|other| other.name == scheme.name);
-            is_this_scheme && scopes.iter().all(|scope| scheme.flows.scopes.contains(scope))
-        })
-    };
     contract
         .operations
         .iter()
-        .filter_map(of_operation)
-        .flat_map(|(_, scopes)| scopes)
-        .map(String::as_str)
+        .flat_map(|operation| scopes_of(operation, scheme, contract))
         .collect()
+}
+
+/// Servers refuse a request for more than the client may have, so only one alternative of the
+/// operation counts: the first one whose scopes the flow offers.
+fn scopes_of<'c>(
+    operation: &'c Operation,
+    scheme: &Scheme,
+    contract: &Contract,
+) -> impl Iterator<Item = &'c str> + use<'c> {
+    let mut requirements =
+        operation.security.alternatives.iter().flat_map(|alternative| &alternative.schemes);
+    let chosen = requirements.find(|(id, scopes)| {
+        let is_this_scheme =
+            contract.schemes.get(id.0 as usize).is_some_and(|other| other.name == scheme.name);
+        is_this_scheme && scopes.iter().all(|scope| scheme.flows.scopes.contains(scope))
+    });
+    chosen.into_iter().flat_map(|(_, scopes)| scopes).map(String::as_str)
 }

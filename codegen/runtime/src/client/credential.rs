@@ -3,7 +3,7 @@
 use super::Inner;
 use super::incoming::Failure;
 use super::options::ClientOptions;
-use super::renewal::Renewable;
+use super::renewal::{Renewable, Scopes};
 use super::token_source::{Source, TokenSource};
 use crate::message::Draft;
 use crate::message::draft::add;
@@ -64,6 +64,17 @@ impl Credential {
         }
     }
 
+    /// Makes each call ask for its own scopes. The table has the names of request types; any other
+    /// call asks for none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_scopes_by_request(mut self, table: &'static [(&'static str, Scopes)]) -> Self {
+        if let Kind::RenewableHeader(header, _) = &mut self.0 {
+            header.scopes_by_request = Some(table);
+        }
+        self
+    }
+
     /// `Authorization: Basic ...`
     pub fn basic(user: &str, password: &str) -> Self {
         Self::http(
@@ -110,7 +121,13 @@ impl Credential {
         Self(match token.0 {
             Source::Fixed(text) => Kind::Header(name, prefix + &text),
             Source::Renewable(tokens) => Kind::RenewableHeader(
-                RenewableHeader { name, prefix, tokens, sent: String::new() },
+                RenewableHeader {
+                    name,
+                    prefix,
+                    tokens,
+                    scopes_by_request: None,
+                    sent: String::new(),
+                },
                 OAuth2Flows::default(),
             ),
         })
@@ -216,11 +233,31 @@ pub(super) struct RenewableHeader {
     pub(super) name: HeaderName,
     prefix: String,
     tokens: Arc<Renewable>,
+    /// `None` if all calls share one token.
+    scopes_by_request: Option<&'static [(&'static str, Scopes)]>,
     /// The token of the previous attempt.
     sent: String,
 }
 
 impl RenewableHeader {
+    /// Selects the tokens with the scopes that the request of this name needs.
+    pub(super) fn narrow_to(&mut self, request: &str) {
+        if let Some(table) = self.scopes_by_request {
+            let own = table.iter().find(|(name, _)| *name == request);
+            self.tokens = self.tokens.for_scopes(own.map_or(&[], |(_, scopes)| scopes));
+        }
+    }
+
+    /// Returns true if the token of the previous attempt has only just replaced a rejected one.
+    pub(super) fn is_untried_replacement(&self) -> bool {
+        self.tokens.is_untried_replacement(&self.sent)
+    }
+
+    /// Notes that the server has accepted the token of the previous attempt.
+    pub(super) fn confirm(&self) {
+        self.tokens.confirm();
+    }
+
     /// Makes sure that the token of the previous attempt is not sent again.
     pub(super) fn discard(&self) {
         self.tokens.discard(&self.sent);

@@ -9,15 +9,18 @@ pub(super) const NAME: &str = "idempotency-key";
 
 /// Returns true if the requests of an operation should have a key.
 pub(super) fn is_wanted(keys: IdempotencyKeys, spec: &RequestSpec) -> bool {
-    let is_key =
-        |field: &Parameter| field.place == Place::Header && field.name.eq_ignore_ascii_case(NAME);
     match keys {
         IdempotencyKeys::Never => false,
-        IdempotencyKeys::Documented => spec.fields.iter().any(is_key),
-        IdempotencyKeys::Always => {
-            matches!(spec.method, "POST" | "PATCH") || spec.fields.iter().any(is_key)
-        }
+        IdempotencyKeys::Documented => is_documented(spec),
+        IdempotencyKeys::Always => matches!(spec.method, "POST" | "PATCH") || is_documented(spec),
     }
+}
+
+/// Returns true if the operation has the header parameter.
+pub(super) fn is_documented(spec: &RequestSpec) -> bool {
+    let is_key =
+        |field: &Parameter| field.place == Place::Header && field.name.eq_ignore_ascii_case(NAME);
+    spec.fields.iter().any(is_key)
 }
 
 /// The header field with a new UUID of version 4. It has no quotes, because documents specify

@@ -30,7 +30,8 @@ impl Outgoing {
         mut draft: Draft,
         expected: ExpectedResponses,
     ) -> Result<Self, Vec<String>> {
-        let tokens = client.authenticate(spec, &mut draft);
+        let mut tokens = client.authenticate(spec, &mut draft);
+        tokens.iter_mut().for_each(|token| token.narrow_to(spec.name));
         let target = target(spec, &mut draft);
         let mut faults = std::mem::take(&mut draft.faults);
         faults.extend_from_slice(&client.0.faults);
@@ -123,9 +124,9 @@ impl Outgoing {
         Ok(())
     }
 
-    /// Discards the renewable tokens of the previous attempt, for all calls that share them.
-    pub(super) fn discard_tokens(&self) {
-        self.tokens.iter().for_each(RenewableHeader::discard);
+    /// The renewable tokens of the previous attempt, which other calls share.
+    pub(super) fn tokens(&self) -> std::slice::Iter<'_, RenewableHeader> {
+        self.tokens.iter()
     }
 
     /// Whether the request can be sent again, which streams cannot.
@@ -144,6 +145,10 @@ impl Outgoing {
 
     pub(super) fn method(&self) -> &Method {
         &self.method
+    }
+
+    pub(super) fn has_empty_idempotency_key(&self) -> bool {
+        self.headers.get(super::idempotency_key::NAME).is_some_and(HeaderValue::is_empty)
     }
 
     pub(super) fn has_idempotency_key(&self) -> bool {

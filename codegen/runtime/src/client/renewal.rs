@@ -3,17 +3,27 @@
 //! A token is renewed after nine tenths of its lifetime. One call waits for that while the others
 //! use the old token, and if the renewal fails, it uses the old token too. Without a valid token,
 //! all calls wait for the same renewal and share its outcome.
+//!
+//! If calls ask for their own scopes, each set of scopes has such a token.
 
 use super::credential::OAuth2Flows;
 use super::error::TransportError;
 use super::token_source::AccessToken;
 use super::transport::Transport;
 use crate::clock::Instant;
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::fmt;
 use std::pin::Pin;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
+/// If a server also rejects the replacement of a rejected token, a third one would hardly help. So
+/// the replacement is kept for this time, which spares the authorization server.
+const PAUSE_AFTER_REJECTION: Duration = Duration::from_secs(10);
+
+/// Names of OAuth scopes, sorted.
+pub(super) type Scopes = &'static [&'static str];
 pub(super) type BoxError = Box<dyn Error + Send + Sync>;
 pub(super) type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, BoxError>> + Send>>;
 
@@ -24,6 +34,11 @@ pub(super) trait Renew: Send + Sync {
     /// Is called for each client that gets these tokens, with its transport and the flows in its
     /// document.
     fn attach(&self, _transport: &dyn Transport, _flows: OAuth2Flows) {}
+
+    /// A source of tokens with only these scopes; `None` if this one does not choose scopes.
+    fn with_scopes(&self, _scopes: Scopes) -> Option<Box<dyn Renew>> {
+        None
+    }
 }
 
 impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
@@ -38,6 +53,7 @@ pub(super) struct Renewable {
     /// It is locked during a renewal.
     turn: tokio::sync::Mutex<()>,
     state: Mutex<State>,
+    by_scopes: Mutex<BTreeMap<Scopes, Arc<Self>>>,
 }
 
 #[derive(Default)]
@@ -48,6 +64,8 @@ struct State {
     renewals: u64,
     /// The error of the last renewal, if it failed.
     failure: Option<BoxError>,
+    /// The time at which a token was last discarded, unless a server has accepted one since.
+    discarded_at: Option<Instant>,
 }
 
 struct Kept {
@@ -63,16 +81,46 @@ struct Lifetime {
 
 impl Renewable {
     pub(super) fn new(source: impl Renew + 'static) -> Self {
+        Self::boxed(Box::new(source))
+    }
+
+    fn boxed(source: Box<dyn Renew>) -> Self {
         Self {
-            source: Box::new(source),
+            source,
             turn: tokio::sync::Mutex::default(),
             state: Mutex::default(),
+            by_scopes: Mutex::default(),
         }
+    }
+
+    /// The tokens for calls that need these scopes.
+    pub(super) fn for_scopes(self: &Arc<Self>, scopes: Scopes) -> Arc<Self> {
+        let mut by_scopes = self.by_scopes.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(tokens) = by_scopes.get(scopes) {
+            return Arc::clone(tokens);
+        }
+        let Some(source) = self.source.with_scopes(scopes) else { return Arc::clone(self) };
+        Arc::clone(by_scopes.entry(scopes).or_insert(Arc::new(Self::boxed(source))))
     }
 
     /// Forgets a token that a server has rejected, unless it has been replaced already.
     pub(super) fn discard(&self, rejected: &str) {
-        self.state().token.take_if(|kept| kept.text == rejected);
+        let mut state = self.state();
+        if state.token.take_if(|kept| kept.text == rejected).is_some() {
+            state.discarded_at = Some(Instant::now());
+        }
+    }
+
+    /// Returns true if the token has just replaced a rejected one, and no server has accepted it.
+    pub(super) fn is_untried_replacement(&self, token: &str) -> bool {
+        let state = self.state();
+        state.token.as_ref().is_some_and(|kept| kept.text == token)
+            && state.discarded_at.is_some_and(|at| Instant::now() < at + PAUSE_AFTER_REJECTION)
+    }
+
+    /// Notes that a server has accepted a token.
+    pub(super) fn confirm(&self) {
+        self.state().discarded_at = None;
     }
 
     /// Returns a valid token.
@@ -200,9 +248,7 @@ impl Error for CopiedError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::sync::Arc;
     use std::sync::atomic::{AtomicUsize, Ordering};
-    use std::time::Duration;
     use tokio::time::{advance, sleep, timeout};
 
     /// Each renewal takes a second. The tokens `t1`, `t2` and so on are valid for 1,000 seconds.

@@ -24,10 +24,9 @@ pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 ///
 /// ```
 /// # use std::time::Duration;
-/// # use counterpart::client::{Client, TestDouble};
 /// use counterpart::client::Repetition;
 ///
-/// # let client = Client::new(TestDouble::default());
+/// # let client = billing::client::Client::new("https://billing.example");
 /// let patient = Repetition::default().attempts(5);
 /// let client = client.with_repetition(patient).with_deadline(Duration::from_secs(20));
 /// ```

@@ -2,7 +2,7 @@
 //! temporary failure.
 
 use super::RetryPolicy;
-use super::incoming::Incoming;
+use super::incoming::{Failure, Incoming};
 use super::options::ClientOptions;
 use super::repetition::Repetition;
 use super::send::{Outcome, head};
@@ -56,7 +56,15 @@ impl FailedCall<'_> {
             }
             (None, _) => return None,
         };
-        allowed(own, head(self.outcome).map(|(_, headers)| headers), options)
+        allowed(own, self.requested_delay(), options)
+    }
+
+    /// The delay that the server of the API or that of its tokens asks for.
+    fn requested_delay(&self) -> Option<Duration> {
+        if let Err(Failure::Transport(error)) = self.outcome {
+            return error.retry_after();
+        }
+        retry_after(head(self.outcome)?.1, crate::clock::system_time())
     }
 
     /// Servers respond with 409 while they still work on an earlier attempt with the same key.
@@ -107,13 +115,10 @@ pub(super) fn random() -> u64 {
 /// The longer one of our own delay and that of the server, unless it is too long.
 fn allowed(
     own: Duration,
-    headers: Option<&HeaderMap>,
+    requested: Option<Duration>,
     options: &ClientOptions,
 ) -> Option<Duration> {
-    let delay = headers
-        .and_then(|headers| retry_after(headers, crate::clock::system_time()))
-        .unwrap_or_default()
-        .max(own);
+    let delay = requested.unwrap_or_default().max(own);
     (delay <= options.longest_delay).then_some(delay)
 }
 
@@ -200,14 +205,12 @@ mod tests {
     #[test]
     fn the_server_may_ask_for_a_longer_delay() {
         let options = ClientOptions::default();
-        let asking = |seconds| {
-            HeaderMap::from_iter([(RETRY_AFTER, http::HeaderValue::from_static(seconds))])
-        };
+        let asking = |seconds| Some(Duration::from_secs(seconds));
         let own = Duration::from_secs(2);
         assert_eq!(allowed(own, None, &options), Some(own));
-        assert_eq!(allowed(own, Some(&asking("1")), &options), Some(own));
-        assert_eq!(allowed(own, Some(&asking("3")), &options), Some(Duration::from_secs(3)));
-        assert_eq!(allowed(own, Some(&asking("3600")), &options), None);
+        assert_eq!(allowed(own, asking(1), &options), Some(own));
+        assert_eq!(allowed(own, asking(3), &options), Some(Duration::from_secs(3)));
+        assert_eq!(allowed(own, asking(3600), &options), None);
     }
 
     #[test]

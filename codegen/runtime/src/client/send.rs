@@ -1,6 +1,7 @@
 //! The part of a call that does not depend on the operation: from the encoded request to a
 //! documented response.
 
+use super::credential::RenewableHeader;
 use super::error::TransportError;
 use super::exchange::{Exchange, Timed, Timeouts};
 use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
@@ -90,7 +91,7 @@ impl<'c> UnsentCall<'c> {
         std::mem::replace(&mut self.outgoing, Err(Vec::new()))
     }
 
-    /// Returns false if a single attempt, which needs no copy of the request, is all there can be.
+    /// Returns false if the request can be sent once as it is, which needs no copy of it.
     pub(crate) fn may_be_repeated(&self, outgoing: &Outgoing) -> bool {
         let options = &self.client.0.options;
         options.repetition.is_some()
@@ -98,6 +99,7 @@ impl<'c> UnsentCall<'c> {
             || options.retries && self.expected.may_be_retried()
             || self.deadline.is_some()
             || outgoing.has_renewable_tokens()
+            || self.needs_key(outgoing)
     }
 
     /// Sends the request until it succeeds or may not be repeated.
@@ -137,18 +139,17 @@ impl<'c> UnsentCall<'c> {
                 history = history.after(attempt.over(&*self.client.0.transport));
                 outcome
             };
+            let has_discarded_token =
+                outgoing.has_renewable_tokens() && self.judge_tokens(&outgoing, &outcome);
             if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
                 if repetition.is_some() {
                     self.client.0.budget.reward(history.attempts);
                 }
                 break outcome;
             }
-            if outgoing.has_renewable_tokens() && is_unauthorized(&outcome) {
-                outgoing.discard_tokens();
-                if !has_replaced_token && outgoing.is_repeatable() {
-                    has_replaced_token = true;
-                    continue;
-                }
+            if has_discarded_token && !has_replaced_token && outgoing.is_repeatable() {
+                has_replaced_token = true;
+                continue;
             }
             let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else {
                 break outcome;
@@ -158,6 +159,23 @@ impl<'c> UnsentCall<'c> {
             }
         };
         (if may_have_effect { outcome.map_err(after_sending) } else { outcome }, history)
+    }
+
+    /// Keeps or discards the renewable tokens of an attempt. Returns true if the next attempt would
+    /// have other ones.
+    fn judge_tokens(&self, outgoing: &Outgoing, outcome: &Outcome) -> bool {
+        let Some((status, _)) = head(outcome) else { return false };
+        if status != StatusCode::UNAUTHORIZED {
+            outgoing.tokens().for_each(RenewableHeader::confirm);
+            return false;
+        }
+        if self.client.0.defaults == Defaults::Recommended
+            && outgoing.tokens().all(RenewableHeader::is_untried_replacement)
+        {
+            return false;
+        }
+        outgoing.tokens().for_each(RenewableHeader::discard);
+        true
     }
 
     /// The first one that is set of the deadlines of the call, of the client and of its repetition.
@@ -226,9 +244,13 @@ impl<'c> UnsentCall<'c> {
     }
 
     fn needs_key(&self, outgoing: &Outgoing) -> bool {
-        let Some(repetition) = &self.client.0.options.repetition else { return false };
-        idempotency_key::is_wanted(repetition.keys, self.name.spec)
-            && !outgoing.has_idempotency_key()
+        let spec = self.name.spec;
+        let repetition = self.client.0.options.repetition.as_ref();
+        if repetition.is_some_and(|repetition| idempotency_key::is_wanted(repetition.keys, spec)) {
+            return !outgoing.has_idempotency_key();
+        }
+        // An empty key is how a caller leaves a required one to the client.
+        idempotency_key::is_documented(spec) && outgoing.has_empty_idempotency_key()
     }
 
     /// One attempt. `client` is that of this call, borrowed for as long as the attempt needs it.
@@ -268,10 +290,6 @@ async fn within<T>(
             outcome.unwrap_or(Err(Failure::Transport(TransportError::TimedOut)))
         }
     }
-}
-
-fn is_unauthorized(outcome: &Outcome) -> bool {
-    head(outcome).is_some_and(|(status, _)| status == StatusCode::UNAUTHORIZED)
 }
 
 /// The failure of a call in which an attempt may have had an effect. It must not claim that nothing

@@ -47,16 +47,14 @@ impl fmt::Debug for AccessToken {
 ///
 /// ```no_run
 /// # use std::time::Duration;
-/// use counterpart::client::{AccessToken, Client, Credential, TokenSource, Transport};
+/// use counterpart::client::{AccessToken, TokenSource};
 ///
 /// # async fn request_token() -> Result<(String, u64), std::io::Error> { Ok(("eyJhbGciOi...".to_owned(), 3600)) }
-/// # fn client(transport: impl Transport + 'static) -> Client {
 /// let source = TokenSource::renewable(|| async {
 ///     let (token, seconds) = request_token().await?;
 ///     Ok::<_, std::io::Error>(AccessToken::new(token).valid_for(Duration::from_secs(seconds)))
 /// });
-/// Client::new(transport).with_credential("login", Credential::bearer(source))
-/// # }
+/// let client = billing::client::Client::new("https://billing.example").with_login(source);
 /// ```
 #[derive(Clone)]
 pub struct TokenSource(pub(super) Source);
@@ -69,8 +67,8 @@ pub(super) enum Source {
 
 impl TokenSource {
     /// Calls `renew` for the first token, whenever a token is about to expire, and once more if a
-    /// server responds with
-    /// 401. If it fails while the previous token is still valid, calls use that one.
+    /// server responds with 401.
+    /// If it fails while the previous token is still valid, calls use that one.
     ///
     /// Concurrent calls share the result. Only one of them can get the original error, so the
     /// others get its messages.

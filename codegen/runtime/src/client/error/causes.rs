@@ -12,6 +12,7 @@ use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use std::error::Error;
 use std::fmt;
+use std::time::Duration;
 
 /// A response that the contract does not document. `Debug` output omits the values of its header
 /// fields, and its body.
@@ -74,6 +75,15 @@ impl TransportError {
             Self::Token(_) => true,
             Self::Failed(error) => error.is::<NotSent>() || is_connect(&**error),
             Self::TimedOut | Self::Body(_) => false,
+        }
+    }
+
+    /// The delay that an authorization server has asked for.
+    pub(crate) fn retry_after(&self) -> Option<Duration> {
+        match self {
+            #[cfg(feature = "oauth2")]
+            Self::Token(cause) => cause.downcast_ref::<crate::client::OAuth2Error>()?.retry_after(),
+            _ => None,
         }
     }
 

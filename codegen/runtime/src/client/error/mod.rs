@@ -182,8 +182,12 @@ impl<E> Error<E> {
         self.details.report()?.server_message()
     }
 
-    /// The time from now that the server's `Retry-After` asks the caller to wait.
+    /// The time that the server, or the authorization server, asks the caller to wait with
+    /// `Retry-After`.
     pub fn retry_after(&self) -> Option<Duration> {
+        if let Details::Failure(Failure::Transport(error), _) = &*self.details {
+            return error.retry_after();
+        }
         retry_after(self.headers()?, crate::clock::system_time())
     }
 

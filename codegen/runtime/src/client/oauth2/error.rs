@@ -6,6 +6,7 @@ use http::StatusCode;
 use std::error::Error;
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Anything longer is a sentence, which can quote the request.
 const LONGEST_CODE: usize = 64;
@@ -14,11 +15,13 @@ const LONGEST_CODE: usize = 64;
 /// secrets or tokens.
 ///
 /// ```
-/// use counterpart::client::{CallError, OAuth2Error, TransportError};
+/// use std::error::Error;
 ///
-/// fn must_sign_in_again<E>(error: &CallError<E>) -> bool {
-///     let CallError::Transport(TransportError::Token(cause)) = error else { return false };
-///     cause.downcast_ref::<OAuth2Error>().and_then(OAuth2Error::code) == Some("invalid_grant")
+/// use counterpart::client::{self, OAuth2Error};
+///
+/// fn must_sign_in_again(error: &client::Error) -> bool {
+///     let cause = error.source().and_then(|cause| cause.downcast_ref::<OAuth2Error>());
+///     cause.and_then(OAuth2Error::code) == Some("invalid_grant")
 /// }
 /// ```
 #[derive(Clone)]
@@ -28,47 +31,72 @@ pub struct OAuth2Error(Cause);
 pub(super) enum Cause {
     Settings(&'static str),
     NoResponse(Arc<TransportError>),
-    Refused {
-        status: StatusCode,
-        code: Option<String>,
-        description: Option<String>,
-    },
+    Refused(Box<Refusal>),
+    /// The token has the type `mac`, which needs a signature in each request.
+    MacToken,
     NotStored(Arc<dyn Error + Send + Sync>),
     /// The runtime has shut down, or a function of the program has panicked.
     Interrupted,
 }
 
+/// A response without a token.
+#[derive(Clone)]
+pub(super) struct Refusal {
+    status: StatusCode,
+    retry_after: Option<Duration>,
+    code: Option<String>,
+    description: Option<String>,
+    /// The scopes of the request, separated by spaces.
+    scopes: String,
+}
+
+/// What the errors of the crate `oauth2` lack.
+#[derive(Clone, Copy)]
+pub(super) struct Head {
+    pub(super) status: StatusCode,
+    pub(super) retry_after: Option<Duration>,
+}
+
 impl OAuth2Error {
     /// The status code, if the server has responded without a token.
     pub fn status(&self) -> Option<StatusCode> {
-        if let Cause::Refused { status, .. } = &self.0 { Some(*status) } else { None }
+        Some(self.refusal()?.status)
     }
 
     /// The property `error` of the response, such as `invalid_client`.
     pub fn code(&self) -> Option<&str> {
-        if let Cause::Refused { code, .. } = &self.0 { code.as_deref() } else { None }
+        self.refusal()?.code.as_deref()
     }
 
     /// The property `error_description` of the response. Some servers quote the secret or the token
     /// in it.
     pub fn description(&self) -> Option<&str> {
-        if let Cause::Refused { description, .. } = &self.0 { description.as_deref() } else { None }
+        self.refusal()?.description.as_deref()
+    }
+
+    pub(in crate::client) fn retry_after(&self) -> Option<Duration> {
+        self.refusal()?.retry_after
+    }
+
+    fn refusal(&self) -> Option<&Refusal> {
+        if let Cause::Refused(refusal) = &self.0 { Some(refusal) } else { None }
     }
 
     /// Returns true if the settings or the credentials are wrong, so that another request would
     /// fail too.
     pub(in crate::client) fn is_lasting(&self) -> bool {
         match &self.0 {
-            Cause::Settings(_) => true,
-            Cause::Refused { status, .. } => {
-                !status.is_server_error() && !matches!(status.as_u16(), 408 | 429)
+            Cause::Settings(_) | Cause::MacToken => true,
+            Cause::Refused(refusal) => {
+                !refusal.status.is_server_error() && !matches!(refusal.status.as_u16(), 408 | 429)
             }
             Cause::NoResponse(_) | Cause::NotStored(_) | Cause::Interrupted => false,
         }
     }
 
     pub(super) fn refused<'s>(
-        status: StatusCode,
+        Head { status, retry_after }: Head,
+        scopes: String,
         response: Option<&BasicErrorResponse>,
         mut secrets: impl Iterator<Item = &'s str>,
     ) -> Self {
@@ -80,7 +108,7 @@ impl OAuth2Error {
                 && !secrets.any(|secret| !secret.is_empty() && code.contains(secret))
         });
         let description = response.and_then(BasicErrorResponse::error_description).cloned();
-        Self(Cause::Refused { status, code, description })
+        Self(Cause::Refused(Box::new(Refusal { status, retry_after, code, description, scopes })))
     }
 }
 
@@ -95,14 +123,25 @@ impl fmt::Display for OAuth2Error {
         match &self.0 {
             Cause::Settings(sentence) => f.write_str(sentence),
             Cause::NoResponse(_) => f.write_str("the request to the token endpoint failed"),
-            Cause::Refused { status, code: Some(code), .. } => {
-                write!(f, "the token endpoint responded with {status} and the error `{code}`")
-            }
-            Cause::Refused { status, .. } => {
-                write!(f, "the token endpoint responded with {status} and no token")
-            }
+            Cause::Refused(refusal) => refusal.fmt(f),
+            Cause::MacToken => f.write_str("the token has the type `mac`, which is not supported"),
             Cause::NotStored(_) => f.write_str("the new refresh token could not be stored"),
             Cause::Interrupted => f.write_str("the request for a token was interrupted"),
+        }
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "the token endpoint responded with {} and ", self.status)?;
+        let Some(code) = &self.code else { return f.write_str("no token") };
+        write!(f, "the error `{code}`")?;
+        match (code.as_str(), self.scopes.as_str()) {
+            ("invalid_scope", "") => f.write_str("; `OAuth2::with_scopes` names scopes"),
+            ("invalid_scope", scopes) => {
+                write!(f, " for the scopes `{scopes}`, which `OAuth2::with_scopes` replaces")
+            }
+            _ => Ok(()),
         }
     }
 }
@@ -121,7 +160,7 @@ impl Error for OAuth2Error {
         match &self.0 {
             Cause::NoResponse(error) => Some(&**error),
             Cause::NotStored(error) => Some(&**error),
-            Cause::Settings(_) | Cause::Refused { .. } | Cause::Interrupted => None,
+            Cause::Settings(_) | Cause::Refused(_) | Cause::MacToken | Cause::Interrupted => None,
         }
     }
 }

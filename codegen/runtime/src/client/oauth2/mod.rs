@@ -24,20 +24,19 @@ type Storing = Pin<Box<dyn Future<Output = Result<(), BoxError>> + Send>>;
 /// `client.with_login(OAuth2::client_credentials(id, secret))` is enough.
 ///
 /// ```
-/// use counterpart::client::{Client, Credential, OAuth2, ReqwestTransport};
+/// use billing::client::Client;
+/// use counterpart::client::OAuth2;
 ///
 /// let login = OAuth2::client_credentials("portal", "secret")
-///     .with_token_url("https://login.example/token")
-///     .with_scopes(["invoices:read"]);
-/// let transport = ReqwestTransport::new("http://localhost:8080");
-/// let client = Client::new(transport).with_credential("login", Credential::bearer(login));
+///     .with_token_url("https://login.example/token");
+/// let client = Client::new("http://localhost:8080").with_login(login);
 /// ```
 ///
-/// Tokens are renewed as by [`TokenSource::renewable`]. If that fails, the call fails with a
-/// [`TransportError::Token`](super::TransportError::Token) that contains an [`OAuth2Error`].
+/// Tokens are renewed as by [`TokenSource::renewable`]. If that fails, the call fails with the kind
+/// [`Token`](super::ErrorKind::Token), and the source of its error is an [`OAuth2Error`].
 ///
 /// To share the tokens among several clients, convert this into a [`TokenSource`] and clone that.
-/// The first client then supplies the URL, the scopes and the transport.
+/// The first client then supplies the URL and the transport.
 pub struct OAuth2 {
     client_id: String,
     client_secret: Option<String>,
@@ -55,7 +54,7 @@ impl OAuth2 {
     /// Requests tokens for the program itself.
     ///
     /// The defaults come from the flow `clientCredentials` of the document: its `tokenUrl`, and
-    /// those of its scopes that the generated operations require.
+    /// the scopes that the operation of a call requires. Each set of scopes gets its own token.
     pub fn client_credentials(
         client_id: impl Into<String>,
         client_secret: impl Into<String>,
@@ -109,7 +108,7 @@ impl OAuth2 {
         Self { token_url: Some(url.into()), ..self }
     }
 
-    /// Replaces the scopes. Without any, the server chooses them.
+    /// Asks for these scopes for all calls. Without any, the server chooses them.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl Into<String>>) -> Self {
         Self { scopes: Some(scopes.into_iter().map(Into::into).collect()), ..self }

@@ -3,7 +3,7 @@
 use super::OAuth2;
 use super::error::{Cause, OAuth2Error};
 use super::token_endpoint::TokenEndpoint;
-use crate::client::renewal::{BoxError, Renew, Renewal};
+use crate::client::renewal::{BoxError, Renew, Renewal, Scopes};
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
 use crate::clock::{Instant, timeout};
 use std::sync::{Arc, OnceLock};
@@ -14,8 +14,15 @@ use tokio::sync::{Mutex, oneshot};
 /// or name the cause.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
+/// The renewals of the token for one set of scopes.
 #[derive(Clone)]
-pub(super) struct Session(Arc<Shared>);
+pub(super) struct Session {
+    shared: Arc<Shared>,
+    /// `None` stands for the scopes of the settings, or else for those of all operations.
+    scopes: Option<Scopes>,
+    /// The renewal whose outcome no call has received yet.
+    unclaimed: Arc<Mutex<Option<oneshot::Receiver<Finished>>>>,
+}
 
 struct Shared {
     settings: OAuth2,
@@ -24,8 +31,6 @@ struct Shared {
     /// It is locked during a renewal, because a server may revoke the grant if a refresh token is
     /// used twice.
     refresh_token: Mutex<Option<RefreshToken>>,
-    /// The renewal whose outcome no call has received yet.
-    unclaimed: Mutex<Option<oneshot::Receiver<Finished>>>,
 }
 
 struct Finished {
@@ -46,14 +51,14 @@ impl Session {
             .clone()
             .map(|token| RefreshToken { current: token.clone(), stored: token });
         let refresh_token = Mutex::new(first);
-        let unclaimed = Mutex::new(None);
-        Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token, unclaimed }))
+        let shared = Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token });
+        Self { shared, scopes: None, unclaimed: Arc::default() }
     }
 
     /// Takes over the renewal of a cancelled call, or starts one. Otherwise, calls that give up
     /// sooner than the server responds would queue up requests and never get a token.
     async fn next_token(self) -> Result<AccessToken, OAuth2Error> {
-        let mut unclaimed = self.0.unclaimed.lock().await;
+        let mut unclaimed = self.unclaimed.lock().await;
         let start = Instant::now();
         loop {
             let finished = unclaimed.get_or_insert_with(|| self.start_renewal()).await;
@@ -85,12 +90,16 @@ impl Session {
     }
 
     async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
-        let endpoint =
-            self.0.endpoint.get().ok_or(Cause::Settings("the credential belongs to no client"))?;
+        let endpoint = self
+            .shared
+            .endpoint
+            .get()
+            .ok_or(Cause::Settings("the credential belongs to no client"))?;
         let endpoint = endpoint.as_ref().map_err(OAuth2Error::clone)?;
-        let mut refresh_token = self.0.refresh_token.lock().await;
+        let mut refresh_token = self.shared.refresh_token.lock().await;
         let current = refresh_token.as_ref().map(|token| token.current.as_str());
-        let issued = timeout(TIMEOUT, endpoint.request(&self.0.settings, current)).await;
+        let issued =
+            timeout(TIMEOUT, endpoint.request(&self.shared.settings, current, self.scopes)).await;
         let issued =
             issued.map_err(|_| Cause::NoResponse(Arc::new(TransportError::TimedOut)))??;
         if let Some(refresh_token) = refresh_token.as_mut() {
@@ -103,7 +112,8 @@ impl Session {
     }
 
     async fn store(&self, token: &mut RefreshToken) -> Result<(), BoxError> {
-        let Some(store) = self.0.settings.store.as_ref().filter(|_| token.current != token.stored)
+        let Some(store) =
+            self.shared.settings.store.as_ref().filter(|_| token.current != token.stored)
         else {
             return Ok(());
         };
@@ -117,7 +127,19 @@ impl Session {
 
 impl Renew for Session {
     fn attach(&self, transport: &dyn Transport, flows: OAuth2Flows) {
-        self.0.endpoint.get_or_init(|| TokenEndpoint::new(&self.0.settings, transport, flows));
+        self.shared
+            .endpoint
+            .get_or_init(|| TokenEndpoint::new(&self.shared.settings, transport, flows));
+    }
+
+    fn with_scopes(&self, scopes: Scopes) -> Option<Box<dyn Renew>> {
+        // A refresh token has the scopes that the user has granted.
+        let settings = &self.shared.settings;
+        if settings.scopes.is_some() || settings.refresh_token.is_some() {
+            return None;
+        }
+        let shared = Arc::clone(&self.shared);
+        Some(Box::new(Self { shared, scopes: Some(scopes), unclaimed: Arc::default() }))
     }
 
     fn renew(&self) -> Renewal {

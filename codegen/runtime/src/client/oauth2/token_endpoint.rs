@@ -1,7 +1,9 @@
 //! One request for a token, which the crate `oauth2` encodes and a [`Transport`] sends.
 
 use super::OAuth2;
-use super::error::{Cause, OAuth2Error};
+use super::error::{Cause, Head, OAuth2Error};
+use crate::client::renewal::Scopes;
+use crate::client::retry::retry_after;
 use crate::client::transport::Destination;
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
 use crate::message::body::Body;
@@ -12,7 +14,6 @@ use ::oauth2::{
     HttpResponse, RefreshToken, RequestTokenError, Scope, StandardRevocableToken, TokenResponse,
     TokenUrl,
 };
-use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::pin::Pin;
@@ -82,7 +83,7 @@ impl TokenEndpoint {
         };
         let scopes = match &settings.scopes {
             Some(own) => own.iter().cloned().map(Scope::new).collect(),
-            None => documented_scopes.iter().map(|&scope| Scope::new(scope.to_owned())).collect(),
+            None => documented(documented_scopes),
         };
         let mut client = Client::<EndpointNotSet>::new(ClientId::new(settings.client_id.clone()))
             .set_auth_type(if settings.sends_secret_in_body {
@@ -98,24 +99,24 @@ impl TokenEndpoint {
     }
 
     /// Requests a token with the refresh token if there is one, and otherwise with the client's
-    /// credentials.
+    /// credentials. `scopes` are those of a call, in place of those of all operations.
     pub(super) async fn request(
         &self,
         settings: &OAuth2,
         refresh_token: Option<&str>,
+        scopes: Option<Scopes>,
     ) -> Result<Issued, OAuth2Error> {
-        let sender = Sender { destination: self.destination.clone(), status: OnceLock::new() };
+        let scopes = scopes.map_or_else(|| self.scopes.clone(), documented);
+        let sender = Sender { destination: self.destination.clone(), head: OnceLock::new() };
         let outcome = if let Some(token) = refresh_token {
             let token = RefreshToken::new(token.to_owned());
-            let mut request =
-                self.client.exchange_refresh_token(&token).add_scopes(self.scopes.clone());
+            let mut request = self.client.exchange_refresh_token(&token).add_scopes(scopes.clone());
             for (name, value) in &settings.parameters {
                 request = request.add_extra_param(name, value);
             }
             request.request_async(&sender).await
         } else {
-            let mut request =
-                self.client.exchange_client_credentials().add_scopes(self.scopes.clone());
+            let mut request = self.client.exchange_client_credentials().add_scopes(scopes.clone());
             for (name, value) in &settings.parameters {
                 request = request.add_extra_param(name, value);
             }
@@ -124,6 +125,7 @@ impl TokenEndpoint {
         // The other errors of the crate can quote the response with its tokens, so they are not
         // passed on.
         let refusal = match outcome {
+            Ok(tokens) if tokens.is_mac() => return Err(Cause::MacToken.into()),
             Ok(tokens) if !tokens.access_token.secret().is_empty() => return Ok(tokens.issued()),
             Err(RequestTokenError::Request(error)) => {
                 return Err(Cause::NoResponse(Arc::new(error)).into());
@@ -133,17 +135,21 @@ impl TokenEndpoint {
             Err(RequestTokenError::Parse(_, body)) => serde_json::from_slice(&body).ok(),
             Ok(_) | Err(RequestTokenError::Other(_)) => None,
         };
-        let status = *sender.status.get().ok_or(Cause::Settings(INVALID_URL))?;
+        let head = *sender.head.get().ok_or(Cause::Settings(INVALID_URL))?;
         let secrets = [settings.client_secret.as_deref(), refresh_token];
-        Err(OAuth2Error::refused(status, refusal.as_ref(), secrets.into_iter().flatten()))
+        let scopes = Vec::from_iter(scopes.iter().map(|scope| scope.as_str())).join(" ");
+        Err(OAuth2Error::refused(head, scopes, refusal.as_ref(), secrets.into_iter().flatten()))
     }
 }
 
-/// Sends one request, and notes the status of its response, which the errors of the crate `oauth2`
-/// lack.
+fn documented(scopes: Scopes) -> Vec<Scope> {
+    scopes.iter().map(|&scope| Scope::new(scope.to_owned())).collect()
+}
+
+/// Sends one request, and notes the head of its response.
 struct Sender {
     destination: Destination,
-    status: OnceLock<StatusCode>,
+    head: OnceLock<Head>,
 }
 
 impl<'c> AsyncHttpClient<'c> for Sender {
@@ -157,7 +163,8 @@ impl<'c> AsyncHttpClient<'c> for Sender {
             request.headers_mut().values_mut().for_each(|value| value.set_sensitive(true));
             let (parts, body) =
                 self.destination.transport.send(request.map(Body::from)).await?.into_parts();
-            self.status.get_or_init(|| parts.status);
+            let retry_after = retry_after(&parts.headers, crate::clock::system_time());
+            self.head.get_or_init(|| Head { status: parts.status, retry_after });
             let body = body.bytes(BODY_LIMIT).await.map_err(TransportError::Body)?;
             Ok(HttpResponse::from_parts(parts, body.to_vec()))
         })
@@ -172,9 +179,17 @@ struct Tokens {
     refresh_token: Option<RefreshToken>,
     #[serde(default)]
     expires_in: Value,
+    #[serde(default)]
+    token_type: Value,
 }
 
 impl Tokens {
+    /// Servers give bearer tokens types of their own, such as `bot`. Only this one is known to be
+    /// something else.
+    fn is_mac(&self) -> bool {
+        self.token_type.as_str().is_some_and(|name| name.eq_ignore_ascii_case("mac"))
+    }
+
     fn issued(&self) -> Issued {
         let access_token =
             AccessToken { text: self.access_token.secret().clone(), lifetime: self.expires_in() };

@@ -4,7 +4,7 @@
 use axum::http::Response;
 use counterpart::client::{ClientOptions, Repetition, TestDouble};
 use generated::client::Client;
-use generated::operations::{OrdersCreateRequest, OrdersSearchRequest};
+use generated::operations::{OrdersCreateRequest, OrdersSearchRequest, PayRequest};
 
 #[allow(
     dead_code,
@@ -47,4 +47,17 @@ async fn an_error_names_the_contract_and_quotes_no_secret() {
         "{text}"
     );
     assert!(text.ends_with(": Sold out.") && !format!("{error:?}").contains("s3cret"), "{error:?}");
+}
+
+#[tokio::test]
+async fn an_empty_idempotency_key_is_replaced_without_a_repetition() {
+    let double = TestDouble::default();
+    double.respond::<PayRequest>(204, &());
+    let client = Client::new(double.clone());
+    for key in ["", "mine"] {
+        client.pay(&PayRequest::new(key.to_owned())).await.unwrap();
+    }
+    let lengths = double.requests::<PayRequest>().into_iter();
+    let lengths = lengths.map(|request| request.headers()["idempotency-key"].len());
+    assert_eq!(Vec::from_iter(lengths), [36, 4]);
 }

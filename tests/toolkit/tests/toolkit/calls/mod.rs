@@ -7,6 +7,7 @@ mod legacy;
 mod lists;
 mod repetition;
 mod streams;
+mod tokens;
 mod waiting;
 
 use axum::http::Response;

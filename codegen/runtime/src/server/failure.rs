@@ -23,17 +23,13 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// [`map_error`](super::MappedRouter::map_error) turns errors of the application into problems.
 ///
 /// ```
-/// use counterpart::server::{Call, Failure};
-/// use provisioner::operations::{GetOperationError, GetOperationRequest, GetOperationResponse};
-/// # use provisioner::types::{OperationId, OperationOutcome};
-/// # fn find(_: &OperationId) -> std::io::Result<Option<OperationOutcome>> { Ok(None) }
+/// use api::prelude::*;
+/// use api::types::{Refusal, Repository};
+/// # fn create(_: &str) -> std::io::Result<Option<Repository>> { Ok(None) }
 ///
-/// async fn get_operation(
-///     _: Call,
-///     request: GetOperationRequest,
-/// ) -> Result<GetOperationResponse, Failure<GetOperationError>> {
-///     let outcome = find(&request.operation_id)?.ok_or(GetOperationError::NotFound)?;
-///     Ok(GetOperationResponse::Ok(outcome))
+/// async fn order_repository(_: Call, request: OrderRepositoryRequest) -> OrderRepositoryResult {
+///     let created = create(&request.body.name)?;
+///     Ok(created.ok_or(Refusal::new("the name is taken"))?)
 /// }
 /// ```
 ///
@@ -41,11 +37,11 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// [`status`](super::status). It can be used in every operation that documents them:
 ///
 /// ```
-/// # use counterpart::server::Failure;
-/// # use provisioner::operations::GetOperationError;
-/// fn read<E: From<GetOperationError>>(path: &str) -> Result<String, Failure<E>> {
+/// # use api::prelude::*;
+/// # use api::types::Refusal;
+/// fn read<E: From<Refusal>>(path: &str) -> Result<String, Failure<E>> {
 ///     if !std::fs::exists(path)? {
-///         return Err(GetOperationError::NotFound.into());
+///         return Err(Refusal::new("there is no such template").into());
 ///     }
 ///     Ok(std::fs::read_to_string(path)?)
 /// }

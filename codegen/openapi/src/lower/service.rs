@@ -33,8 +33,14 @@ pub(super) fn services(
     };
     let traits = Scope::avoiding(&TRAITS).assign(&claims(Claim::variant, &name.pascal, "Untagged"));
     let modules = Scope::avoiding(&MODULES).assign(&claims(Claim::field, &name.snake, "_untagged"));
+
+    // Routers tell traits apart by this name, which a tag can have too.
+    let mut untagged_name = name.wire.clone();
+    while used.contains(untagged_name.as_str()) {
+        untagged_name += "-untagged";
+    }
     let service = |((tag, rust), field): ((Option<&str>, String), String)| Service {
-        wire: tag.unwrap_or(&name.wire).to_owned(),
+        wire: tag.unwrap_or(&untagged_name).to_owned(),
         rust,
         field,
         docs: match tag {

@@ -69,7 +69,11 @@ pub(super) fn print_router(
     sheet.close("}");
     mapping::print_map_error(contract, scope, sheet);
     sheet.close("}");
-    print_shared(&router, &fields, scope.contract, sheet);
+    // With one trait too, so that a program keeps its router when the contract gains a tag.
+    let has_several = fields.iter().filter(|field| field.bound.is_some()).count() > 1;
+    if has_several || modules.interface.has(Difference::HandlerResults) {
+        print_shared(&router, &fields, scope.contract, sheet);
+    }
     sheet.blank();
     let handler = scope.import("counterpart::server::Handler");
     print_impl(&format!("{handler} for "), &router, &fields, sheet);
@@ -160,10 +164,10 @@ fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
     }
 }
 
-/// Prints the constructor for a type that implements all traits, if there are several.
+/// Prints the constructor for a type that implements all traits.
 fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut Sheet) {
     let bounds: Vec<&String> = fields.iter().filter_map(|field| field.bound.as_ref()).collect();
-    if bounds.len() < 2 {
+    if bounds.is_empty() {
         return;
     }
     let others = fields.iter().filter(|field| field.bound.is_none());

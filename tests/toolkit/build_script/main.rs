@@ -4,5 +4,5 @@
 use counterpart_build::{Build, Interface};
 
 fn main() {
-    Build::new("openapi.yaml").interface(Interface::V2).compile();
+    Build::new("openapi.yaml").interface(Interface::V4).compile();
 }

@@ -101,8 +101,9 @@ fn http_error(contract: &Contract, error: &ErrorCase) -> String {
     }
 }
 
+/// A status of 500 or more is also that of a handler that fails.
 fn rejection(contract: &Contract, fault: &FaultAnswer) -> Option<String> {
-    let answer = contract.answers.get(fault.answer.0 as usize)?;
+    let answer = contract.answers.get(fault.answer.0 as usize).filter(|own| own.status < 500)?;
     let problem = answer.problem.and_then(|id| contract.problems.get(id.0 as usize));
     let status = answer.status;
     Some(problem.map_or_else(|| status.to_string(), |problem| format!("{status} {}", problem.code)))

@@ -102,7 +102,8 @@ fn traits(file: &File, api: &str) -> Vec<Trait> {
     let mut origins = imports(&items, file, api);
     // The file's own submodules are private.
     origins.retain(|import| !(import.is_glob() && import.module == module));
-    origins.extend(declared_names(&items).iter().map(|name| Import::new(&module, name)));
+    let own = declared_names(&items).into_iter().chain(types_in_macros(file));
+    origins.extend(own.map(|name| Import::new(&module, &name)));
 
     let declared = items.iter().filter_map(|item| match item {
         Item::Trait(item) if matches!(item.vis, syn::Visibility::Public(_)) => Some(item),
@@ -117,6 +118,17 @@ fn traits(file: &File, api: &str) -> Vec<Trait> {
         origins: origins.clone(),
     });
     traits.filter(|found| !found.methods.is_empty()).collect()
+}
+
+/// The structs and enums of a file, including those that it passes to a macro of the runtime.
+fn types_in_macros(file: &File) -> impl Iterator<Item = String> {
+    file.text.lines().filter_map(|line| {
+        let line = line.trim_start();
+        let rest = line.strip_prefix("pub struct ").or_else(|| line.strip_prefix("pub enum "))?;
+        rest.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+            .next()
+            .map(str::to_owned)
+    })
 }
 
 fn required_methods(item: &ItemTrait) -> Vec<TraitItemFn> {

@@ -93,6 +93,15 @@ pub(super) fn module_code(api: &Api, traits: &[&Trait], modules: BTreeSet<String
             name.to_owned()
         });
     }
+    // The services of `counterpart new` keep their form: `impl server::Pets for App`.
+    let is_legacy = |own: &&&Trait| api.prelude.is_empty() && !matches!(own.place, Place::Grpc(_));
+    let mut gap = "\n";
+    for own in traits.iter().filter(is_legacy) {
+        used.remove(&Import::new(&own.module, &own.name));
+        used.extend(own.module.split_once("::").map(|(api, module)| Import::new(api, module)));
+        gap = "";
+    }
+
     let mut declared = modules;
     declared.insert(APP.to_owned());
     let imports = choose_imports(api, &used, &declared);
@@ -101,10 +110,10 @@ pub(super) fn module_code(api: &Api, traits: &[&Trait], modules: BTreeSet<String
     let spell = &mut |module: &str, name: &str| scope.spell(module, name);
     let code = traits.iter().map(|declared| stub::implementation(api, declared, APP, spell));
     let code: Vec<String> = code.collect();
-    format!("{}\nuse crate::{APP};\n\n{}", import_lines(&imports, &scope), code.join("\n"))
+    format!("{}{gap}use crate::{APP};\n\n{}", import_lines(&imports, &scope), code.join("\n"))
 }
 
-/// The prelude if it has one of the used items, and an import for each other one whose name is free.
+/// The prelude if it has one of the used items, and an import for each other whose name is free.
 fn choose_imports(api: &Api, used: &BTreeSet<Import>, declared: &BTreeSet<String>) -> Vec<Import> {
     let scope = |imports: &[Import]| {
         Scope::new(imports.to_vec(), declared.clone()).with_prelude(&api.name, &api.prelude)

@@ -65,21 +65,25 @@ pub(super) fn at_end(text: &str, code: &str) -> String {
     format!("{text}{}", with_line_ends_of(text, &format!("{gap}{code}")))
 }
 
-/// Adds `mod name;` to the modules of a file, in the order of the alphabet. It is `None` if the file
-/// has no such line.
+/// Adds `mod name;` to the modules of a file in the order of the alphabet, or above its imports. It
+/// is `None` if the file has neither.
 pub(super) fn module(text: &str, name: &str) -> Option<String> {
-    let added = format!("mod {name};\n");
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
     let is_module = |line: &&str| line.starts_with("mod ") && line.trim_end().ends_with(';');
-    let first = lines.iter().position(is_module)?;
+    let first = lines.iter().position(is_module);
+    let first = first.or_else(|| lines.iter().position(|line| line.starts_with("use ")))?;
+    // A comment or an attribute above the line belongs to it.
+    let above = first.checked_sub(1).and_then(|at| lines.get(at));
+    if above.is_some_and(|line| !line.trim().is_empty()) {
+        return None;
+    }
 
-    // Only after another module, since a comment or an attribute can belong to the first.
-    let block = lines.iter().skip(first).take_while(|line| is_module(line) && line.ends_with('\n'));
-    let earlier = block.take_while(|line| **line < added.as_str()).count();
-    let is_free =
-        first.checked_sub(1).and_then(|at| lines.get(at)).is_none_or(|line| line.trim().is_empty());
-    let added = with_line_ends_of(text, &added);
-    lines.insert(first + earlier.max(usize::from(!is_free)), &added);
+    let modules: Vec<&str> = lines.iter().copied().skip(first).take_while(is_module).collect();
+    let gap = if modules.is_empty() { "\n" } else { "" };
+    let added = with_line_ends_of(text, &format!("mod {name};\n{gap}"));
+    let plain = |line: &str| line.replace("r#", "").replace(';', " ");
+    let earlier = modules.iter().take_while(|line| plain(line) < plain(&added)).count();
+    lines.insert(first + earlier, &added);
 
     let changed = lines.concat();
     let declares = |item: &syn::Item| matches!(item, syn::Item::Mod(own) if own.ident == name);

@@ -31,7 +31,8 @@ pub(crate) fn note_missing(target: &Target, generation: &Generation) {
     let gaps = gaps(&users);
     if !gaps.is_empty() {
         anstream::eprintln!(
-            "note: your code lacks {}\n  help: `counterpart generate --handlers` adds what is missing",
+            "note: your code lacks {}\n  \
+             help: `counterpart generate --handlers` adds what is missing",
             names(gaps.iter())
         );
     }

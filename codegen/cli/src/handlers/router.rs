@@ -26,7 +26,8 @@ pub(crate) fn router(generated: &[File], api: &str) -> Option<String> {
         _ => false,
     };
     let path = format!("{api}::server::{}", router.ident);
-    if router.fields.iter().filter(is_handler).count() > 1 {
+    // With this constructor, the service needs no change for a further trait.
+    if server.text.contains("pub fn shared(") {
         let has_cursors = !router.fields.iter().all(|field| is_handler(&field));
         let cursor_keys = if has_cursors { format!(", {cursor_keys}") } else { String::new() };
         return Some(format!("{path}::shared(self{cursor_keys})"));

@@ -53,10 +53,10 @@ pub(super) fn project(
     name: &str,
     target: &Target,
     generation: &Generation,
-    needs: &Needs,
     changes: &mut Changes,
 ) -> Result<String, String> {
     let here = Path::new(".");
+    let needs = &Needs::new(target, generation);
     let runtime = target.config.runtime.clone().map(|runtime| runtime.in_folder(&target.folder));
     let service = Service {
         name: name.to_owned(),

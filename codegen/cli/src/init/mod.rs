@@ -50,10 +50,12 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
         created::copy_contract(&mut target, &generation, &mut changes)?;
     }
     add_crate(&target, &generation, &mut changes);
-    let needs = Needs::new(&target, &generation);
     let outcome = match &place.project {
-        Project::Existing(folder) => manifest::add_crate(folder, &place, &needs, &mut changes)?,
-        Project::New(name) => created::project(name, &target, &generation, &needs, &mut changes)?,
+        Project::Existing(folder) => {
+            let needs = Needs::new(&target, &generation);
+            manifest::add_crate(folder, &place, &needs, &mut changes)?
+        }
+        Project::New(name) => created::project(name, &target, &generation, &mut changes)?,
         Project::CrateAlone => created::crate_alone(&place, &mut changes),
     };
 

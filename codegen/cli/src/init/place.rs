@@ -45,8 +45,8 @@ impl Place {
         };
         if let (Project::New(_), Some(path)) = (&project, part_of_package(Path::new(""))) {
             return Err(format!(
-                "this folder has `{}`, but no `Cargo.toml`; run `cargo init` first, or use an empty \
-                 folder",
+                "this folder has `{}`, but no `Cargo.toml`; run `cargo init` first, or use an \
+                 empty folder",
                 path.display()
             ));
         }
@@ -64,8 +64,8 @@ impl Place {
     }
 }
 
-/// The package that contains the current folder, or the workspace whose root it is. Any other folder
-/// of a workspace is the place for a new package.
+/// The package that contains the current folder, or the workspace whose root it is. Any other
+/// folder of a workspace is the place for a new package.
 fn existing_project() -> Result<Option<PathBuf>, String> {
     let here = Path::new(".");
     let Some(folder) = project::nearest_manifest(here) else { return Ok(None) };
@@ -156,8 +156,8 @@ fn check_free(folder: &Path, project: &Project) -> Result<(), String> {
     })
 }
 
-/// The name of the folder. Cargo allows a name once in a workspace, so a second `api` is named after
-/// its package.
+/// The name of the folder. Cargo allows a name once in a workspace, so a second `api` is named
+/// after its package.
 fn choose_name(
     project: &Project,
     folder: &Path,

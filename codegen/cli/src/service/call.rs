@@ -35,12 +35,8 @@ fn first_call<'c>(
 }
 
 fn call(contract: &Contract, operation: &Operation, interface: Interface) -> Option<String> {
-    let method = &operation.names.method;
-    let request = example_request(contract, operation)?;
-    if !interface.has(Difference::OwnedCalls) {
-        return Some(format!("{method}(&{request})"));
+    if interface.has(Difference::OwnedCalls) {
+        return counterpart_emit::example_call(contract, operation);
     }
-    // The method has the arguments of the request's constructor.
-    let (_, arguments) = request.split_once('(')?;
-    Some(format!("{method}({}", arguments.replace(".to_owned()", "")))
+    Some(format!("{}(&{})", operation.names.method, example_request(contract, operation)?))
 }

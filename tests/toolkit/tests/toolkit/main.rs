@@ -24,6 +24,7 @@ mod grpc_service;
 mod guide;
 mod habits;
 mod handler_results;
+mod init;
 mod interfaces;
 #[cfg(feature = "compile-tests")]
 mod languages;

@@ -1,0 +1,148 @@
+//! The projects of `counterpart init` compile without a warning, whatever their names, and also
+//! after `generate --handlers` has followed a change of the contract.
+//!
+//! All are members of one workspace, so that their dependencies are compiled once.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::{programs, root};
+
+const HEAD: &str = "openapi: 3.1.0
+info: { title: Shop, version: 1.0.0 }
+components: { securitySchemes: { token: { type: http, scheme: bearer } } }
+paths:
+  /health: { get: { operationId: health, responses: { '204': { description: Up. }, '404': { description: Gone. } } } }
+";
+
+const PROTO: &str = "syntax = 'proto3';
+package stock.v1;
+message Item { string name = 1; }
+service Stock {
+  rpc Get(Item) returns (Item);
+}
+";
+
+/// Handlers whose error is mapped, and a test that provokes it.
+const MAPPED: &str = "use mapped_api::prelude::*;
+
+#[derive(Clone)]
+pub struct App;
+
+impl MappedApi for App {
+    async fn health(&self, _: Call, _: HealthRequest) -> HealthResult {
+        Ok(\"x\".parse::<u8>().map(drop)?)
+    }
+}
+
+#[tokio::test]
+async fn it_is_gone() {
+    let gone = |_: &std::num::ParseIntError| Some(Problem::NotFound);
+    let router = Router::shared(App).map_error(gone);
+    assert!(Client::new(router.into_service()).health().await.is_err());
+}
+";
+
+/// A document with an operation that needs a token for each of these tags.
+fn document(tags: &[&str]) -> String {
+    tags.iter().enumerate().fold(HEAD.to_owned(), |text, (number, tag)| {
+        text + &format!(
+            "  /{number}: {{ get: {{ operationId: get{number}, tags: [{tag}], security: [{{ token: [] }}], \
+             responses: {{ '204': {{ description: Done. }} }} }} }}\n"
+        )
+    })
+}
+
+#[test]
+fn projects_compile_before_and_after_a_change() {
+    let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("init");
+    let _ = fs::remove_dir_all(&workspace);
+    let manifest = "[workspace]\nresolver = \"3\"\nmembers = [\"members/*\"]\n";
+    write_if_changed(&workspace.join("Cargo.toml"), manifest);
+    fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
+    let member = |name: &str, file: &str, text: &str| -> PathBuf {
+        let folder = workspace.join("members").join(name);
+        write_if_changed(&folder.join(file), text);
+        folder
+    };
+
+    // The tags have the names of the crate, of its modules and types, and of a keyword.
+    let tags = ["api", "types", "server", "App", "Client", "type"];
+    let service = member("tokio", "openapi.yaml", &document(&tags));
+    create(&service, "init openapi.yaml");
+    let growing = member("fn", "openapi.yaml", HEAD);
+    create(&growing, "init openapi.yaml");
+    create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
+    create(
+        &member("shop", "openapi.yaml", &document(&["orders", "server"])),
+        "new . --from openapi.yaml",
+    );
+
+    let library = |name: &str| format!("[package]\nname = \"{name}\"\nedition = \"2024\"\n");
+    let stock = member("stock", "Cargo.toml", &library("stock"));
+    write_if_changed(&stock.join("stock.proto"), PROTO);
+    create(&stock, "init stock.proto");
+    let printed =
+        counterpart(&stock).args(["generate", "-o", "api", "--handlers"]).output().unwrap();
+    write_if_changed(&stock.join("src/lib.rs"), &String::from_utf8(printed.stdout).unwrap());
+
+    let mapped = member("mapped", "Cargo.toml", &library("mapped"));
+    write_if_changed(&mapped.join("openapi.yaml"), HEAD);
+    write_if_changed(&mapped.join("src/lib.rs"), MAPPED);
+    create(&mapped, "init openapi.yaml");
+
+    // What was there before stays, so one build shows both states.
+    write_if_changed(
+        &service.join("openapi.yaml"),
+        &document(&[&tags[..], &["type", "problem"]].concat()),
+    );
+    write_if_changed(&growing.join("openapi.yaml"), &document(&["orders"]));
+    let watch = "  rpc Watch(Item) returns (stream Item);\n}\nservice Audit { rpc Log(stream Item) returns (Item); }\n";
+    write_if_changed(
+        &stock.join("stock.proto"),
+        &(PROTO.trim_end_matches("}\n").to_owned() + watch),
+    );
+    run(counterpart(&workspace).args(["generate", "--handlers"]));
+    assert!(fs::read_to_string(stock.join("src/lib.rs")).unwrap().contains("async fn log("));
+    assert!(growing.join("src/handlers/orders.rs").exists());
+    run(Command::new("cargo")
+        .args(["fmt", "--check", "-p", "tokio-app", "-p", "fn-app"])
+        .current_dir(&workspace));
+
+    let manifest = mapped.join("Cargo.toml");
+    fs::write(&manifest, fs::read_to_string(&manifest).unwrap() + &manifest_table()).unwrap();
+    let records = workspace.join("records");
+    let mut tests = reusing_cargo(&workspace);
+    tests
+        .args(["test", "--workspace", "--quiet"])
+        .env(counterpart_build::coverage::VARIABLE, &records);
+    let printed = run(&mut tests);
+    assert!(!printed.contains("warning"), "{printed}");
+
+    let mut coverage = counterpart(&mapped);
+    coverage.args(["coverage", "mapped-api=openapi.yaml", "--records"]).arg(records);
+    assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors provoked"));
+}
+
+fn counterpart(folder: &Path) -> Command {
+    let mut command = Command::new(programs::program("counterpart"));
+    command.current_dir(folder);
+    command
+}
+
+fn create(folder: &Path, arguments: &str) {
+    let runtime = root().join("codegen/runtime");
+    run(counterpart(folder).args(arguments.split(' ')).arg("--runtime").arg(runtime));
+}
+
+fn run(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(output.status.success(), "{command:?}\n{text}");
+    text
+}

@@ -20,18 +20,16 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     }
 
     let target = Target::new(&arguments.options)?;
-    let status = generate_crate(&target, arguments)?;
-    let is_created = target.is_new && !arguments.check && !arguments.dry_run;
-    if is_created && status == ExitStatus::Success {
+    let is_earlier = !target.config.is_present() && target.has_own_client();
+    generate_crate(&target, arguments, &|| {
         anstream::eprintln!(
             "use it in your crate with `cargo add --path {}`",
             shell::quoted(&target.folder.to_string_lossy())
         );
-        if !target.config.is_present() && target.has_own_client() {
+        if is_earlier {
             note_earlier_interface(arguments.format);
         }
-    }
-    Ok(status)
+    })
 }
 
 /// Tells those who create a crate with an earlier interface how to get the present one.
@@ -64,7 +62,8 @@ fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatu
     for saved in crates {
         let shown = format!("`{}`", saved.folder.display());
         anstream::eprintln!("generating {shown}");
-        match Target::of_saved(saved).and_then(|target| generate_crate(&target, arguments)) {
+        match Target::of_saved(saved).and_then(|target| generate_crate(&target, arguments, &|| ()))
+        {
             Ok(ExitStatus::Success) => {}
             Ok(ExitStatus::Failure) => failed.push(shown),
             Err(message) => {
@@ -86,12 +85,20 @@ fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatu
     Ok(ExitStatus::Failure)
 }
 
-pub(crate) fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, String> {
+/// `after_creation` is called if the crate is new, before the last notes are printed.
+pub(crate) fn generate_crate(
+    target: &Target,
+    arguments: &Generate,
+    after_creation: &dyn Fn(),
+) -> Result<ExitStatus, String> {
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    if target.is_new && !arguments.check && !arguments.dry_run {
+        after_creation();
+    }
     target.print_notes(&generation);
 
     if arguments.handlers {

@@ -195,5 +195,5 @@ fn generate_kinds(arguments: &New, name: &str) -> Result<ExitStatus, String> {
         dry_run: false,
         format: arguments.format,
     };
-    generate::generate_crate(&target, &generate)
+    generate::generate_crate(&target, &generate, &|| ())
 }

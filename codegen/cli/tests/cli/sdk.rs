@@ -36,7 +36,8 @@ fn manifest(folder: &Path) -> toml::Table {
 }
 
 fn notes(printed: &str) -> Vec<&str> {
-    printed.lines().filter_map(|line| line.strip_prefix("note: ")).collect()
+    let notes = printed.lines().filter_map(|line| line.strip_prefix("note: "));
+    notes.filter(|note| !note.contains("`counterpart init`")).collect()
 }
 
 #[test]

@@ -38,7 +38,7 @@ const OWN_NAMES: &[&str] = &[
 ];
 
 /// Modules whose contents would clash with each other, and which are exported as they are.
-const MODULES: [&str; 5] = ["gate", "problem", "types", "version", "webhooks"];
+const MODULES: [&str; 6] = ["client", "gate", "problem", "types", "version", "webhooks"];
 
 /// The file, if there are operations or webhooks. `siblings` are all other files.
 pub(crate) fn prelude_file(

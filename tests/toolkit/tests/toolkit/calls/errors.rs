@@ -5,13 +5,12 @@ use std::time::Duration;
 use axum::http::Response;
 use counterpart::client::{ErrorKind, Verdict};
 
-use super::kennel::client::Error;
 use super::kennel::prelude::*;
 use super::{Dog, client, json};
 
 #[tokio::test]
 async fn an_error_keeps_the_problem_of_its_operation_when_it_is_converted() {
-    async fn get_and_add(client: &Client) -> Result<Dog, Error> {
+    async fn get_and_add(client: &Client) -> Result<Dog, client::Error> {
         let dog = client.get_dog("ada", 7, "north").await?;
         Ok(client.add_dog("key", dog).await?)
     }

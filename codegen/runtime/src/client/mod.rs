@@ -19,8 +19,8 @@
 // - `call.rs` is what the caller awaits, with the settings of `call_options.rs`. It encodes the
 //   request, and `outgoing.rs` converts that to HTTP.
 // - `send.rs` is the loop of attempts. It adds credentials (`credential.rs`, and `renewal.rs` for
-//   tokens from `token_source.rs` or `oauth2/`). `retry.rs` decides about another attempt and its
-//   delay, by the settings of `repetition.rs`.
+//   tokens from `token_source.rs` or `oauth2/`). `repetition.rs` has the settings for further
+//   attempts and the statuses that count as temporary, and `retry.rs` computes the delay.
 // - `exchange.rs` is one attempt, over a `transport.rs`: `reqwest/`, `plain_http.rs`,
 //   `in_process.rs` or `test_double.rs`.
 // - `incoming.rs` matches the response with those of the contract, and `closest.rs` does so for a

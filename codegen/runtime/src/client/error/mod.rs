@@ -1,4 +1,7 @@
 //! The error of a call, of a list and of waiting.
+//!
+//! `report.rs` has the response and the attempts of a failed call, and writes its text. `causes.rs`
+//! has the failures that are no problem of the contract.
 
 mod causes;
 mod report;

@@ -17,8 +17,8 @@
 //!
 //! # How a stalled connection ends
 //!
-//! Each connection has a watchdog task, which compares a few counters at intervals
-//! (`stall_timer.rs`). The socket has a timer of its own.
+//! Each connection has a watchdog, `wait_for_timeout` in `connection.rs`, which compares a few
+//! counters at intervals. The socket has a timer of its own for a write that blocks.
 //!
 //! | the caller | limit | noticed in | result |
 //! |---|---|---|---|
@@ -28,9 +28,15 @@
 //! | does not read one stream of HTTP/2 | `send_timeout` | watchdog, `unsent.rs` | reset |
 //! | has vanished, with HTTP/2 | a ping each minute | hyper | close |
 //!
-//! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads.
-//! Two fixed times apply under overload: a connection beyond the limit has 2 s for its header
-//! section, and a response beyond the budget may stall for only 5 s.
+//! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads,
+//! which `message/body/watch.rs` times. After a timeout without a request, the connection ends in
+//! order and without a response, within a further `GRACE`. After `send_timeout`, the response is
+//! cut. Before it closes after a complete response, the socket discards what the caller still
+//! sends, until that pauses for `LINGER`.
+//!
+//! Under overload, two constants shorten the settings. A connection beyond the limit has
+//! `OVERLOAD_TIMEOUT` (`connection.rs`) for its header section, and a response beyond the budget may
+//! stall for `OVERDRAFT_TIMEOUT` (`unsent.rs`).
 //!
 //! For example, a caller requests 20 MB and reads nothing. The response becomes one `UnsentFrame`,
 //! which holds 20 MB of the budget. hyper writes until the socket is full, and from then on the

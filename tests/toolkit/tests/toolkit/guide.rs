@@ -4,8 +4,8 @@
 //! packages of one workspace, so that their dependencies are compiled once. `readme.rs` and
 //! `sdk.rs` test the pages without `openapi.yaml` or `crds.yaml`.
 //!
-//! A page with the line `counterpart init openapi.yaml` gets the interface of that command. To test
-//! only some pages, name them: `GUIDE_PAGES=errors,login`.
+//! Each page gets the crate, the features and the dependencies that `counterpart init` gives it. To
+//! test only some pages, name them: `GUIDE_PAGES=errors,login`.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -95,10 +95,8 @@ struct Page {
     dependencies: String,
     /// Features of the generated crate.
     features: Vec<String>,
-    /// Arguments of the command after the document and the output folder.
+    /// Arguments of `counterpart init` after the document.
     options: Vec<String>,
-    /// Set if the command is `counterpart init`.
-    has_init: bool,
     /// The output of the program.
     output: Option<String>,
 }
@@ -125,23 +123,13 @@ impl Page {
     }
 
     fn run(&mut self, command: &str) {
-        if let Some(options) =
-            command.strip_prefix("counterpart generate openapi.yaml --output api ")
-        {
-            self.options = options.split(' ').map(str::to_owned).collect();
-        }
         if let Some(arguments) = command.strip_prefix("counterpart init ") {
             self.options = arguments.split_whitespace().skip(1).map(str::to_owned).collect();
-            self.has_init = true;
         }
         match command.strip_prefix("cargo add --path api --features ") {
             Some(features) => self.features.extend(features.split(',').map(str::to_owned)),
             None => self.dependencies.extend(dependency(command)),
         }
-    }
-
-    fn interface(&self) -> Interface {
-        if self.has_init { Interface::V4 } else { Interface::V2 }
     }
 
     /// The value of `--only`.
@@ -156,7 +144,7 @@ impl Page {
     /// `init` enables the features that serve and call over a network.
     fn features(&self) -> Vec<&str> {
         let of_init: &[&str] = match self.only() {
-            _ if !self.has_init || self.has_crds() => &[],
+            _ if self.has_crds() => &[],
             Some("client") => &["reqwest"],
             Some(_) => &["serve"],
             None => &["reqwest", "serve"],
@@ -218,9 +206,8 @@ impl Page {
     /// Only the command reads `counterpart.toml`. The page shows what the reader appends to it.
     fn generate_by_command(&self, folder: &Path, options: &str) {
         let runtime = root().join("codegen/runtime").display().to_string();
-        let interface = format!("{:?}", self.interface()).to_lowercase();
         let saved = format!(
-            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = '{interface}'\nruntime = {runtime:?}\n",
+            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = 'v4'\nruntime = {runtime:?}\n",
             self.name
         );
         let sides =
@@ -243,9 +230,8 @@ impl Page {
             runtime,
             membership: Membership::Plain,
         };
-        let build = Build::new(folder.join(self.document().unwrap()))
-            .name("api")
-            .interface(self.interface());
+        let build =
+            Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V4);
         let build = self.with_options(build, folder);
         let product =
             build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();

@@ -62,67 +62,66 @@ pub(super) fn multipart_name(stem: &str) -> String {
     format!("{stem}Multipart")
 }
 
-pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'_>) -> Written {
-    let wire = string(&media.media_type);
-    let (ty, content, decoding) = match &media.content {
-        Content::Json(ty) => {
-            (Declared::new(ty, scope), format!("json({wire})"), decode_value(ty, scope).declared())
-        }
-        Content::Form { ty, fields, others } => {
-            let fields = self::fields(ty, fields, others.as_ref(), scope);
-            (
-                Declared::new(ty, scope),
-                format!("form({wire}, {fields})"),
-                decode_value(ty, scope).declared(),
-            )
-        }
-        Content::Xml { ty, xml } => {
-            let document = super::xml::document(xml, scope);
-            (
-                Declared::new(ty, scope),
-                format!("xml({wire}, {document})"),
-                decode_value(ty, scope).declared(),
-            )
-        }
-        Content::Text(ty) => {
-            let kind = text_kind(ty, scope);
-            (
-                Declared::new(ty, scope),
-                format!("text({wire}){kind}"),
-                decode_value(ty, scope).declared(),
-            )
-        }
-        Content::Bytes => {
-            (scope.import("counterpart::Body").into(), format!("bytes({wire})"), String::new())
-        }
-        Content::Multipart(_) => {
-            (multipart.to_owned().into(), format!("multipart({wire})"), String::new())
-        }
-        Content::EventStream(ty) => {
-            let content = format!("events({wire}){}", framing(media, ty, scope));
-            stream("Events", content, ty, scope)
-        }
-        Content::JsonLines(ty) => stream("Lines", format!("lines({wire})"), ty, scope),
-        Content::Empty => {
-            return Written {
-                ty: None,
-                content: format!("empty({wire})"),
-                decoding: String::new(),
-            };
-        }
-    };
-    Written { ty: Some(ty), content, decoding }
+/// The Rust type of a body; `None` if it is empty. Unlike [`body`], this imports nothing that only
+/// decoding needs.
+pub(super) fn body_type(
+    media: &[Media],
+    choice: Option<&String>,
+    stem: &str,
+    scope: &mut Scope<'_>,
+) -> Option<String> {
+    let first = media.first()?;
+    choice.cloned().or_else(|| content_type(&first.content, &multipart_name(stem), scope))
 }
 
-fn stream(
-    name: &str,
-    content: String,
-    ty: &Type,
-    scope: &mut Scope<'_>,
-) -> (Declared, String, String) {
-    let name = scope.import(&format!("counterpart::{name}"));
-    let item = scope.ty(ty);
-    (format!("{name}<{item}>").into(), content, decode_value(ty, scope).declared())
+/// The Rust type of one content. `multipart` is the name of its struct, if it has parts.
+fn content_type(content: &Content, multipart: &str, scope: &mut Scope<'_>) -> Option<String> {
+    Some(match content {
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. } => scope.ty(ty),
+        Content::Bytes => scope.import("counterpart::Body"),
+        Content::Multipart(_) => multipart.to_owned(),
+        Content::EventStream(ty) => {
+            format!("{}<{}>", scope.import("counterpart::Events"), scope.ty(ty))
+        }
+        Content::JsonLines(ty) => {
+            format!("{}<{}>", scope.import("counterpart::Lines"), scope.ty(ty))
+        }
+        Content::Empty => return None,
+    })
+}
+
+pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'_>) -> Written {
+    let wire = string(&media.media_type);
+    let (content, value) = match &media.content {
+        Content::Json(ty) => (format!("json({wire})"), Some(ty)),
+        Content::Form { ty, fields, others } => {
+            let fields = self::fields(ty, fields, others.as_ref(), scope);
+            (format!("form({wire}, {fields})"), Some(ty))
+        }
+        Content::Xml { ty, xml } => {
+            (format!("xml({wire}, {})", super::xml::document(xml, scope)), Some(ty))
+        }
+        Content::Text(ty) => (format!("text({wire}){}", text_kind(ty, scope)), Some(ty)),
+        Content::EventStream(ty) => {
+            (format!("events({wire}){}", framing(media, ty, scope)), Some(ty))
+        }
+        Content::JsonLines(ty) => (format!("lines({wire})"), Some(ty)),
+        Content::Bytes => (format!("bytes({wire})"), None),
+        Content::Multipart(_) => (format!("multipart({wire})"), None),
+        Content::Empty => (format!("empty({wire})"), None),
+    };
+
+    // Only a single value can be declared with a view for the types of the user.
+    let is_stream = matches!(media.content, Content::EventStream(_) | Content::JsonLines(_));
+    let ty = match value {
+        Some(ty) if !is_stream => Some(Declared::new(ty, scope)),
+        _ => content_type(&media.content, multipart, scope).map(Declared::from),
+    };
+    let decoding = value.map(|ty| decode_value(ty, scope).declared()).unwrap_or_default();
+    Written { ty, content, decoding }
 }
 
 /// The calls that tell the runtime how values are put into events: `.named().done()`.

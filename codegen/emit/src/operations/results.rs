@@ -43,8 +43,8 @@ pub(super) fn print_result(
     let success = if let Some(response) = plain_success(operation, scope.interface) {
         docs = docs.and(format!("`Ok` is the response `{}`.", status::sentence(response.status)));
         let stem = format!("{}{}", names.stem, response.rust);
-        let body = content::body(&response.media, response.choice.as_ref(), &stem, scope);
-        body.map_or_else(|| "()".to_owned(), |body| body.field_type().ty)
+        let body = content::body_type(&response.media, response.choice.as_ref(), &stem, scope);
+        body.unwrap_or_else(|| "()".to_owned())
     } else if is_recorded(operation) {
         format!("counterpart::server::Recorded<{}>", names.response)
     } else {

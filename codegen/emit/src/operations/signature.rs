@@ -1,8 +1,8 @@
 //! The inputs and the output of an operation, as a caller sees them.
 
-use counterpart_model::{Content, Media, Operation, Presence, Response, Status, Type};
+use counterpart_model::{Operation, Presence, Response, Status, Type};
 
-use super::content::multipart_name;
+use super::content::body_type;
 use super::place_in_request;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -105,32 +105,4 @@ fn spelled(ty: &Type, scope: &mut Scope<'_>) -> String {
         Type::Text(text) if text.is_string() && ty.own().is_none() => "String".to_owned(),
         _ => scope.ty(ty),
     }
-}
-
-/// The Rust type of a body; `None` if it is empty. `choice` is the enum over several media types.
-fn body_type(
-    media: &[Media],
-    choice: Option<&String>,
-    stem: &str,
-    scope: &mut Scope<'_>,
-) -> Option<String> {
-    let first = media.first()?;
-    if let Some(choice) = choice {
-        return Some(choice.clone());
-    }
-    Some(match &first.content {
-        Content::Json(ty)
-        | Content::Text(ty)
-        | Content::Form { ty, .. }
-        | Content::Xml { ty, .. } => scope.ty(ty),
-        Content::Bytes => scope.import("counterpart::Body"),
-        Content::Multipart(_) => multipart_name(stem),
-        Content::EventStream(ty) => {
-            format!("{}<{}>", scope.import("counterpart::Events"), scope.ty(ty))
-        }
-        Content::JsonLines(ty) => {
-            format!("{}<{}>", scope.import("counterpart::Lines"), scope.ty(ty))
-        }
-        Content::Empty => return None,
-    })
 }

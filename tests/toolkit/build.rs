@@ -5,7 +5,11 @@ use counterpart_build::{Build, Interface, PageRule, Sides};
 fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
     Build::new("constructs/kennel.yaml").name("kennel").interface(Interface::V4).compile();
-    Build::new("constructs/plain.yaml").name("plain").interface(Interface::V3).compile();
+    Build::new("constructs/plain.yaml")
+        .name("plain")
+        .interface(Interface::V3)
+        .accept("CP2905")
+        .compile();
     let values = |name| Build::new("constructs/values.yaml").name(name).interface(Interface::V4);
     values("values").compile();
     values("values-client").sides(Sides::Client).compile();
@@ -20,7 +24,7 @@ fn main() {
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
     Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
-    paging("paging", Interface::V1).compile();
+    paging("paging", Interface::V1).accept("CP1123").compile();
     paging("paging-v3", Interface::V3)
         .tolerant()
         .format_type("decimal", "rust_decimal::Decimal")

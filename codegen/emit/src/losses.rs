@@ -27,7 +27,10 @@ pub fn lost_data(contract: &Contract, sides: Sides, settings: &Settings) -> Diag
     let checks_nulls = sides.server()
         && lacks(Difference::NullFromServers)
         && !lacks(Difference::ResponsesWithoutNull);
-    let checks_objects = settings.is_tolerant && !sides.server() && lacks(Difference::LooseObjects);
+    // Generators of OpenAPI 3 mean an object by `type: object`, so nothing is lost there.
+    let is_tolerant_client = settings.is_tolerant && !sides.server();
+    let checks_objects =
+        settings.is_swagger && is_tolerant_client && lacks(Difference::LooseObjects);
     if !(checks_requests || checks_nulls || checks_objects) {
         return diagnostics;
     }
@@ -83,7 +86,7 @@ const NULL: Loss = Loss {
 
 const OBJECT: Loss = Loss {
     code: codes::lint::TOLERANCE_LIMIT,
-    message: ["the client needs objects in ", ", although `type: object` often means any value"],
+    message: ["the client needs objects in ", ", although Swagger 2.0 often means any value"],
     label: "with another value, the whole response is lost",
     help: "select the interface `v4`, which keeps any value; or remove `type` with an overlay",
 };

@@ -117,6 +117,8 @@ pub struct Settings {
     pub is_schema_crate: bool,
     /// The types that come from such crates.
     pub shared: SharedTypes,
+    /// The document is Swagger 2.0. This changes only warnings, and no code.
+    pub is_swagger: bool,
 }
 
 /// Options of [`emit_with_settings`](crate::emit_with_settings).

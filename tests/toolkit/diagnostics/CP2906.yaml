@@ -1,13 +1,12 @@
-openapi: 3.1.0
+swagger: '2.0'
 info: { title: Shop, version: 1.0.0 }
 paths:
   /things:
     post:
       operationId: addThing
+      produces: [application/json]
       responses:
         '200':
           description: The thing.
-          content:
-            application/json:
-              schema:
-                properties: { data: { type: object } }
+          schema:
+            properties: { data: { type: object } }

@@ -27,6 +27,7 @@ pub(super) struct OpenApi {
     /// The document as one JSON text. It takes a while for large contracts, and is only made if it
     /// is needed.
     expanded: Option<String>,
+    is_swagger: bool,
     /// The number of operations outside the selection.
     unselected: usize,
     selected_webhooks: usize,
@@ -132,6 +133,7 @@ impl Stages for OpenApi {
             return;
         }
         let mut settings = build.settings();
+        settings.is_swagger = self.is_swagger;
         match shared_types::find(build, &self.model.contract, product, options.enums) {
             Ok(shared) => settings.shared = shared,
             Err(message) => self.refusal = Some(UsageError(message)),
@@ -247,6 +249,7 @@ fn lower(
     Some(OpenApi {
         model,
         expanded,
+        is_swagger: workspace.is_converted(),
         unselected,
         selected_webhooks,
         unknown_selections,

@@ -74,9 +74,9 @@ crate::code::codes! {
     /// Set `interface = "v4"` in `counterpart.toml`, or call `interface(Interface::V4)` in a build
     /// script. If the property is always sent, you can also list it in `required`.
     NULL_NOT_SENT = "CP2905" "a server cannot send `null`";
-    /// Some generators write `type: object` for any value. Before the interface `v4`, even a
-    /// tolerant client takes that by the letter. It refuses a response with another value there,
-    /// and has no field for a property whose schemas contradict each other in `allOf`.
+    /// Generators of Swagger 2.0 write `type: object` for any value. Before the interface `v4`,
+    /// even a tolerant client refuses a response with another value there. In any document, it
+    /// also has no field for a property whose schemas contradict each other in `allOf`.
     ///
     /// ```yaml
     /// allOf:

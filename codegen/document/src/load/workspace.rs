@@ -31,6 +31,7 @@ pub struct Workspace {
     by_source: HashMap<SourceId, usize>,
     /// Empty unless the documents were converted from Swagger 2.0.
     targets: Targets,
+    is_converted: bool,
 }
 
 #[derive(Debug)]
@@ -87,6 +88,7 @@ impl Workspace {
                 .iter_mut()
                 .for_each(|file| file.document = converted.documents.remove(&file.source));
             workspace.targets = converted.targets;
+            workspace.is_converted = true;
         }
         Some(workspace)
     }
@@ -109,6 +111,7 @@ impl Workspace {
                 by_path: BTreeMap::new(),
                 by_source: HashMap::new(),
                 targets: Targets::new(),
+                is_converted: false,
             },
             queue: VecDeque::new(),
             bytes_left: MAX_BYTES,
@@ -157,6 +160,11 @@ impl Workspace {
 
     fn file(&self, source: SourceId) -> Option<&Loaded> {
         self.files.get(*self.by_source.get(&source)?)
+    }
+
+    /// Returns true if the documents were converted from Swagger 2.0.
+    pub fn is_converted(&self) -> bool {
+        self.is_converted
     }
 
     /// The problems that were found while a file was read.

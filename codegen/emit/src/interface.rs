@@ -103,6 +103,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::GatewayStreams,
             Difference::MessageNames,
             Difference::RequiredFirstPage,
+            Difference::ReservedMethods,
         ],
     ),
 ];

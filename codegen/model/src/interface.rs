@@ -127,4 +127,7 @@ pub enum Difference {
     MessageNames,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
+    /// The operations `new`, `into` and `try_into` have methods with a trailing underscore, and the
+    /// types of `self` have none.
+    ReservedMethods,
 }

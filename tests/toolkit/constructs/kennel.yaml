@@ -59,6 +59,11 @@ paths:
     post:
       operationId: clone
       responses: { '204': { description: Done. }, '304': { description: There is one already. } }
+  /names:
+    get: { operationId: self, responses: { '204': { description: Done. } } }
+    put: { operationId: into, responses: { '204': { description: Done. } } }
+    post: { operationId: new, responses: { '204': { description: Done. } } }
+    patch: { operationId: tryInto, responses: { '204': { description: Done. } } }
   /photos:
     put:
       operationId: putPhoto

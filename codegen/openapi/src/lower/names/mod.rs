@@ -60,7 +60,7 @@ mod symbols;
 mod words;
 
 pub(crate) use claim::Claim;
-pub(crate) use reserved::{MODULES, PROBLEMS, TRAITS, TYPES};
+pub(crate) use reserved::{METHODS, MODULES, PROBLEMS, TRAITS, TYPES};
 pub(crate) use scope::Scope;
 
 use words::words;

@@ -33,6 +33,11 @@ pub(crate) static TRAITS: Reserved =
 /// For the modules of services.
 pub(crate) static MODULES: Reserved = Reserved { identifiers: &[FILES], suffix: "_" };
 
+/// For the methods of operations. Clients have a function `new`, and the compiler would take the
+/// other two for the conversions that every type has.
+pub(crate) static METHODS: Reserved =
+    Reserved { identifiers: &[&["new", "into", "try_into"]], suffix: "_" };
+
 /// Names that the generated module `server` declares next to the traits.
 const SERVER: &[&str] = &["Router", "Authenticator", "Credentials", "Audit"];
 

@@ -2,7 +2,7 @@
 
 use super::super::Options;
 use super::super::context::Lowering;
-use super::super::names::{Claim, Scope, pascal};
+use super::super::names::{Claim, METHODS, Scope, pascal};
 use super::site::Found;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
@@ -39,8 +39,13 @@ pub(super) fn identifiers(
     let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
         words.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
     };
-    let stems = stems.assign(&claims(Claim::variant));
+    let mut stems = stems.assign(&claims(Claim::variant));
     let mut methods = Scope::new();
+    if options.has(Difference::ReservedMethods) {
+        methods = Scope::avoiding(&METHODS);
+        // A stem always has a suffix, so it is no keyword, and rustc warns of `Self_Request`.
+        stems.iter_mut().filter(|stem| *stem == "Self_").for_each(|stem| *stem = "Self".to_owned());
+    }
     // Generated clients have a function of this name themselves.
     methods.take("new");
     let methods = methods.assign(&claims(Claim::field));

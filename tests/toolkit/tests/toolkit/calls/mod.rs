@@ -98,6 +98,17 @@ async fn names_of_the_client_are_reserved() {
     assert_eq!(client.clone_().await.unwrap(), CloneResponse::NotModified);
 }
 
+#[test]
+fn keywords_and_conversions_are_names_of_operations() {
+    let (client, _) = client();
+
+    // The compiler checks this.
+    let _: kennel::client::SelfCall = client.self_();
+    let _: kennel::client::NewCall = client.new_();
+    let _: kennel::client::IntoCall = client.into_();
+    let _: kennel::client::TryIntoCall = client.try_into_();
+}
+
 #[tokio::test]
 async fn a_request_has_the_credentials_of_all_alternatives() {
     let (client, double) = client();

@@ -6,6 +6,7 @@ use counterpart_model::{Contract, Operation};
 use crate::interface::Interface;
 use crate::operations::result_name;
 use crate::options::{Layout, Options};
+use crate::prelude::exported_trait;
 use crate::sdk::{call_or_outline, example_operation, library_name};
 use crate::served::served;
 use crate::server::{Needs, own_name};
@@ -47,7 +48,7 @@ fn serving(contract: &Contract, operation: &Operation, import: &str) -> String {
         || needs.audit;
     let more_fields = if has_more_fields { ", /* the other fields */" } else { "" };
     let router = own_name("Router", contract);
-    let handlers = &service.rust;
+    let handlers = exported_trait(&service.rust, contract);
     let field = &service.field;
     let method = &operation.names.method;
     let request = &operation.names.request;

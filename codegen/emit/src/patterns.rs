@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_model::Pattern;
 
 use crate::print::Sheet;
-use crate::print::constant::{constant_name, first_free};
+use crate::print::constant::constant_name;
+use crate::print::free_name::first_free;
 use crate::print::literal::string;
 
 #[derive(Debug, Default)]

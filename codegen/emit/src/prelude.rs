@@ -13,7 +13,8 @@ use crate::operations::{is_recorded, result_name};
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::server::{Needs, own_name, problem_name};
+use crate::print::free_name::with_suffix;
+use crate::server::{Needs, has_trait, own_name, problem_name};
 
 /// The types and traits that a prelude can have, besides those with names from the contract. The
 /// last three are in Rust's prelude, and lowering does not avoid them.
@@ -155,7 +156,7 @@ fn policy_names(contract: &Contract) -> Vec<String> {
 }
 
 /// The name of a trait of the contract in the prelude.
-fn exported_trait(name: &str, contract: &Contract) -> String {
+pub(crate) fn exported_trait(name: &str, contract: &Contract) -> String {
     let is_of_operation = contract.operations.iter().any(|operation| {
         let names = &operation.names;
         name.starts_with(&names.stem)
@@ -167,11 +168,8 @@ fn exported_trait(name: &str, contract: &Contract) -> String {
         return name.to_owned();
     }
 
-    let mut exported = format!("{name}Service");
-    while contract.services.iter().any(|service| service.rust == exported) {
-        exported.push_str("Service");
-    }
-    exported
+    // The trait itself has the name, so there is at least one suffix.
+    with_suffix(name, "Service", |name| has_trait(name, contract))
 }
 
 fn renamed(name: &str, exported: &str) -> String {

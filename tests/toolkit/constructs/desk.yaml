@@ -51,7 +51,7 @@ paths:
     parameters: *case
     get:
       operationId: Ranged
-      tags: [problem]
+      tags: [DeskProblem]
       responses:
         '204': { description: Done. }
         4XX: { description: Refused., content: *reason }

@@ -11,6 +11,8 @@ use counterpart_model::{
     Contract, Docs, Enum, Shape, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion,
 };
 
+use crate::print::free_name::with_suffix;
+
 /// Gives such unions a variant for each listed string. The variant for all other strings is the
 /// last one.
 pub(super) fn flatten(contract: &mut Contract) {
@@ -62,10 +64,7 @@ fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion
             variants.push(UnionVariant { rust, docs: docs.clone(), ty, ..variant.clone() });
         }
     }
-    let mut other = "Other".to_owned();
-    while names.contains(other.as_str()) {
-        other.push_str("Value");
-    }
+    let other = with_suffix("Other", "Value", |name| names.contains(name));
     variants.push(UnionVariant { rust: other, ..any_string.clone() });
     Some(UntaggedUnion { variants, ..union.clone() })
 }

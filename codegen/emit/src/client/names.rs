@@ -5,6 +5,8 @@
 
 use counterpart_model::{Contract, Operation, Scheme};
 
+use crate::print::free_name::with_suffix;
+
 /// The methods of the runtime's macro `client!`, `with_server`, and `clone` of the trait.
 const OF_CLIENTS: &[&str] = &[
     "call",
@@ -68,9 +70,5 @@ fn has_operation(name: &str, contract: &Contract) -> bool {
 
 /// Appends one underscore, and more as long as the name is taken.
 fn with_underscores(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let mut name = format!("{name}_");
-    while is_taken(&name) {
-        name.push('_');
-    }
-    name
+    with_suffix(&format!("{name}_"), "_", is_taken)
 }

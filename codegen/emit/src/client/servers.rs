@@ -7,6 +7,7 @@ use counterpart_model::Contract;
 
 use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
+use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
@@ -74,12 +75,10 @@ pub(super) fn constants(contract: &Contract) -> Vec<Constant> {
         let words = location
             .split(|character: char| !character.is_ascii_alphanumeric())
             .filter(|word| !word.is_empty());
-        let mut name = words.fold("SERVER".to_owned(), |name, word| {
+        let name = words.fold("SERVER".to_owned(), |name, word| {
             format!("{name}_{}", word.to_ascii_uppercase())
         });
-        while constants.iter().any(|constant| constant.name == name) {
-            name.push('_');
-        }
+        let name = with_suffix(&name, "_", |name| constants.iter().any(|one| one.name == name));
         constants.push(Constant { name, url });
     }
     constants

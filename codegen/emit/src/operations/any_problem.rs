@@ -20,6 +20,7 @@ use super::problems::{error_entry, problem, unique_bodies};
 use super::{content, traits};
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
 use crate::scope::Scope;
 
 /// Declares the enum. `root` is the path of the generated modules.
@@ -140,10 +141,9 @@ impl Shapes<'_> {
         let status = &self.first.rust;
         let is_alone = self.bodies.len() <= 1 && !taken.contains(status);
         let mut case = |longer_name: String, kind: ErrorKind| {
-            let mut rust = if is_alone { status.clone() } else { longer_name };
-            while !taken.insert(rust.clone()) {
-                rust.push_str("Response");
-            }
+            let wanted = if is_alone { status } else { &longer_name };
+            let rust = with_suffix(wanted, "Response", |name| taken.contains(name));
+            taken.insert(rust.clone());
             ErrorCase { rust, kind, docs: Docs::default(), ..self.first.clone() }
         };
 

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use counterpart_model::{Choices, Contract, Definition, Docs, OwnType, Shape, Type, TypeId, Types};
 
 use crate::options::Settings;
+use crate::print::free_name::with_suffix;
 
 /// Returns the contract with the choices of the settings.
 /// [`refused_choices`](super::refused_choices) reports those that are passed over.
@@ -89,13 +90,12 @@ fn replace(types: &mut Types, id: TypeId, own: &OwnType) {
 fn checker(types: &Types, id: TypeId) -> Definition {
     let original = types.get(id);
     let requests = types.request_types();
-    let taken: BTreeSet<&String> =
-        types.iter().map(|(_, other)| &other.name.rust).chain(requests.values()).collect();
+    let taken = types.iter().map(|(_, other)| &other.name.rust).chain(requests.values());
+    let taken: BTreeSet<&str> = taken.map(String::as_str).collect();
+    let name = format!("{}Schema", original.name.rust.trim_start_matches("r#"));
+
     let mut checker = original.clone();
-    checker.name.rust = format!("{}Schema", original.name.rust.trim_start_matches("r#"));
-    while taken.contains(&checker.name.rust) {
-        checker.name.rust.push_str("Check");
-    }
+    checker.name.rust = with_suffix(&name, "Check", |name| taken.contains(name));
     let summary = format!("Checks values before they are converted to `{}`.", original.name.rust);
     checker.docs = Docs { summary: Some(summary), description: None };
     checker.choices = Choices::default();

@@ -5,6 +5,7 @@ mod brackets;
 pub(crate) mod constant;
 pub(crate) mod declaration;
 pub(crate) mod docs;
+pub(crate) mod free_name;
 mod layout;
 pub(crate) mod literal;
 mod sheet;

@@ -23,6 +23,7 @@ use crate::operations::problem_bodies;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
 use crate::scope::Scope;
 
 /// The parts of a router besides handlers.
@@ -63,11 +64,15 @@ const OWN_NAMES: &[&str] = &["Router", "Authenticator", "Credentials", "Audit"];
 
 /// A name of the module, with the contract's name in front if a trait of the contract has it.
 pub(crate) fn own_name(name: &str, contract: &Contract) -> String {
-    if contract.services.iter().any(|service| service.rust == name) {
-        format!("{}{name}", contract.name.pascal)
-    } else {
-        name.to_owned()
+    if !has_trait(name, contract) {
+        return name.to_owned();
     }
+    let longer = format!("{}{name}", contract.name.pascal);
+    with_suffix(&longer, "Type", |name| has_trait(name, contract))
+}
+
+pub(crate) fn has_trait(name: &str, contract: &Contract) -> bool {
+    contract.services.iter().any(|service| service.rust == name)
 }
 
 /// A module with traits and a router: `server`, or the receiver of webhooks.

@@ -12,8 +12,9 @@ use counterpart_model::{
 };
 
 use crate::print::Sheet;
-use crate::print::constant::{constant_name, first_free};
+use crate::print::constant::constant_name;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::first_free;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 use crate::status;

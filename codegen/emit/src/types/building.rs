@@ -16,6 +16,7 @@ use counterpart_model::interface::Difference;
 use crate::own::Own;
 use crate::print::declaration::Entry;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
 use crate::print::literal::joined;
 use crate::scope::Scope;
 
@@ -118,10 +119,9 @@ pub(crate) fn setters(mut fields: Vec<Settable<'_>>, entries: &[Entry]) -> Vec<E
     let mut taken: BTreeSet<String> =
         entries.iter().filter_map(Entry::field).map(|(name, _)| name.to_owned()).collect();
     let mut claim = |prefix: &str, field: &str| {
-        let mut name = format!("{prefix}_{}", stem(field));
-        while !taken.insert(name.clone()) {
-            name.push('_');
-        }
+        let name = format!("{prefix}_{}", stem(field));
+        let name = with_suffix(&name, "_", |name| taken.contains(name));
+        taken.insert(name.clone());
         name
     };
 

@@ -5,6 +5,7 @@ use counterpart_model::{Definition, Enum, Literal, Type, UntaggedUnion};
 use super::{assertion, definition_docs, value_docs};
 use crate::options::Enums;
 use crate::print::declaration::{Declaration, Entry};
+use crate::print::free_name::with_suffix;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
 
@@ -76,9 +77,6 @@ pub(crate) fn declare_listed_strings(
 
 /// ` or Unrecognized`: the variant for values that are not listed.
 fn others(set: &Enum) -> String {
-    let mut name = "Unrecognized".to_owned();
-    while set.variants.iter().any(|variant| variant.rust == name) {
-        name.push_str("Value");
-    }
-    format!(" or {name}")
+    let is_taken = |name: &str| set.variants.iter().any(|variant| variant.rust == name);
+    format!(" or {}", with_suffix("Unrecognized", "Value", is_taken))
 }

@@ -13,6 +13,7 @@ use crate::options::Enums;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
@@ -111,9 +112,5 @@ fn open_clause(
 
 /// The name of an added variant. It gets the suffix as long as a variant of the contract has it.
 pub(super) fn free_name(name: &str, suffix: &str, variants: &[UnionVariant]) -> String {
-    let mut name = name.to_owned();
-    while variants.iter().any(|variant| variant.rust == name) {
-        name.push_str(suffix);
-    }
-    name
+    with_suffix(name, suffix, |name| variants.iter().any(|variant| variant.rust == name))
 }

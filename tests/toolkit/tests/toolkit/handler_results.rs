@@ -130,7 +130,9 @@ impl ProblemService for App {
     async fn loose(&self, _: Call, request: LooseRequest) -> LooseResult {
         load(&request.case)
     }
+}
 
+impl DeskProblem for App {
     async fn ranged(&self, _: Call, request: RangedRequest) -> RangedResult {
         load(&request.case)
     }
@@ -331,4 +333,22 @@ async fn a_receiver_of_webhooks_maps_errors() {
         let Ok(response) = receiver.call(request).await;
         assert_eq!(response.status(), status);
     }
+}
+
+#[test]
+fn the_front_page_names_a_trait_as_the_prelude_does() {
+    use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
+
+    let package = Package {
+        name: "desk".to_owned(),
+        runtime: Runtime::Workspace,
+        membership: Membership::Inheriting,
+    };
+    let document = counterpart_test_support::root().join("tests/toolkit/constructs/desk.yaml");
+    let build = Build::new(document).interface(Interface::V4).tag("client");
+    let product =
+        build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
+
+    let root = product.files.iter().find(|file| file.path == "src/lib.rs").unwrap();
+    assert!(root.text.contains("impl ClientService for App"), "{}", root.text);
 }

@@ -14,8 +14,8 @@ use super::{client_docs, print_constructor};
 use crate::decoding::decode_value;
 use crate::layout::{Modules, Part};
 use crate::print::Sheet;
-use crate::print::constant::first_free;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::first_free;
 use crate::scope::Scope;
 use crate::server::operation_docs;
 

@@ -7,6 +7,7 @@ use crate::client::servers;
 use crate::layout::Modules;
 use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
+use crate::print::free_name::with_suffix;
 use crate::print::literal::string;
 use crate::scope::Scope;
 
@@ -67,9 +68,5 @@ fn print_for_url(
 }
 
 fn free_method(name: &str, contract: &Contract) -> String {
-    let mut name = name.to_owned();
-    while is_method_taken(&name, contract) {
-        name.push('_');
-    }
-    name
+    with_suffix(name, "_", |name| is_method_taken(name, contract))
 }

@@ -15,6 +15,7 @@ pub(crate) use service::operation_docs;
 
 use std::collections::BTreeSet;
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{AuditPlace, Contract, Operation, TypeId};
 
 use crate::gate::GateChecks;
@@ -142,7 +143,8 @@ fn print_problem_bodies(
 ) {
     let listed = |modules: &Modules<'_>| -> BTreeSet<TypeId> {
         let served = modules.contract.operations.iter().filter(|operation| operation.is_served());
-        served.flat_map(|operation| problem_bodies(operation, scope)).map(|(_, id)| id).collect()
+        let bodies = served.flat_map(|operation| problem_bodies(operation, scope));
+        bodies.map(|(_, id)| id).filter(|id| can_implement_for(*id, scope)).collect()
     };
     let own = listed(modules);
     let others = other.map(listed).unwrap_or_default();
@@ -166,6 +168,14 @@ fn print_problem_bodies(
     scope.import_macro("problem_bodies");
     sheet.blank();
     sheet.code(format!("problem_bodies!({});", names.join(", ")));
+}
+
+/// Returns false for a shared type. Rust allows no implementation for a type of another crate, and
+/// in one crate, those of two servers would conflict. Earlier interfaces keep the latter.
+fn can_implement_for(id: TypeId, scope: &Scope<'_>) -> bool {
+    let Some(import) = &scope.contract.types.get(id).choices.import else { return true };
+    let is_in_same_crate = matches!(import.module.split("::").next(), Some("crate"));
+    is_in_same_crate && !scope.interface.has(Difference::HandlerResults)
 }
 
 /// The trait of a service, and the function that calls its handlers. The path is relative to the

@@ -7,7 +7,11 @@ paths:
       parameters:
         - { name: currency, in: query, schema: { $ref: 'common.yaml#/components/schemas/Currency', default: EUR } }
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/Order' } } } }
-      responses: { '204': { description: Placed. } }
+      responses:
+        '204': { description: Placed. }
+        '402':
+          description: The amount that is missing.
+          content: { application/json: { schema: { $ref: 'common.yaml#/components/schemas/Money' } } }
 components:
   schemas:
     # The shared schema of this name gets another one here.

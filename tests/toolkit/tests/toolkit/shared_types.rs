@@ -3,6 +3,8 @@
 
 use common::types::{Cash, Country, Currency, Money, MoneyRounding, Payment, User, UserRequest};
 use counterpart::{decode, encode_to_string};
+use counterpart_build::{Build, Interface};
+use counterpart_test_support::root;
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
@@ -58,5 +60,24 @@ fn shared_types_check_their_values() {
             decode::<billing::types::Invoice>(INVOICE.replace(valid, invalid).as_bytes()).is_err(),
             "{invalid}"
         );
+    }
+}
+
+#[test]
+fn a_server_implements_no_conversion_for_an_error_body_of_another_crate() {
+    let folder = root().join("tests/toolkit/constructs/shared");
+    for (interface, module, has_conversion) in [
+        (Interface::V2, "::common", false),
+        (Interface::V2, "crate::common", true),
+        (Interface::V4, "::common", false),
+        (Interface::V4, "crate::common", false),
+    ] {
+        let build = Build::new(folder.join("orders.yaml")).interface(interface);
+        let build = build.extern_schemas(folder.join("common.yaml"), module);
+        let product = build.generate(&mut |_| ()).unwrap().into_product();
+
+        let server = product.files.iter().find(|file| file.path == "server.rs").unwrap();
+        let found = server.text.contains("problem_bodies!");
+        assert_eq!(found, has_conversion, "{interface:?}, {module}");
     }
 }

@@ -103,10 +103,10 @@ fn keywords_and_conversions_are_names_of_operations() {
     let (client, _) = client();
 
     // The compiler checks this.
-    let _: kennel::client::SelfCall = client.self_();
-    let _: kennel::client::NewCall = client.new_();
-    let _: kennel::client::IntoCall = client.into_();
-    let _: kennel::client::TryIntoCall = client.try_into_();
+    let _: client::SelfCall = client.self_();
+    let _: client::NewCall = client.new_();
+    let _: client::IntoCall = client.into_();
+    let _: client::TryIntoCall = client.try_into_();
 }
 
 #[tokio::test]

@@ -180,10 +180,9 @@ fn client_docs(contract: &Contract) -> Paragraphs {
     Paragraphs::of(&contract.docs).or(&title)
 }
 
-/// The macro has its path, since importing `counterpart::client` would also import the module.
 fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.open("counterpart::client! {");
+    sheet.open("counterpart::generated_client! {");
     sheet.docs(docs);
     sheet.line(format!("pub struct {client};"));
     sheet.close("}");

@@ -7,7 +7,7 @@ use counterpart_model::{Contract, Operation, Scheme};
 
 use crate::print::free_name::with_suffix;
 
-/// The methods of the runtime's macro `client!`, `with_server`, and `clone` of the trait.
+/// The methods of the runtime's macro `generated_client!`, `with_server`, and `clone` of the trait.
 const OF_CLIENTS: &[&str] = &[
     "call",
     "clone",

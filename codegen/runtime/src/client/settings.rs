@@ -1,5 +1,5 @@
-//! The constructor and the setters of a client. The macro `client!` forwards to them, and has the
-//! documentation that users read.
+//! The constructor and the setters of a client. The macro `generated_client!` forwards to them,
+//! and has the documentation that users read.
 
 use super::into_transport::{IntoTransport, Target};
 use super::{Client, ClientOptions, Credential, Defaults, OperationServer, Repetition, Tolerance};

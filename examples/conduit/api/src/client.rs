@@ -22,7 +22,7 @@ pub use self::users::*;
 
 pub use counterpart::client::Error;
 
-counterpart::client! {
+counterpart::generated_client! {
     /// A platform for articles. Users write articles and comments, follow each other, and mark
     /// favorites. The API is the one of the RealWorld project.
     pub struct Client;

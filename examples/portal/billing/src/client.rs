@@ -11,7 +11,7 @@ use crate::operations::*;
 
 pub use counterpart::client::Error;
 
-counterpart::client! {
+counterpart::generated_client! {
     /// Client of Billing.
     pub struct Client;
 }

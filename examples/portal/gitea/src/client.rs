@@ -13,7 +13,7 @@ use crate::operations::*;
 
 pub use counterpart::client::Error;
 
-counterpart::client! {
+counterpart::generated_client! {
     /// Client of Gitea.
     pub struct Client;
 }

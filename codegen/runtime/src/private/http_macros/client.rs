@@ -5,9 +5,11 @@
 ///
 /// The generator reserves the names of these methods. A later one could collide with an operation
 /// in a crate that was generated before, so it has to be generated, with a name that is free.
+///
+/// It is not named `client`, since `use counterpart::client` would import it with the module.
 #[doc(hidden)]
 #[macro_export]
-macro_rules! client {
+macro_rules! generated_client {
     ($(#[$meta:meta])* pub struct $name:ident;) => {
         $(#[$meta])*
         #[derive(Debug, Clone)]

@@ -17,6 +17,21 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/calls/mod.rs"));
 }
 
+macro_rules! client {
+    () => {
+        Client::new(TestDouble::default())
+    };
+}
+
+/// The name would be ambiguous if the runtime had a macro with the name of its module.
+#[test]
+fn a_program_can_have_a_macro_named_client() {
+    use counterpart::client;
+
+    let client = client!().with_options(client::ClientOptions::default());
+    assert!(format!("{client:?}").contains("Client"));
+}
+
 #[tokio::test(start_paused = true)]
 async fn only_a_post_that_is_declared_idempotent_is_repeated() {
     let double = TestDouble::default();

@@ -1,6 +1,7 @@
 //! The settings of a single call.
 
 use super::send::UnsentCall;
+use crate::message::Draft;
 use http::{HeaderName, HeaderValue};
 use std::time::Duration;
 
@@ -57,5 +58,16 @@ impl CallSettings {
             let name = HeaderName::from_static("last-event-id");
             call.set_header(Some(name), HeaderValue::from_bytes(id.as_bytes()).ok());
         }
+    }
+
+    /// Makes the header field with this name a part of the request, where a list can change it.
+    pub(super) fn move_header(&mut self, name: &str, draft: &mut Draft) {
+        self.headers.retain(|field| match field {
+            (Some(own), Some(value)) if own == name => {
+                draft.headers.insert(own, value.clone());
+                false
+            }
+            _ => true,
+        });
     }
 }

@@ -40,17 +40,17 @@ pub use stream::{ListItems, ListPages};
 
 use self::omitted::Declarations;
 use super::Client;
-use crate::message::{Read, Request, Response, Write};
+use crate::message::{Draft, Read, Request, Response};
 
 impl Client {
-    /// The position before the page that `request` asks for.
-    pub(crate) fn begin_list<Q, R, E>(&self, request: &Q, paging: Paging) -> Progress
+    /// The position before the page that `draft` asks for.
+    pub(crate) fn begin_list<Q, R, E>(&self, draft: Draft, paging: Paging) -> Progress
     where
-        Q: Request + Write,
+        Q: Request,
         R: Response + Read,
         E: Response + Read,
     {
         let declarations = Declarations::of::<R, E>(self.mode());
-        Progress::new(Q::SPEC, paging, self.encode(request), declarations)
+        Progress::new(Q::SPEC, paging, draft, declarations)
     }
 }

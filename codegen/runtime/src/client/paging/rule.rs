@@ -70,6 +70,17 @@ impl Paging {
         }
     }
 
+    /// The name of the header field that selects the page, if a header field does.
+    pub(super) fn position_header(&self) -> Option<&'static str> {
+        let (Style::Cursor { input, .. }
+        | Style::LastItem { input }
+        | Style::Numbered { input, .. }) = self.style
+        else {
+            return None;
+        };
+        if let PageInput::Header(name) = input { Some(name) } else { None }
+    }
+
     /// The response has a cursor at `next`.
     pub fn cursor(input: PageInput, next: Path) -> Self {
         Self::new(Style::Cursor { input, next })

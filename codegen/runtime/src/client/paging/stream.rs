@@ -152,9 +152,15 @@ impl<R, I, E> ListPages<R, I, E> {
 
 impl Requests {
     fn new<Q: Operation>(call: PendingCall<Q>, paging: Paging) -> Self {
-        let (client, request, settings) = call.into_unsent();
+        let (client, request, mut settings) = call.into_unsent();
+        let mut draft = client.encode(&request);
+        // Otherwise, a position from `with_header` would select the same page again and again.
+        if let Some(name) = paging.position_header() {
+            settings.move_header(name, &mut draft);
+        }
+
         Self {
-            progress: client.begin_list::<Q, Q::Response, Q::Problem>(&request, paging),
+            progress: client.begin_list::<Q, Q::Response, Q::Problem>(draft, paging),
             client,
             settings,
             // Each page is an ordinary call, with the credentials, checks and retries of any other.

@@ -61,7 +61,7 @@ impl Client {
         R: Response + Read,
         E: Response + Read,
     {
-        let progress = self.begin_list::<Q, R, E>(request, paging);
+        let progress = self.begin_list::<Q, R, E>(self.encode(request), paging);
         // Each page is an ordinary call, with the credentials, checks and retries of any other.
         Pager::new(self, progress, Self::call_encoded::<Q, R, E>, read)
     }

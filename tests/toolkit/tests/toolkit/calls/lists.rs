@@ -48,6 +48,14 @@ async fn each_page_has_the_inputs_and_settings_of_the_call() {
 }
 
 #[tokio::test]
+async fn a_cursor_from_with_header_only_selects_the_first_page() {
+    let client = Client::new(Endless(5));
+    let mut pages = client.list_dogs().with_header("X-Cursor", "5").pages();
+    assert_eq!(pages.next().await.unwrap().unwrap().items(), [Dog::new("Rex")]);
+    assert_eq!(pages.next().await.unwrap().unwrap().items(), []);
+}
+
+#[tokio::test]
 async fn a_list_ends_with_the_error_of_a_call() {
     let (client, double) = client();
     double.respond_with_http::<ListDogsRequest>(json(200, r#"{"dogs":[{"name":"A"}],"next":"b"}"#));

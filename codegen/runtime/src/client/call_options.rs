@@ -1,5 +1,6 @@
 //! The settings of a single call.
 
+use super::idempotency_key;
 use super::send::UnsentCall;
 use crate::message::Draft;
 use http::{HeaderName, HeaderValue};
@@ -58,6 +59,15 @@ impl CallSettings {
             let name = HeaderName::from_static("last-event-id");
             call.set_header(Some(name), HeaderValue::from_bytes(id.as_bytes()).ok());
         }
+    }
+
+    /// The settings of the requests for progress. Conditions such as `If-Match`, the idempotency
+    /// key and the options describe the request that starts the work, and would be wrong here.
+    pub(super) fn for_polling(mut self) -> Self {
+        let is_about_start =
+            |name: &HeaderName| name.as_str().starts_with("if-") || name == idempotency_key::NAME;
+        self.headers.retain(|(name, _)| !name.as_ref().is_some_and(is_about_start));
+        Self { options: CallOptions::default(), ..self }
     }
 
     /// Makes the header field with this name a part of the request, where a list can change it.

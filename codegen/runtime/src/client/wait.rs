@@ -32,8 +32,8 @@ pub enum WaitOutcome<R, S> {
 /// The future of long-running work. `Q` is the request that starts the work, and `P` the one that
 /// asks for its progress.
 ///
-/// After an error with [`Verdict::OutcomeUnknown`](super::Verdict::OutcomeUnknown), the work may go
-/// on. Await a reference to the future in order to keep track of it, and await it again to continue:
+/// After an error, the work may go on. Await a reference to the future in order to keep track of
+/// it. If it has a [`poll_request`](Self::poll_request), await it again to continue:
 ///
 /// ```text
 /// let mut waiting = client.apply(resource).wait();
@@ -47,9 +47,17 @@ pub enum WaitOutcome<R, S> {
 ///
 /// [`Error::problem`] has the problems of the first request. Those of a request for progress are in
 /// the [erased](Error::erase) error.
+///
+/// The timeout, the deadline and the header fields of the call apply to each request. Conditions
+/// such as `If-Match`, and `Idempotency-Key`, are only sent with the first one.
+///
+/// # Panics
+///
+/// If it is awaited again without a `poll_request`, since there is no work to ask about.
 #[must_use = "a call is sent when it is awaited"]
 pub struct Wait<Q: Operation, P: Operation> {
     client: Client,
+    /// Those of the requests for progress.
     settings: CallSettings,
     polling: Polling,
     /// Creates the request for progress from the response that accepted the work.
@@ -81,7 +89,7 @@ impl<Q: Operation> PendingCall<Q> {
         let step = Step::Starting(begin(&client, &request, &settings));
         Wait {
             client,
-            settings,
+            settings: settings.for_polling(),
             polling,
             poll_request_of,
             is_running,

@@ -28,3 +28,17 @@ async fn a_wait_goes_on_after_an_error_without_starting_the_work_again() {
     assert_eq!(double.requests::<BatheRequest>().len(), 1);
     assert_eq!(double.requests::<GetBathRequest>()[5].headers()["x-tenant"], "acme");
 }
+
+#[tokio::test(start_paused = true)]
+async fn conditions_and_the_key_belong_to_the_request_that_starts_the_work() {
+    let (client, double) = client();
+    double.succeed::<BatheRequest>(Bath::new("b1", true));
+    double.succeed::<GetBathRequest>(Bath::new("b1", false));
+    let call = client.bathe().with_header("if-none-match", "*").with_header("idempotency-key", "k");
+    call.wait().await.unwrap();
+
+    for name in ["if-none-match", "idempotency-key"] {
+        assert!(double.requests::<BatheRequest>()[0].headers().contains_key(name), "{name}");
+        assert!(!double.requests::<GetBathRequest>()[0].headers().contains_key(name), "{name}");
+    }
+}

@@ -1,6 +1,7 @@
 # Results of handlers, and errors of all shapes. The tags have names that the prelude needs.
 openapi: 3.1.0
 info: { title: Desk, version: 1.0.0 }
+x-counterpart: { notation: 1 }
 paths:
   /bare/{case}:
     parameters: &case [{ name: case, in: path, required: true, schema: { type: string } }]
@@ -68,6 +69,15 @@ paths:
       responses:
         '200': { description: Letters., content: { text/event-stream: { schema: { type: string } } } }
         '404': { description: Missing. }
+  /passed/{case}:
+    parameters: *case
+    get:
+      operationId: Forward
+      tags: [BareResult]
+      responses:
+        '200': { description: Any response. }
+        '404': { description: Missing., content: *reason }
+      x-counterpart: { pass-through: { rest: case } }
   /notes:
     post:
       operationId: AddNotes

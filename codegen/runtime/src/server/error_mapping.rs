@@ -170,15 +170,16 @@ impl DeclaredErrors<'_> {
     }
 }
 
-trait AnyProblem: Write + fmt::Display {}
+/// The result of a function, without its type.
+trait MappedProblem: Write + fmt::Display {}
 
-impl<P: Write + fmt::Display> AnyProblem for P {}
+impl<P: Write + fmt::Display> MappedProblem for P {}
 
 /// A function of the application, without its types.
 trait Mapping: Send + Sync {
     fn applies_to(&self, error: &(dyn Error + 'static)) -> bool;
 
-    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn AnyProblem>>;
+    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>>;
 }
 
 struct Typed<E, F> {
@@ -189,14 +190,14 @@ struct Typed<E, F> {
 impl<E, P, F> Mapping for Typed<E, F>
 where
     E: Error + 'static,
-    P: AnyProblem + 'static,
+    P: MappedProblem + 'static,
     F: Fn(&E) -> Option<P> + Send + Sync,
 {
     fn applies_to(&self, error: &(dyn Error + 'static)) -> bool {
         downcast::<E>(error).is_some()
     }
 
-    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn AnyProblem>> {
+    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>> {
         Some(Box::new((self.map)(downcast(error)?)?))
     }
 }

@@ -11,7 +11,7 @@ use anyhow::Context as _;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response};
 use counterpart::message::InternalCause;
-use counterpart::server::Options;
+use counterpart::server::{Options, OriginalRequest};
 use counterpart::webhooks::Receiver;
 use futures_util::StreamExt as _;
 use generated::prelude::*;
@@ -144,6 +144,11 @@ impl BareResultService for App {
         Ok(counterpart::Events::new(futures_util::stream::iter([request.body.name.into()])))
     }
 
+    async fn forward(&self, _: Call, request: ForwardRequest, _: OriginalRequest) -> ForwardResult {
+        load(&request.case)?;
+        Ok(Response::new(request.case).into())
+    }
+
     async fn add_notes(&self, _: Call, request: AddNotesRequest) -> AddNotesResult {
         if let AddNotesBody::Jsonl(mut lines) = request.body {
             while lines.next().await.transpose()?.is_some() {}
@@ -222,6 +227,13 @@ async fn a_mapped_problem_gets_the_form_that_the_operation_declares() {
     assert_eq!(media_type, "application/problem+json");
     assert_eq!(get("/reason/busy").await.headers()["retry-after"], "3");
     assert_eq!(get("/bare/busy").await.headers().get("retry-after"), None);
+}
+
+#[tokio::test]
+async fn a_pass_through_operation_maps_errors() {
+    expect(&[("/passed/a/b", 200, "a/b"), ("/passed/missing", 404, r#"{"message":"missing"}"#)])
+        .await;
+    assert_eq!(get("/passed/owner").await.status(), 500);
 }
 
 #[tokio::test]

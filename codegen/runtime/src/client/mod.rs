@@ -79,8 +79,7 @@ pub use self::reqwest::ReqwestTransport;
 pub(crate) use self::reqwest::build_client;
 #[doc(hidden)]
 pub use crate::message::ProblemStatus;
-pub use call::Operation;
-pub use call::ReplyFuture;
+pub use call::{Operation, ReplyFuture};
 pub use call_options::CallOptions;
 pub use credential::{Credential, OAuth2Flows};
 pub use error::{

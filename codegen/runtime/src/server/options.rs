@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-/// 64 times the default `body_limit`, and a quarter of the memory that `serve` has for all requests.
+/// 64 times the default `body_limit`, and a quarter of what `serve` has for all requests.
 pub(super) const DECODED_LIMIT: usize = 128 << 20;
 
 /// Settings of a service that the contract does not specify.

@@ -90,8 +90,8 @@ impl<'c, R, E> CallFuture<'c, R, E> {
     }
 
     /// Makes the call return the status, header fields and body next to the decoded response, and
-    /// errors with a [`Verdict`](crate::client::Verdict) and the message of the server. Call it after the
-    /// methods that change settings.
+    /// errors with a [`Verdict`](crate::client::Verdict) and the message of the server. Call it
+    /// after the methods that change settings.
     ///
     /// ```
     /// use counterpart::client::Verdict;
@@ -132,15 +132,15 @@ impl<'c, R, E> CallFuture<'c, R, E> {
     /// for tokens. For a streamed response, the call ends when the header fields have arrived.
     ///
     /// An attempt that is still running then fails with
-    /// [`TimedOut`](crate::client::TransportError::TimedOut). If a delay would last until the deadline, the
-    /// call fails at once with the error of its last attempt.
+    /// [`TimedOut`](crate::client::TransportError::TimedOut). If a delay would last until the
+    /// deadline, the call fails at once with the error of its last attempt.
     pub fn with_deadline(self, deadline: Duration) -> Self {
         self.change(|call| call.deadline = Some(deadline))
     }
 
     /// Declares that receiving this request twice has the same effect as receiving it once, as for
-    /// a query that is sent with `POST`. A [`Repetition`](crate::client::Repetition) then treats it like a
-    /// `PUT`.
+    /// a query that is sent with `POST`. A [`Repetition`](crate::client::Repetition) then
+    /// treats it like a `PUT`.
     pub fn idempotent(self) -> Self {
         self.change(|call| call.is_declared_idempotent = true)
     }

@@ -15,6 +15,7 @@ use std::borrow::Cow;
 
 /// The description of a part.
 #[derive(Debug, Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "generated code sets each one by its name")]
 pub struct PartRule {
     pub(crate) name: &'static str,
     pub(crate) format: Format,

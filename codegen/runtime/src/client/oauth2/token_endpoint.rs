@@ -137,7 +137,7 @@ impl TokenEndpoint {
         };
         let head = *sender.head.get().ok_or(Cause::Settings(INVALID_URL))?;
         let secrets = [settings.client_secret.as_deref(), refresh_token];
-        let scopes = Vec::from_iter(scopes.iter().map(|scope| scope.as_str())).join(" ");
+        let scopes = scopes.iter().map(|scope| scope.as_str()).collect::<Vec<_>>().join(" ");
         Err(OAuth2Error::refused(head, scopes, refusal.as_ref(), secrets.into_iter().flatten()))
     }
 }

@@ -28,7 +28,9 @@ macro_rules! client {
 fn a_program_can_have_a_macro_named_client() {
     use counterpart::client;
 
-    let client = client!().with_options(client::ClientOptions::default());
+    let client = client!().with_options(
+        ClientOptions::default().with_credential(client::Credential::bearer("token")),
+    );
     assert!(format!("{client:?}").contains("Client"));
 }
 

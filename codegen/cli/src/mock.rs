@@ -102,15 +102,15 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
 
 fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
     let Mock { document, include: includes, overlay: overlays, .. } = arguments;
-    match remote::load(&remote::Input { document, includes, overlays, credentials: None })? {
-        Some(loaded) => counterpart_mock::Mock::from_loaded(loaded)
-            .map_err(|errors| format!("the document is invalid\n{errors}")),
-        None => {
-            let input = DocumentInput::new(document).includes(includes).overlays(overlays);
-            counterpart_mock::Mock::open(input.interface(interface_for_tools(document)))
-                .map_err(|errors| refusal(arguments, &errors))
-        }
+    let remote = remote::load(&remote::Input { document, includes, overlays, credentials: None })?;
+    if let Some(loaded) = remote {
+        return counterpart_mock::Mock::from_loaded(loaded)
+            .map_err(|errors| format!("the document is invalid\n{errors}"));
     }
+
+    let input = DocumentInput::new(document).includes(includes).overlays(overlays);
+    counterpart_mock::Mock::open(input.interface(interface_for_tools(document)))
+        .map_err(|errors| refusal(arguments, &errors))
 }
 
 /// Detecting the language reads the whole file again, so it only happens after a failure.

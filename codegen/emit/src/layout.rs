@@ -14,6 +14,7 @@ const MOST_OPERATIONS: usize = 40;
 
 /// The operations of a contract, in parts: one for each service, or several for a large one.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent options of the crate")]
 pub(crate) struct Modules<'a> {
     pub contract: &'a Contract,
     /// The sentence about the origin of the files.

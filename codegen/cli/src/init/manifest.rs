@@ -200,12 +200,12 @@ fn add_features(dependency: &mut Item, features: &[&str]) {
 }
 
 /// Appends to a list, on a line of its own if the last item has one.
-fn push(list: &mut Array, text: &str) {
+fn push(array: &mut Array, text: &str) {
     let raw = |text: Option<&toml_edit::RawString>| {
         text.and_then(toml_edit::RawString::as_str).unwrap_or_default().to_owned()
     };
-    let mut end = raw(Some(list.trailing()));
-    let Some(last) = list.iter_mut().last() else { return list.push(text) };
+    let mut end = raw(Some(array.trailing()));
+    let Some(last) = array.iter_mut().last() else { return array.push(text) };
     let before_last = raw(last.decor().prefix());
     end = raw(last.decor().suffix()) + &end;
     last.decor_mut().set_suffix("");
@@ -219,6 +219,6 @@ fn push(list: &mut Array, text: &str) {
         Some((_, indent)) => (format!("\n{indent}"), end.clone()),
         None => (" ".to_owned(), end.clone()),
     };
-    list.push_formatted(Value::from(text).decorated(prefix, ""));
-    list.set_trailing(trailing);
+    array.push_formatted(Value::from(text).decorated(prefix, ""));
+    array.set_trailing(trailing);
 }

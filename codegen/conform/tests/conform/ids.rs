@@ -85,7 +85,8 @@ fn the_id_of_each_further_rule_and_format_stays() {
     let mut bodies = BTreeMap::new();
     let mut expected = BTreeMap::new();
     for line in include_str!("ids.tsv").lines().skip(1) {
-        let [path, schema, value, digits] = Vec::from_iter(line.split('\t')).try_into().unwrap();
+        let [path, schema, value, digits] =
+            line.split('\t').collect::<Vec<_>>().try_into().unwrap();
         paths.insert(path.to_owned(), get(&with_property(&schema.parse().unwrap())));
         bodies.insert(path, json!({ "a": value.parse::<Value>().unwrap() }));
         expected.insert(format!("GET {path}"), format!("response-body:{digits}"));

@@ -23,6 +23,7 @@ mod both {
     dead_code,
     unreachable_pub,
     unused_imports,
+    clippy::module_inception,
     clippy::pedantic,
     reason = "the test uses a part of the generated code"
 )]

@@ -168,6 +168,7 @@ macro_rules! call {
             type Output = $output;
             const INTO_CALL: fn($crate::client::PendingCall<Self>) -> $name = $name;
             #[inline]
+            #[allow(clippy::drop_non_drop, reason = "a response without a body gives `()`")]
             fn output(response: $response) -> $output { $into_output(response) }
         }
     };

@@ -165,6 +165,7 @@ macro_rules! __constructor {
         impl $name {
             /// Creates the value from everything that is required.
             #[inline]
+            #[allow(clippy::too_many_arguments, reason = "the contract requires all of them")]
             pub fn new($($given: $type),+) -> Self {
                 $($(let $converted = $converted.into();)*)?
                 Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }

@@ -76,5 +76,5 @@ async fn an_empty_idempotency_key_is_replaced_without_a_repetition() {
     }
     let lengths = double.requests::<PayRequest>().into_iter();
     let lengths = lengths.map(|request| request.headers()["idempotency-key"].len());
-    assert_eq!(Vec::from_iter(lengths), [36, 4]);
+    assert_eq!(lengths.collect::<Vec<_>>(), [36, 4]);
 }

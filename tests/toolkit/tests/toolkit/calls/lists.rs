@@ -40,7 +40,7 @@ async fn each_page_has_the_inputs_and_settings_of_the_call() {
 
     let requests = double.requests::<ListDogsRequest>();
     let cursors = requests.iter().map(|request| request.headers().get("x-cursor").is_some());
-    assert_eq!(Vec::from_iter(cursors), [false, true, true]);
+    assert_eq!(cursors.collect::<Vec<_>>(), [false, true, true]);
     for request in requests {
         assert_eq!(request.uri(), "/dogs?breed=pug");
         assert_eq!(request.headers()["x-tenant"], "acme");

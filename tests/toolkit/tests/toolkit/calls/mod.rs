@@ -20,6 +20,7 @@ use kennel::types::Dog;
     dead_code,
     unreachable_pub,
     unused_imports,
+    clippy::bool_comparison,
     clippy::enum_variant_names,
     clippy::pedantic,
     reason = "a library in a test"
@@ -53,7 +54,7 @@ async fn required_inputs_are_arguments_and_optional_ones_are_setters() {
 
     let targets = double.requests::<GetDogRequest>().into_iter().map(|one| one.uri().to_string());
     assert_eq!(
-        Vec::from_iter(targets),
+        targets.collect::<Vec<_>>(),
         [
             "/owners/ada/dogs/7?zone=north&limit=5&type=pug&reply=true",
             "/owners/ada/dogs/7?zone=south"

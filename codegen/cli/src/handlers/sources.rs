@@ -50,14 +50,23 @@ fn dependents_in(workspace: &Workspace, generated: &Path) -> Vec<Package> {
             .filter(|path| path == generated)
     };
 
+    // A file that is read twice would get its handlers twice. So it belongs to the innermost
+    // package, and counts once if links lead to it.
+    let package_of = |below: &Path| {
+        manifests.iter().map(|(folder, _)| *folder).rfind(|folder| below.starts_with(folder))
+    };
+    let mut seen = BTreeSet::new();
+
     let packages = manifests.iter().filter_map(|(folder, manifest)| {
         let (key, _) = dependencies(manifest)
             .find(|(key, entry)| leads_there(folder, key, entry).is_some())?;
         let is_code = |below: &&PathBuf| {
             CODE.iter().any(|name| below.starts_with(folder.join(name)))
-                && !below.starts_with(generated)
+                && package_of(below) == Some(*folder)
         };
         let files = workspace.folders.iter().filter(is_code).flat_map(|below| rust_files(below));
+        let files =
+            files.filter(|(path, _)| path.canonicalize().is_ok_and(|real| seen.insert(real)));
         Some(Package {
             folder: folder.to_path_buf(),
             api: library_name(key),

@@ -48,6 +48,22 @@ fn generate_names_a_missing_handler_and_the_flag_adds_it() {
 }
 
 #[test]
+fn a_file_that_is_reached_twice_gets_a_handler_once() {
+    let code = format!("use api::prelude::*;\nimpl Api for App {{\n{HANDLER}}}\n");
+    let root = project("handlers-once", &code);
+    let manifest = "[package]\nname = 'demo'\n[dependencies]\napi.path = '../../api'\n";
+    write_if_changed(&root.join("examples/demo/Cargo.toml"), manifest);
+    write_if_changed(&root.join("examples/demo/src/main.rs"), &code);
+    #[cfg(unix)]
+    std::os::unix::fs::symlink("main.rs", root.join("src/link.rs")).unwrap();
+
+    run(&root, "generate --handlers", 0);
+    for file in ["src/main.rs", "examples/demo/src/main.rs"] {
+        assert_eq!(read(&root, file).matches("async fn ping(").count(), 1, "{file}");
+    }
+}
+
+#[test]
 fn names_are_written_as_the_module_can_resolve_them() {
     for (imports, name, signature) in [
         ("", "api::server::Api", "_request: api::operations::PingRequest"),

@@ -11,11 +11,10 @@
 //! describes. Run `counterpart generate` after a change of the document; code that no longer fits
 //! does not compile.
 //!
-//! `counterpart help` lists the other commands: `check`
-//! reports problems of a document, `diff` reports whom the changes between two versions break,
-//! `publish` freezes a version, `mock` serves a document without any code, `conform` compares a
-//! running server with it, `coverage` lists the errors that no test provokes, and `explain`
-//! describes a diagnostic.
+//! `counterpart help` lists the other commands: `check` reports problems of a document, `diff`
+//! reports whom the changes between two versions break, `publish` freezes a version, `mock` serves
+//! a document without any code, `conform` compares a running server with it, `coverage` lists the
+//! errors that no test provokes, and `explain` describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;

@@ -11,6 +11,8 @@ async fn main() -> std::io::Result<()> {
     println!("listening on http://{}", listener.local_addr()?);
     let app = my_service::App::default();
     // Runs until SIGTERM or Ctrl-C. `/docs`, `/openapi.json` and `/metrics` need no credentials.
+    // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())`, or it loses
+    // requests when a connection closes.
     serve(listener, app.clone().into_router())
         .with_refusals_of(app.into_service())
         .with_docs(include_str!("../api/openapi.json"))

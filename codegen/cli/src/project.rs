@@ -4,7 +4,7 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_build::config::is_boundary;
+use counterpart_build::config::{Workspace, is_boundary};
 
 /// The nearest folder at or above this one that has a `Cargo.toml`. The search does not leave a
 /// repository or build output.
@@ -18,6 +18,23 @@ pub(crate) fn nearest_manifest(folder: &Path) -> Option<PathBuf> {
         }
     }
     None
+}
+
+/// What others get together with a folder: its git repository, else the workspace that lists it,
+/// else only itself.
+pub(crate) fn shared_root(folder: &Path) -> PathBuf {
+    let folder = folder.canonicalize().unwrap_or_default();
+    let boundary = folder.ancestors().find(|above| is_boundary(above));
+    if let Some(repository) = boundary.filter(|above| exists(&above.join(".git"))) {
+        return repository.to_owned();
+    }
+
+    if is_member_of_workspace(&folder)
+        && let Ok(workspace) = Workspace::around(&folder)
+    {
+        return workspace.root;
+    }
+    folder
 }
 
 /// Also true for a symbolic link without a target.

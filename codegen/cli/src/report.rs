@@ -3,8 +3,8 @@
 use std::io::{IsTerminal, Write};
 
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
-use counterpart_diagnostic::Losses;
 use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::{Losses, Severity};
 
 use crate::arguments::Format;
 use crate::diff::{self, Finding, Findings};
@@ -115,7 +115,14 @@ fn changes(changes: &Changes) -> String {
 
 /// `5 of 7 operations are supported; 2 skipped, 1 warning`
 fn summary(generation: &Generation) -> String {
-    let found = render::summary(&generation.product().diagnostics);
+    let diagnostics = &generation.product().diagnostics;
+    // The last count has no noun, and would be read as one of operations.
+    let noun = match diagnostics.count(Severity::Unsupported) {
+        0 => "",
+        1 => " feature",
+        _ => " features",
+    };
+    let found = render::summary(diagnostics) + noun;
     let parts = [generation.summary().unwrap_or_default(), &found];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }

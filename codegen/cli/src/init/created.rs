@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{InterfaceName, Paths, RuntimeSource, relative};
-use counterpart_build::write::File;
+use counterpart_build::write::{File, with_relative_paths};
 use counterpart_build::{Generation, Interface};
 use counterpart_model::interface::Difference;
 
@@ -12,7 +12,7 @@ use super::needs::Needs;
 use super::place::Place;
 use crate::changes::Changes;
 use crate::installation::Installation;
-use crate::project::{exists, library_name};
+use crate::project::{exists, library_name, normalized};
 use crate::service::contract::ContractCopy;
 use crate::service::folder::fitted;
 use crate::service::{Code, Service, call, replace_once};
@@ -21,7 +21,7 @@ use crate::target::Target;
 
 const MANIFEST: &str = include_str!("../../templates/program/manifest.txt");
 
-/// The program for a client that has a call without inputs to think of.
+/// The program for a client that has an operation which only reads, and is easy to call.
 const CALLER: &str = include_str!("../../templates/program/src/main.rs");
 
 /// The program for everything else.
@@ -48,6 +48,25 @@ pub(super) fn copy_contract(
     Ok(())
 }
 
+/// Copies the overlays to `overlays/`, and makes the crate's options name the copies.
+pub(super) fn copy_overlays(
+    target: &mut Target,
+    overlays: &[PathBuf],
+    changes: &mut Changes,
+) -> Result<(), String> {
+    let overlays: Vec<PathBuf> = overlays.iter().map(|path| normalized(path)).collect();
+    let files = with_relative_paths(&overlays).map_err(|error| format!("an overlay: {error}"))?;
+
+    let mut copies = Vec::new();
+    for file in files {
+        let path = Path::new("overlays").join(file.path);
+        changes.create(path.clone(), file.text);
+        copies.push(path);
+    }
+    target.config.overlay = Paths::relative_to(&target.folder, &copies)?;
+    Ok(())
+}
+
 /// Creates the package around the generated crate, and returns the message for the user.
 pub(super) fn project(
     name: &str,
@@ -58,10 +77,13 @@ pub(super) fn project(
     let here = Path::new(".");
     let needs = &Needs::new(target, generation);
     let runtime = target.config.runtime.clone().map(|runtime| runtime.in_folder(&target.folder));
+    let documents = target.config.document.0.iter();
+    let documents = documents.map(|path| relative(&normalized(&target.folder.join(path)), here));
     let service = Service {
         name: name.to_owned(),
         api: target.config.name.clone().unwrap_or_default(),
         api_folder: relative(&target.folder, here)?,
+        contract: documents.collect::<Result<_, _>>()?,
         interface: target.config.interface.unwrap_or(InterfaceName::PRESENT).into(),
         has_client: needs.has_client,
         installation: runtime.unwrap_or_else(RuntimeSource::of_this_command).installation(here)?,

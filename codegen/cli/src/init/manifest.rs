@@ -96,7 +96,12 @@ pub(super) fn add_to_package(
     let dependencies = table(manifest.as_table_mut(), "dependencies")?;
     insert(dependencies, entry.name, entry.value());
     for dependency in &entry.needs.dependencies {
-        if let Some(present) = dependencies.get_mut(dependency.name) {
+        // Cargo refuses a second name for a crate that the user has renamed.
+        let present = dependencies.iter_mut().find(|(key, item)| {
+            let package = item.get("package").and_then(Item::as_str);
+            key.get() == dependency.name || package == Some(dependency.name)
+        });
+        if let Some((_, present)) = present {
             add_features(present, dependency.features);
         } else if inherited.iter().any(|name| name == dependency.name) {
             let source = InlineTable::from_iter([("workspace", true)]);
@@ -135,7 +140,7 @@ impl Dependency {
         if !self.has_default_features {
             value.insert("default-features", false.into());
         }
-        with_features(value, self.features)
+        with_features(value, &[self.features, self.tls_features].concat())
     }
 }
 

@@ -9,16 +9,16 @@ mod manifest;
 mod needs;
 mod place;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
-use counterpart_build::{Build, Generation, Language};
+use counterpart_build::{Generation, Language};
 
 use self::needs::Needs;
 use self::place::{Place, Project};
 use crate::arguments::{CrateOptions, Init};
 use crate::changes::Changes;
-use crate::project::exists;
+use crate::project::{exists, shared_root};
 use crate::target::Target;
 use crate::{ExitStatus, pages, service};
 
@@ -36,7 +36,8 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if target.has_own_client() {
         target.build = target.build.suggest_pages();
     }
-    let is_copied = !matches!(place.project, Project::Existing(_)) && is_outside(&contract);
+    let is_new = !matches!(place.project, Project::Existing(_));
+    let is_copied = is_new && is_any_outside(&contract.inputs());
     if is_copied {
         // The project has its own history. Only the present version of the contract is copied.
         target.build = target.build.published(Vec::new());
@@ -48,6 +49,9 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let mut changes = Changes::default();
     if is_copied {
         created::copy_contract(&mut target, &generation, &mut changes)?;
+    }
+    if is_new && is_any_outside(&options.input.overlay) {
+        created::copy_overlays(&mut target, &options.input.overlay, &mut changes)?;
     }
     add_crate(&target, &generation, &mut changes);
     let outcome = match &place.project {
@@ -88,13 +92,11 @@ fn with_advised_options(given: &CrateOptions, language: Language) -> CrateOption
     options
 }
 
-/// Returns true if the contract is not below the current folder, and would be missing in a clone.
-fn is_outside(contract: &Build) -> bool {
-    let here = Path::new(".").canonicalize().unwrap_or_default();
-    contract
-        .inputs()
-        .iter()
-        .any(|input| !input.canonicalize().is_ok_and(|path| path.starts_with(&here)))
+/// Returns true if one of the files would be missing in a clone of the project. Others are not
+/// copied, since a change of the original would never reach the code.
+fn is_any_outside(files: &[PathBuf]) -> bool {
+    let root = shared_root(Path::new("."));
+    files.iter().any(|file| !file.canonicalize().is_ok_and(|path| path.starts_with(&root)))
 }
 
 fn add_crate(target: &Target, generation: &Generation, changes: &mut Changes) {

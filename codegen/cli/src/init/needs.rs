@@ -28,6 +28,9 @@ pub(super) struct Dependency {
     pub(super) version: &'static str,
     pub(super) has_default_features: bool,
     pub(super) features: &'static [&'static str],
+    /// They choose a TLS library. A project that has the crate has chosen one, and rustls panics
+    /// if it finds two providers of cryptography.
+    pub(super) tls_features: &'static [&'static str],
 }
 
 const TOKIO_FOR_CLIENTS: Dependency = Dependency {
@@ -35,6 +38,7 @@ const TOKIO_FOR_CLIENTS: Dependency = Dependency {
     version: "1",
     has_default_features: true,
     features: &["macros", "rt-multi-thread"],
+    tls_features: &[],
 };
 
 const TOKIO_FOR_SERVERS: Dependency =
@@ -45,7 +49,8 @@ const KUBE: Dependency = Dependency {
     name: "kube",
     version: "5.3",
     has_default_features: false,
-    features: &["client", "rustls-tls", "aws-lc-rs"],
+    features: &["client"],
+    tls_features: &["rustls-tls", "aws-lc-rs"],
 };
 
 pub(super) struct Needs {

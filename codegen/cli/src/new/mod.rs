@@ -109,6 +109,7 @@ fn describe_service(arguments: &New, language: Language) -> Result<(Service, Pac
         api: format!("{name}-api"),
         name,
         api_folder: API.to_owned(),
+        contract: vec!["contract/".to_owned()],
         interface: InterfaceName::for_new_crate(language).into(),
         has_client: true,
         installation: runtime.installation(folder)?,

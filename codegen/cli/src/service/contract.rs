@@ -8,6 +8,8 @@ use counterpart_build::config::{Config, Paths};
 use counterpart_build::write::with_relative_paths;
 use counterpart_build::{ContractFile, Generation, Language, Role};
 
+use crate::project::normalized;
+
 pub(crate) struct ContractCopy {
     /// Paths in the project, and contents.
     pub(crate) files: Vec<(String, Vec<u8>)>,
@@ -17,19 +19,21 @@ pub(crate) struct ContractCopy {
 
 impl ContractCopy {
     pub(crate) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
-        let protos = generation.contract_files();
+        let files = generation.contract_files();
         if generation.language() == Language::OpenApi {
             Self::of_document(&generation.product().documents)
+        } else if generation.language() == Language::Crd {
+            Ok(Self::of_definitions(files, inputs))
         } else if inputs.iter().all(|input| input.is_dir()) {
             // Every proto in the folder is an entry file, so the others need a folder of their own.
             let folder = |file: &ContractFile| {
-                if belongs_to_import(file, protos) { "imports" } else { "contract" }
+                if belongs_to_import(file, files) { "imports" } else { "contract" }
             };
-            Ok(Self::of_protos(protos, folder, vec!["../contract".to_owned()]))
+            Ok(Self::of_protos(files, folder, vec!["../contract".to_owned()]))
         } else {
-            let entries = protos.iter().filter(|file| file.role == Role::Entry);
+            let entries = files.iter().filter(|file| file.role == Role::Entry);
             Ok(Self::of_protos(
-                protos,
+                files,
                 |_| "contract",
                 entries.map(|file| format!("../contract/{}", file.path)).collect(),
             ))
@@ -46,6 +50,28 @@ impl ContractCopy {
                 .map(|file| (format!("contract/{}", file.path), file.text.into()))
                 .collect(),
         })
+    }
+
+    /// Generated files name the input, so a single file or folder keeps its name.
+    fn of_definitions(definitions: &[ContractFile], inputs: &[PathBuf]) -> Self {
+        let folder = match inputs {
+            [input] if input.is_dir() => {
+                let name = normalized(input).file_name().unwrap_or_default().to_owned();
+                Some(format!("contract/{}", name.to_string_lossy()))
+            }
+            _ => None,
+        };
+        let place = folder.as_deref().unwrap_or("contract");
+        let files: Vec<(String, Vec<u8>)> = definitions
+            .iter()
+            .map(|file| (format!("{place}/{}", file.path), file.bytes.clone()))
+            .collect();
+
+        let documents = match folder {
+            Some(folder) => vec![format!("../{folder}")],
+            None => files.iter().map(|(path, _)| format!("../{path}")).collect(),
+        };
+        Self { files, config: config(Paths(documents), Paths::default()) }
     }
 
     fn of_protos(

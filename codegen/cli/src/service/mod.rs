@@ -39,6 +39,8 @@ pub(crate) struct Service {
     pub(crate) api: String,
     /// The folder of that crate, relative to the service.
     pub(crate) api_folder: String,
+    /// The files or folders of the contract, relative to the service.
+    pub(crate) contract: Vec<String>,
     pub(crate) interface: Interface,
     pub(crate) has_client: bool,
     /// The shell command that installs this command, for CI.
@@ -90,6 +92,7 @@ impl Service {
             ("my-service", self.name.clone()),
             ("\"api\"", toml::Value::from(folder.as_str()).to_string()),
             ("--output api", format!("--output {}", shell::quoted(folder))),
+            ("`contract/`", format!("`{}`", self.contract.join("`, `"))),
             ("`api/`", format!("`{folder}/`")),
             ("in api/", format!("in {folder}/")),
             ("../api/", format!("../{}/", folder.escape_debug())),

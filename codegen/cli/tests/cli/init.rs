@@ -15,6 +15,7 @@ const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
 const API: &str = "api = { path = \"api\", features = [\"reqwest\", \"serve\"] }\n";
 const TOKIO: &str =
     "tokio = { version = \"1\", features = [\"macros\", \"net\", \"rt-multi-thread\"] }\n";
+const DEFINITION: &str = include_str!("../../templates/provider/crds/greetings.yaml");
 
 /// A folder with `openapi.yaml`, above which no project is looked for.
 pub(crate) fn empty(name: &str) -> PathBuf {
@@ -85,6 +86,10 @@ fn a_manifest_keeps_its_layout() {
             format!("[dependencies]\n{API}tokio = {{ version = '1', features = ['full'] }}\n"),
         ),
         (
+            "[dependencies]\nrt = { package = 'tokio', version = '1' }\n".to_owned(),
+            format!("[dependencies]\n{API}rt = {{ package = 'tokio', version = '1', features = {all} }}\n"),
+        ),
+        (
             "[dependencies]\n[dependencies.tokio]\nversion = '1'\nfeatures = [\n  'macros',\n  'net', # ours\n]\n".to_owned(),
             format!("[dependencies]\n{API}[dependencies.tokio]\nversion = '1'\nfeatures = [\n  'macros',\n  'net', # ours\n  \"rt-multi-thread\",\n]\n"),
         ),
@@ -126,7 +131,8 @@ fn a_workspace_gets_a_member_and_each_name_once() {
     run(&service, "init ../../openapi.yaml", 0);
     let own = read(&service, "Cargo.toml");
     assert!(own.contains("orders-api = ") && !own.contains("[workspace]"), "{own}");
-    assert_eq!(read(&service, "contract/openapi.yaml"), DOCUMENT);
+    assert!(!service.join("contract").exists(), "a copy would not follow the original");
+    assert!(read(&service, "README.md").contains("| `../../openapi.yaml` |"));
     assert_eq!(read(&root, "Cargo.toml"), expected);
     run(&root, "generate --check", 0);
 }
@@ -190,8 +196,7 @@ fn a_folder_without_a_project_gets_one() {
     run(&root, "generate --check", 0);
 
     let root = empty("init-kinds");
-    let definition = include_str!("../../templates/provider/crds/greetings.yaml");
-    write_if_changed(&root.join("crds/greetings.yaml"), definition);
+    write_if_changed(&root.join("crds/greetings.yaml"), DEFINITION);
     run(&root, "init crds", 0);
     let version = |manifest: &str, table: &str| {
         let manifest: toml::Value = toml::from_str(manifest).unwrap();
@@ -200,6 +205,51 @@ fn a_folder_without_a_project_gets_one() {
     };
     let ours = read(&counterpart_test_support::root(), "Cargo.toml");
     assert_eq!(version(&read(&root, "Cargo.toml"), "none"), version(&ours, "workspace"));
+}
+
+#[test]
+fn a_new_project_needs_no_file_outside_its_repository() {
+    let overlay = "overlay: 1.0.0\ninfo: { title: Title, version: '1' }\n\
+                   actions: [{ target: $.info, update: { title: Animals } }]\n";
+    let proto = "syntax = 'proto3';\npackage stock;\nmessage Item {}\n";
+    for inputs in [
+        "../in/openapi.yaml --overlay ../in/title.yaml",
+        "../in/stock.proto",
+        "../in/crds",
+        "../in/crds/greetings.yaml",
+    ] {
+        let root = empty("init-copy");
+        write_if_changed(&root.join("in/openapi.yaml"), DOCUMENT);
+        write_if_changed(&root.join("in/title.yaml"), overlay);
+        write_if_changed(&root.join("in/stock.proto"), proto);
+        write_if_changed(&root.join("in/crds/greetings.yaml"), DEFINITION);
+        let project = root.join("project");
+        fs::create_dir_all(project.join(".git")).unwrap();
+
+        run(&project, &format!("init {inputs}"), 0);
+        fs::remove_dir_all(root.join("in")).unwrap();
+        run(&project, "generate --check", 0);
+    }
+}
+
+#[test]
+fn a_project_with_kube_keeps_its_tls_library() {
+    let root = package("init-kube");
+    let kube = "kube = { version = '5', features = ['ring'";
+    write_if_changed(&root.join("Cargo.toml"), &format!("{PACKAGE}[dependencies]\n{kube}] }}\n"));
+    write_if_changed(&root.join("greetings.yaml"), DEFINITION);
+    run(&root, "init greetings.yaml", 0);
+    let manifest = read(&root, "Cargo.toml");
+    assert!(manifest.contains(&format!("{kube}, \"client\"] }}")), "{manifest}");
+}
+
+#[test]
+fn the_summary_tells_unsupported_features_from_operations() {
+    let root = package("init-summary");
+    let header = "All pets.\n          headers: { X-Total: { schema: { type: integer } } }";
+    write_if_changed(&root.join("openapi.yaml"), &DOCUMENT.replace("All pets.", header));
+    let printed = run(&root, "init openapi.yaml --client progenitor", 0);
+    assert!(printed.contains("are supported; 1 unsupported feature\n"), "{printed}");
 }
 
 #[test]

@@ -90,8 +90,13 @@ impl<Q: Operation> PendingCall<Q> {
     }
 
     /// Makes the call give the response as it arrived, next to the decoded one.
-    pub fn reply(mut self) -> ReplyFuture<Q::Response, Q::Problem> {
-        ReplyFuture { sending: self.take_sending(), decode: EndedCall::into_reply }
+    pub fn reply(self) -> ReplyFuture<Q::Response, Q::Problem> {
+        let sending = match self.0 {
+            State::Unsent(client, request, settings) => begin(&client, &request, &settings),
+            State::Sent(sending) => sending,
+            State::Ended => unreachable!("a future is not used after it has returned"),
+        };
+        ReplyFuture { sending, decode: EndedCall::into_reply }
     }
 
     /// Sends the request the first time, and gives the output when the response has arrived.
@@ -99,14 +104,15 @@ impl<Q: Operation> PendingCall<Q> {
         &mut self,
         context: &mut Context<'_>,
     ) -> Poll<Result<Q::Output, Error<Q::Problem>>> {
-        loop {
-            if let State::Sent(sending) = &mut self.0 {
-                let ended = ready!(sending.as_mut().poll(context));
-                self.0 = State::Ended;
-                return Poll::Ready(ended.into_value().map(Q::output));
-            }
-            self.0 = State::Sent(self.take_sending());
+        if let State::Unsent(client, request, settings) = &self.0 {
+            self.0 = State::Sent(begin(client, request, settings));
         }
+        let State::Sent(sending) = &mut self.0 else {
+            unreachable!("a future is not polled after it has returned")
+        };
+        let ended = ready!(sending.as_mut().poll(context));
+        self.0 = State::Ended;
+        Poll::Ready(ended.into_value().map(Q::output))
     }
 
     /// The parts of the call, for a list or a wait, which make several requests.
@@ -115,14 +121,6 @@ impl<Q: Operation> PendingCall<Q> {
             unreachable!("a call that has been polled cannot become a list or a wait")
         };
         (client, request, settings)
-    }
-
-    fn take_sending(&mut self) -> Sending {
-        match std::mem::replace(&mut self.0, State::Ended) {
-            State::Unsent(client, request, settings) => begin(&client, &request, &settings),
-            State::Sent(sending) => sending,
-            State::Ended => unreachable!("a future is not polled after it has returned"),
-        }
     }
 
     fn change(mut self, change: impl FnOnce(&mut CallSettings)) -> Self {

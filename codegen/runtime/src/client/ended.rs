@@ -8,7 +8,7 @@ use super::send::{Outcome, UnsentCall};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
 use crate::message::{InternalCause, Read};
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use tracing::Instrument;
 
 /// The future of all attempts of a call. It does not depend on the types of the operation, so it is
@@ -37,15 +37,19 @@ impl UnsentCall<'static> {
             let span = self.name.span();
             span::begin(&span, &mut self);
 
-            let (idempotence, (outcome, history)) = match self.take_outgoing() {
+            let mut idempotence = Idempotence::Absent;
+            let mut history = History::EMPTY;
+            let outcome = match &mut self.take_outgoing() {
                 Ok(outgoing) => {
-                    let idempotence = self.idempotence(&outgoing);
-                    (idempotence, self.repeatedly(outgoing).instrument(span.clone()).await)
+                    idempotence = self.idempotence(outgoing);
+                    // Without the pin, `instrument` would copy the whole future.
+                    let attempts = pin!(self.repeatedly(outgoing, &mut history));
+                    attempts.instrument(span.clone()).await
                 }
                 Err(sentences) => {
-                    let failure = Failure::InvalidRequest(sentences);
-                    let history = History::EMPTY.after(Attempt::unsent(&failure));
-                    (Idempotence::Absent, (Err(failure), history))
+                    let failure = Failure::InvalidRequest(std::mem::take(sentences));
+                    history = history.after(Attempt::unsent(&failure));
+                    Err(failure)
                 }
             };
             span.in_scope(|| span::end(&span, &outcome, Some(&history)));

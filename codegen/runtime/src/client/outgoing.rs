@@ -72,31 +72,22 @@ impl Outgoing {
         Ok(Self { method, uri, headers, payload, tokens })
     }
 
-    pub(crate) fn into_request(mut self) -> http::Request<Body> {
-        correct_length(&mut self.headers, self.payload.length());
-        let body = match self.payload {
-            Payload::None => Body::empty(),
-            Payload::Whole(bytes) => Body::from(bytes),
-            Payload::Stream(body) => body,
-        };
-        let mut request = http::Request::new(body);
-        *request.method_mut() = self.method;
-        *request.uri_mut() = self.uri;
-        *request.headers_mut() = self.headers;
-        request
+    pub(crate) fn into_request(self) -> http::Request<Body> {
+        http_request(self.method, self.uri, self.headers, self.payload)
     }
 
-    /// A copy of the request, for retries.
-    pub(super) fn request(&self) -> http::Request<Body> {
+    /// The request for an attempt that may not be the last.
+    pub(super) fn request(&mut self) -> http::Request<Body> {
         let payload = match &self.payload {
             Payload::None => Payload::None,
             Payload::Whole(bytes) => Payload::Whole(bytes.clone()),
             Payload::Stream(body) => Payload::Stream(body.take()),
         };
-        let method = self.method.clone();
-        let uri = self.uri.clone();
-        let headers = self.headers.clone();
-        Self { method, uri, headers, payload, tokens: Vec::new() }.into_request()
+        // The original is sent, because a clone has no room for the fields that a transport adds.
+        // Growing it takes about 500 instructions.
+        let copy = self.headers.clone();
+        let headers = std::mem::replace(&mut self.headers, copy);
+        http_request(self.method.clone(), self.uri.clone(), headers, payload)
     }
 
     pub(super) fn set_header(&mut self, name: HeaderName, value: HeaderValue) {
@@ -182,6 +173,26 @@ impl Client {
         let credentials = chosen.unwrap_or(otherwise).iter().filter_map(|scheme| all.get(scheme));
         credentials.filter_map(|credential| credential.apply(draft)).collect()
     }
+}
+
+#[inline]
+fn http_request(
+    method: Method,
+    uri: Uri,
+    mut headers: http::HeaderMap,
+    payload: Payload,
+) -> http::Request<Body> {
+    correct_length(&mut headers, payload.length());
+    let body = match payload {
+        Payload::None => Body::empty(),
+        Payload::Whole(bytes) => Body::from(bytes),
+        Payload::Stream(body) => body,
+    };
+    let mut request = http::Request::new(body);
+    *request.method_mut() = method;
+    *request.uri_mut() = uri;
+    *request.headers_mut() = headers;
+    request
 }
 
 /// A header field that the caller has set. `None` stands for an invalid name or value.

@@ -102,17 +102,24 @@ impl<'c> UnsentCall<'c> {
             || self.needs_key(outgoing)
     }
 
-    /// Sends the request until it succeeds or may not be repeated.
-    pub(crate) async fn repeatedly(&mut self, mut outgoing: Outgoing) -> (Outcome, History) {
+    /// Sends the request until it succeeds or may not be repeated, and records each attempt in
+    /// `history`.
+    ///
+    /// The request and the outcome have several hundred bytes, and each future or tuple that they
+    /// pass through copies them. So the request is borrowed, and a success is returned at once.
+    pub(crate) async fn repeatedly(
+        &mut self,
+        outgoing: &mut Outgoing,
+        history: &mut History,
+    ) -> Outcome {
         let repetition = self.client.0.options.repetition.as_ref();
         let statuses =
             repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
-        let deadline = Deadline::after(self.time_for_all_attempts(&outgoing));
-        if self.needs_key(&outgoing) {
+        let deadline = Deadline::after(self.time_for_all_attempts(outgoing));
+        if self.needs_key(outgoing) {
             let (name, key) = idempotency_key::generate();
             outgoing.set_header(name, key);
         }
-        let mut history = History::EMPTY;
         let mut has_replaced_token = false;
         // Unlike the history, this trusts the transport, so that a failure to get a token after a
         // 401 keeps its variant.
@@ -123,42 +130,46 @@ impl<'c> UnsentCall<'c> {
             } else {
                 Ok(())
             };
+            let mut has_discarded_token = false;
             let outcome = if let Err(failure) = tokens {
-                history = history.after(Attempt::unsent(&failure));
+                *history = history.after(Attempt::unsent(&failure));
                 if repetition.is_none() {
                     break Err(failure);
                 }
                 Err(failure)
             } else {
                 let mut exchange = pin!(self.once(&self.client, outgoing.request()));
-                let limit = self.deadline_of_attempt(&outgoing, deadline);
-                let outcome = within(limit, exchange.as_mut()).await;
+                let outcome = match self.deadline_of_attempt(outgoing, deadline) {
+                    None => exchange.as_mut().await,
+                    limit => within(limit, exchange.as_mut()).await,
+                };
                 self.internal_cause = exchange.take_internal_cause();
                 let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
                 may_have_effect |= attempt.effect != Effect::None;
-                history = history.after(attempt.over(&*self.client.0.transport));
+                *history = history.after(attempt.over(&*self.client.0.transport));
+                if outgoing.has_renewable_tokens() {
+                    has_discarded_token = self.judge_tokens(outgoing, &outcome);
+                }
+                if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
+                    if repetition.is_some() {
+                        self.client.0.budget.reward(history.attempts);
+                    }
+                    return outcome;
+                }
                 outcome
             };
-            let has_discarded_token =
-                outgoing.has_renewable_tokens() && self.judge_tokens(&outgoing, &outcome);
-            if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
-                if repetition.is_some() {
-                    self.client.0.budget.reward(history.attempts);
-                }
-                break outcome;
-            }
             if has_discarded_token && !has_replaced_token && outgoing.is_repeatable() {
                 has_replaced_token = true;
                 continue;
             }
-            let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else {
+            let Some(delay) = self.delay(outgoing, &outcome, *history, deadline) else {
                 break outcome;
             };
             if !self.skips_delays() {
                 crate::clock::sleep(delay).await;
             }
         };
-        (if may_have_effect { outcome.map_err(after_sending) } else { outcome }, history)
+        if may_have_effect { outcome.map_err(after_sending) } else { outcome }
     }
 
     /// Keeps or discards the renewable tokens of an attempt. Returns true if the next attempt would

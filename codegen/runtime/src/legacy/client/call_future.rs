@@ -207,8 +207,12 @@ fn send<'c>(client: &'c Client, mut call: UnsentCall<'c>) -> Sending<'c> {
         Err(sentences) => {
             Sending::Once(Box::pin(std::future::ready(Err(Failure::InvalidRequest(sentences)))))
         }
-        Ok(outgoing) if call.may_be_repeated(&outgoing) => {
-            Sending::Repeatedly(Box::pin(async move { call.repeatedly(outgoing).await }))
+        Ok(mut outgoing) if call.may_be_repeated(&outgoing) => {
+            Sending::Repeatedly(Box::pin(async move {
+                let mut history = History::EMPTY;
+                let outcome = call.repeatedly(&mut outgoing, &mut history).await;
+                (outcome, history)
+            }))
         }
         // A request that is sent only once needs no copy.
         Ok(outgoing) => Sending::Once(Box::pin(call.once(client, outgoing.into_request()))),

@@ -20,13 +20,13 @@ struct Api {
 const APIS: [Api; 2] = [
     Api {
         document: "stripe-2022.json",
-        ours: "get_customers_customer(&api::operations::GetCustomersCustomerRequest::new(name))",
+        ours: "get_customers_customer(name)",
         progenitor: "get_customers_customer(&name.parse().unwrap())",
         openapi_to_rust: "get_customers_customer(name, None::<&str>, None)",
     },
     Api {
         document: "github-full.json",
-        ours: "repos_get(&api::operations::ReposGetRequest::new(name.clone(), name))",
+        ours: "repos_get(&name, &name)",
         progenitor: "repos_get(&name, &name)",
         openapi_to_rust: "repos_get(&name, &name)",
     },
@@ -171,8 +171,8 @@ impl<'a> Project<'a> {
         self.write("src/main.rs", &self.main())?;
 
         let choice = match self.generator {
-            Generator::Counterpart => ["--only", "client"],
-            Generator::Progenitor => ["--client", "progenitor"],
+            Generator::Counterpart => ["--only", "client", "--interface", "v4"].as_slice(),
+            Generator::Progenitor => &["--client", "progenitor"],
             Generator::OpenapiToRust => return self.generate_with_openapi_to_rust(document),
         };
         let mut command = Command::new(counterpart);
@@ -201,10 +201,7 @@ impl<'a> Project<'a> {
     /// The program prints its result, so that the linker keeps all that decodes it.
     fn main(&self) -> String {
         let (client, call) = match self.generator {
-            Generator::Counterpart => (
-                "api::client::Client::new(api::counterpart::client::ReqwestTransport::new(url))",
-                self.api.ours,
-            ),
+            Generator::Counterpart => ("api::client::Client::new(url)", self.api.ours),
             Generator::Progenitor => ("api::Client::new(&url).unwrap()", self.api.progenitor),
             Generator::OpenapiToRust => {
                 ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust)

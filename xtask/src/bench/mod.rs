@@ -6,6 +6,7 @@ mod commands;
 mod compile;
 mod generation;
 mod install;
+mod interfaces;
 mod plugin;
 mod run_time;
 mod service;
@@ -51,6 +52,9 @@ enum Part {
     Rest,
     /// Generating and compiling.
     Generation,
+    /// `cargo check` of the clients for Box and Stripe, compared with the interface `v3`. Runs only
+    /// if it is named.
+    Interfaces,
     /// The provider-bundle service under load. `--only growth` selects its runs with up to
     /// 1,000,000 bundles.
     Service,
@@ -81,6 +85,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     if wanted(Part::Generation) {
         generation::run(arguments)?;
+    }
+    if arguments.part == Some(Part::Interfaces) {
+        interfaces::run(arguments)?;
     }
     if wanted(Part::Service) {
         service::run(arguments)?;

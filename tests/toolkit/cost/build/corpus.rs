@@ -8,7 +8,7 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Build, Sides};
+use counterpart_build::{Build, Interface, Sides};
 use counterpart_conform::Sampler;
 use counterpart_model::Type;
 use counterpart_progenitor::{GenerationSettings, adapted_client};
@@ -74,7 +74,8 @@ impl Subject {
     fn generate(&self, corpus: &Path, out: &Path) -> Outcome<String> {
         let Self { name, body, .. } = self;
         let build = Build::new(corpus.join(self.document)).name(*name).operation(self.operation);
-        let product = build.sides(Sides::Server).generate(&mut |_| ())?.into_product();
+        let build = build.interface(Interface::V4).sides(Sides::Server);
+        let product = build.generate(&mut |_| ())?.into_product();
         counterpart_build::write::write(&out.join(name), &product.files)?;
 
         let contract = product.contract.ok_or("the document is invalid")?;

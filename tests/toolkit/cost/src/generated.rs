@@ -2,40 +2,26 @@
 
 use std::hint::black_box;
 
-use counterpart::server::{Call, Failure, Service};
+use counterpart::server::Service;
 
-use crate::orders::operations::{
-    BulkOrdersError, BulkOrdersRequest, BulkOrdersResponse, PutOrderError, PutOrderRequest,
-    PutOrderResponse,
-};
-use crate::orders::{server, types};
+use crate::orders::prelude::*;
 
+/// Like most services, it maps a type of error, although its handlers never fail.
 pub fn service() -> Service {
-    server::Router { orders: Handlers }.into_service()
+    let problem_of = |_: &std::io::Error| None;
+    Router { orders: Handlers }.map_error(problem_of).into_service()
 }
 
 struct Handlers;
 
-impl server::Orders for Handlers {
-    async fn put_order(
-        &self,
-        _: Call,
-        request: PutOrderRequest,
-    ) -> Result<PutOrderResponse, Failure<PutOrderError>> {
+impl Orders for Handlers {
+    async fn put_order(&self, _: Call, request: PutOrderRequest) -> PutOrderResult {
         black_box(&request);
-        Ok(PutOrderResponse::Ok(types::Order {
-            sku: "ABC-1234".to_owned(),
-            quantity: 2,
-            note: Some(None),
-        }))
+        Ok(types::Order { sku: "ABC-1234".to_owned(), quantity: 2, note: Some(None) })
     }
 
-    async fn bulk_orders(
-        &self,
-        _: Call,
-        request: BulkOrdersRequest,
-    ) -> Result<BulkOrdersResponse, Failure<BulkOrdersError>> {
+    async fn bulk_orders(&self, _: Call, request: BulkOrdersRequest) -> BulkOrdersResult {
         black_box(&request);
-        Ok(BulkOrdersResponse::Ok(types::BulkResult { count: 100 }))
+        Ok(types::BulkResult { count: 100 })
     }
 }

@@ -6,6 +6,7 @@ pub mod generated;
 pub mod listening;
 pub mod requests;
 pub mod table;
+pub mod v3;
 
 pub type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 

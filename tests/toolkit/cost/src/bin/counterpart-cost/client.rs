@@ -1,7 +1,7 @@
-//! Measures the generated client, and reqwest with serde.
+//! Measures the generated client, the one of the interface `v3`, and reqwest with serde.
 //!
-//! Both use a reqwest client with the same settings. Only the generated client has a deadline and
-//! validates responses.
+//! All use a reqwest client with the same settings. Only the generated clients have a timeout and
+//! validate responses. Each call consumes an input of its own, which is built before the counting.
 
 use std::hint::black_box;
 use std::net::SocketAddr;
@@ -10,23 +10,32 @@ use std::sync::mpsc;
 use axum::body::Bytes;
 use axum::http::header::CONTENT_TYPE;
 use axum::http::{HeaderMap, HeaderValue, Method, Uri};
+use clap::ValueEnum;
 use counterpart::client::ReqwestTransport;
 use counterpart_cost::by_hand::types::{Bulk, BulkResult, Order, OrderPut, State};
 use counterpart_cost::callgrind::{Profile, Run, checkpoint, warm_up};
 use counterpart_cost::listening::Server;
-use counterpart_cost::listing::operations::{ListOrdersRequest, ListOrdersResponse};
-use counterpart_cost::orders::operations::{
-    BulkOrdersRequest, BulkOrdersResponse, PutOrderRequest, PutOrderResponse,
-};
 use counterpart_cost::orders::types::PutOrderState;
 use counterpart_cost::requests::{ORDER, REQUEST_ID, Request, TENANT};
-use counterpart_cost::table::{Side, argument};
-use counterpart_cost::{Outcome, listing, orders};
+use counterpart_cost::table::argument;
+use counterpart_cost::v3::listing::operations::ListOrdersRequest;
+use counterpart_cost::v3::orders::operations::{BulkOrdersRequest, PutOrderRequest};
+use counterpart_cost::{Outcome, listing, orders, v3};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use uuid::Uuid;
 
-#[derive(Debug, Clone, Copy, clap::ValueEnum)]
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(crate) enum Caller {
+    /// The generated client with its defaults, which include repetition and a deadline.
+    Ours,
+    /// The same for the interface `v3`.
+    V3,
+    /// reqwest with serde.
+    ByHand,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
 pub(crate) enum Call {
     /// 6 parameters and one order.
     Small,
@@ -53,34 +62,48 @@ impl Call {
     }
 }
 
-pub(crate) fn profile(side: Side, call: Call) -> Outcome<Profile> {
+pub(crate) fn profile(caller: Caller, call: Call) -> Outcome<Profile> {
     let server = start_server(call, None)?;
-    Run::start(&["call", &argument(&side), &argument(&call), &server.address.to_string()])?
+    Run::start(&["call", &argument(&caller), &argument(&call), &server.address.to_string()])?
         .finish(call.repetitions())
 }
 
 /// The child process.
-pub(crate) fn repeat(side: Side, call: Call, address: SocketAddr) -> Outcome {
-    perform(side, call, address, &[warm_up(call.repetitions()), call.repetitions()]).map(drop)
+pub(crate) fn repeat(caller: Caller, call: Call, address: SocketAddr) -> Outcome {
+    perform(caller, call, address, &[warm_up(call.repetitions()), call.repetitions()]).map(drop)
 }
 
-/// Fails unless both clients send equal requests, and decode the whole response.
+/// Fails unless all clients send equal requests, and decode the whole response.
 pub(crate) fn check_agreement(call: Call) -> Outcome {
     let (sender, requests) = mpsc::channel();
     let server = start_server(call, Some(sender))?;
-    let expected: Value = serde_json::from_str(&call.response())?;
-    for side in [Side::Ours, Side::Baseline] {
-        let decoded: Value = serde_json::from_slice(&perform(side, call, server.address, &[])?)?;
+    let expected = without_nulls(serde_json::from_str(&call.response())?);
+    for &caller in Caller::value_variants() {
+        let decoded = serde_json::from_slice(&perform(caller, call, server.address, &[])?)?;
+        let decoded = without_nulls(decoded);
         if decoded != expected {
-            return Err(format!("the client `{}` decodes {decoded}", argument(&side)).into());
+            return Err(format!("the client `{}` decodes {decoded}", argument(&caller)).into());
         }
     }
+
     let ours = requests.try_recv()?;
-    let theirs = requests.try_recv()?;
-    if ours != theirs {
+    if let Some(theirs) = requests.try_iter().find(|theirs| *theirs != ours) {
         return Err(format!("the clients send {ours:?} and {theirs:?}").into());
     }
     Ok(())
+}
+
+/// A generated client can read an optional `null` as absent.
+fn without_nulls(value: Value) -> Value {
+    match value {
+        Value::Array(items) => items.into_iter().map(without_nulls).collect(),
+        Value::Object(properties) => properties
+            .into_iter()
+            .filter(|(_, value)| !value.is_null())
+            .map(|(name, value)| (name, without_nulls(value)))
+            .collect(),
+        other => other,
+    }
 }
 
 /// The parts of a request that the contract specifies.
@@ -109,17 +132,20 @@ fn start_server(call: Call, log: Option<mpsc::Sender<Received>>) -> Outcome<Serv
 }
 
 /// Makes the calls of each round, and then one more, whose decoded response it returns as JSON.
-fn perform(side: Side, call: Call, address: SocketAddr, rounds: &[u32]) -> Outcome<Vec<u8>> {
+fn perform(caller: Caller, call: Call, address: SocketAddr, rounds: &[u32]) -> Outcome<Vec<u8>> {
     let builder = reqwest::Client::builder().no_proxy();
     let base = format!("http://{address}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    match side {
-        Side::Ours => runtime.block_on(generated(
-            call,
-            ReqwestTransport::with_builder(builder, base)?,
-            rounds,
-        )),
-        Side::Baseline => {
+    match caller {
+        Caller::Ours => {
+            let transport = ReqwestTransport::with_builder(builder, base)?;
+            runtime.block_on(generated(call, transport, rounds))
+        }
+        Caller::V3 => {
+            let transport = ReqwestTransport::with_builder(builder, base)?;
+            runtime.block_on(generated_for_v3(call, transport, rounds))
+        }
+        Caller::ByHand => {
             // Like our transport, this turns off reqwest's redirects and retries.
             let once = reqwest::retry::never().max_retries_per_request(0);
             let http = builder.redirect(reqwest::redirect::Policy::none()).retry(once).build()?;
@@ -129,47 +155,83 @@ fn perform(side: Side, call: Call, address: SocketAddr, rounds: &[u32]) -> Outco
 }
 
 /// Each number in `rounds` is a number of calls, after which there is a checkpoint.
-async fn run_rounds<T>(rounds: &[u32], call: impl AsyncFn() -> Outcome<T>) -> Outcome<T> {
-    for &times in rounds {
-        for _ in 0..times {
-            black_box(call().await?);
+async fn run_rounds<I, T>(
+    rounds: &[u32],
+    input: impl Fn() -> Outcome<I>,
+    call: impl AsyncFn(I) -> Outcome<T>,
+) -> Outcome<T> {
+    let inputs_of_round = |&times: &u32| (0..times).map(|_| input()).collect();
+    let inputs: Vec<Vec<I>> = rounds.iter().map(inputs_of_round).collect::<Outcome<_>>()?;
+    for round in inputs {
+        for input in round {
+            black_box(call(input).await?);
         }
         checkpoint();
     }
-    call().await
+    call(input()?).await
 }
 
 async fn generated(call: Call, transport: ReqwestTransport, rounds: &[u32]) -> Outcome<Vec<u8>> {
     match call {
         Call::Small => {
             let client = orders::client::Client::new(transport);
-            let request = PutOrderRequest {
-                tenant_id: TENANT.parse()?,
-                order_no: 7,
-                dry_run: Some(true),
-                limit: Some(5),
-                state: Some(PutOrderState::Open),
-                x_request_id: REQUEST_ID.to_owned(),
-                body: counterpart::decode(ORDER.as_bytes())?,
+            let tenant: Uuid = TENANT.parse()?;
+            let input = || Ok((REQUEST_ID.to_owned(), counterpart::decode(ORDER.as_bytes())?));
+            let put = async |(request_id, order): (String, _)| {
+                let call = client.put_order(tenant, 7, request_id, order);
+                Ok(call.dry_run(true).limit(5).state(PutOrderState::Open).await?)
             };
-            let PutOrderResponse::Ok(order) =
-                run_rounds(rounds, async || Ok(client.put_order(&request).await?)).await?;
-            Ok(counterpart::encode(&order))
+            Ok(counterpart::encode(&run_rounds(rounds, input, put).await?))
         }
         Call::LargeRequest => {
             let client = orders::client::Client::new(transport);
-            let request =
-                BulkOrdersRequest { body: counterpart::decode(Request::large().body.as_bytes())? };
-            let BulkOrdersResponse::Ok(result) =
-                run_rounds(rounds, async || Ok(client.bulk_orders(&request).await?)).await?;
-            Ok(counterpart::encode(&result))
+            let input = || Ok(counterpart::decode(Request::large().body.as_bytes())?);
+            let post = async |bulk| Ok(client.bulk_orders(bulk).await?);
+            Ok(counterpart::encode(&run_rounds(rounds, input, post).await?))
         }
         Call::LargeResponse => {
             let client = listing::client::Client::new(transport);
-            let ListOrdersResponse::Ok(bulk) =
-                run_rounds(rounds, async || Ok(client.list_orders(&ListOrdersRequest {}).await?))
-                    .await?;
-            Ok(counterpart::encode(&bulk))
+            let get = async |()| Ok(client.list_orders().await?);
+            Ok(counterpart::encode(&run_rounds(rounds, || Ok(()), get).await?))
+        }
+    }
+}
+
+async fn generated_for_v3(
+    call: Call,
+    transport: ReqwestTransport,
+    rounds: &[u32],
+) -> Outcome<Vec<u8>> {
+    match call {
+        Call::Small => {
+            let client = v3::orders::client::Client::new(transport);
+            let input = || {
+                Ok(PutOrderRequest {
+                    tenant_id: TENANT.parse()?,
+                    order_no: 7,
+                    dry_run: Some(true),
+                    limit: Some(5),
+                    state: Some(v3::orders::types::PutOrderState::Open),
+                    x_request_id: REQUEST_ID.to_owned(),
+                    body: counterpart::decode(ORDER.as_bytes())?,
+                })
+            };
+            let put = async |request| Ok(client.put_order(&request).await?.into_inner());
+            Ok(counterpart::encode(&run_rounds(rounds, input, put).await?))
+        }
+        Call::LargeRequest => {
+            let client = v3::orders::client::Client::new(transport);
+            let input = || {
+                let body = counterpart::decode(Request::large().body.as_bytes())?;
+                Ok(BulkOrdersRequest { body })
+            };
+            let post = async |request| Ok(client.bulk_orders(&request).await?.into_inner());
+            Ok(counterpart::encode(&run_rounds(rounds, input, post).await?))
+        }
+        Call::LargeResponse => {
+            let client = v3::listing::client::Client::new(transport);
+            let get = async |()| Ok(client.list_orders(&ListOrdersRequest {}).await?.into_inner());
+            Ok(counterpart::encode(&run_rounds(rounds, || Ok(()), get).await?))
         }
     }
 }
@@ -183,8 +245,8 @@ async fn by_hand(
     let json = match call {
         Call::Small => {
             let tenant: Uuid = TENANT.parse()?;
-            let order: OrderPut = serde_json::from_str(ORDER)?;
-            let put = async || -> Outcome<Order<String>> {
+            let input = || Ok(serde_json::from_str(ORDER)?);
+            let put = async |order: OrderPut| -> Outcome<Order<String>> {
                 let (number, dry_run, limit, state) = black_box((7, true, 5, State::Open));
                 let state = state.as_str();
                 let url = format!(
@@ -192,18 +254,18 @@ async fn by_hand(
                 );
                 send(with_json(http.put(url).header("x-request-id", REQUEST_ID), &order)?).await
             };
-            serde_json::to_vec(&run_rounds(rounds, put).await?)
+            serde_json::to_vec(&run_rounds(rounds, input, put).await?)
         }
         Call::LargeRequest => {
-            let bulk: Bulk = serde_json::from_str(&Request::large().body)?;
-            let post = async || {
+            let input = || Ok(serde_json::from_str(&Request::large().body)?);
+            let post = async |bulk: Bulk| {
                 send::<BulkResult>(with_json(http.post(format!("{base}/bulk")), &bulk)?).await
             };
-            serde_json::to_vec(&run_rounds(rounds, post).await?)
+            serde_json::to_vec(&run_rounds(rounds, input, post).await?)
         }
         Call::LargeResponse => {
-            let get = async || send::<Bulk>(http.get(format!("{base}/orders"))).await;
-            serde_json::to_vec(&run_rounds(rounds, get).await?)
+            let get = async |()| send::<Bulk>(http.get(format!("{base}/orders"))).await;
+            serde_json::to_vec(&run_rounds(rounds, || Ok(()), get).await?)
         }
     };
     Ok(json?)
@@ -230,7 +292,7 @@ mod tests {
     use super::{Call, check_agreement};
 
     #[test]
-    fn both_clients_send_and_decode_the_same() {
+    fn all_clients_send_and_decode_the_same() {
         for &call in Call::value_variants() {
             check_agreement(call).unwrap();
         }

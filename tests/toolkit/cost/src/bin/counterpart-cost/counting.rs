@@ -4,9 +4,9 @@ use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Counts, Run, warm_up};
 use counterpart_cost::table::{Selection, begin_table};
 
-use crate::Arguments;
 use crate::connection::Connection;
 use crate::server::{Load, Program, Remote};
+use crate::{AIM_TO_V3, Arguments};
 
 /// The name of each case, and the highest acceptable ratio of our instructions to those of the
 /// baseline.
@@ -32,12 +32,14 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
                 counts.map_err(|error| format!("{case}, {}: {error}", program.name))?,
             ));
         }
-        let (_, baseline) = *rows
-            .iter()
-            .find(|(name, _)| *name == Program::BASELINE)
-            .ok_or("there is no baseline")?;
+        let instructions_of = |wanted: &str| {
+            let row = rows.iter().find(|(name, _)| *name == wanted);
+            row.map(|(_, counts)| counts.instructions).ok_or(format!("{wanted} was not counted"))
+        };
+        let baseline = instructions_of(Program::BASELINE)?;
+        let to_v3 = instructions_of(Program::OURS)? / instructions_of(Program::V3)?;
         for (name, Counts { instructions, allocations }) in rows {
-            let ratio = instructions / baseline.instructions;
+            let ratio = instructions / baseline;
             let verdict = if ratio <= aim { "met" } else { "not met" };
             let verdict = if name == Program::OURS {
                 format!("{aim:>6.2}  {verdict}")
@@ -48,6 +50,8 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
                 "{case:<14}{name:<18}{instructions:>14.0}{ratio:>7.3}{allocations:>13.1}{verdict}"
             );
         }
+        let verdict = if to_v3 <= AIM_TO_V3 { "met" } else { "not met" };
+        println!("{case:<14}{:<32}{to_v3:>7.3}{AIM_TO_V3:>19.2}  {verdict}", "ours to ours-v3");
     }
     Ok(())
 }

@@ -19,8 +19,19 @@ use counterpart_cost::Outcome;
 use counterpart_cost::listening::Server;
 use counterpart_cost::table::{Case, Selection, Side};
 
-use client::Call;
+use client::{Call, Caller};
 use server::Stack;
+
+/// The highest acceptable ratio of our instructions to those with the interface `v3`.
+const AIM_TO_V3: f64 = 1.03;
+
+/// The name of each call, and the highest acceptable ratio of our instructions to those of the
+/// handwritten client.
+const CALLS: [(&str, Call, f64); 3] = [
+    ("client-small", Call::Small, 1.0),
+    ("client-large-request", Call::LargeRequest, 0.6),
+    ("client-large-response", Call::LargeResponse, 0.6),
+];
 
 /// Measures generated servers and clients next to handwritten ones.
 #[derive(Debug, Parser)]
@@ -47,14 +58,14 @@ enum Child {
     Serve { stack: Stack },
     /// Call the server of the parent process.
     #[command(hide = true)]
-    Call { side: Side, call: Call, address: SocketAddr },
+    Call { caller: Caller, call: Call, address: SocketAddr },
 }
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let outcome = match arguments.child {
         Some(Child::Serve { stack }) => stack.start().and_then(Server::report_checkpoints),
-        Some(Child::Call { side, call, address }) => client::repeat(side, call, address),
+        Some(Child::Call { caller, call, address }) => client::repeat(caller, call, address),
         None => compare(&arguments),
     };
     if let Err(error) = outcome {
@@ -68,18 +79,23 @@ fn compare(arguments: &Arguments) -> Outcome {
     server::check_agreement()?;
     counting::compare(arguments)?;
     timing::compare(arguments)?;
-    let clients = vec![
-        client_case("client-small", 1.0, Call::Small),
-        client_case("client-large-request", 0.6, Call::LargeRequest),
-        client_case("client-large-response", 0.6, Call::LargeResponse),
-    ];
-    arguments
-        .selection
-        .count("One call, compared with reqwest and serde without validation or timeout", clients)
+
+    let selection = &arguments.selection;
+    let title = "One call, compared with reqwest and serde without validation or timeout";
+    let cases = CALLS.map(|(name, call, aim)| client_case(name, aim, call, Caller::ByHand));
+    selection.count(title, cases.into())?;
+
+    let title =
+        "One call, compared with the interface v3, which neither repeats nor has a deadline";
+    let cases = CALLS
+        .map(|(name, call, _)| client_case(&format!("{name}-v3"), AIM_TO_V3, call, Caller::V3));
+    selection.count(title, cases.into())
 }
 
-fn client_case(name: &str, aim: f64, call: Call) -> Case {
-    let profile =
-        move |side| client::check_agreement(call).and_then(|()| client::profile(side, call));
+fn client_case(name: &str, aim: f64, call: Call, baseline: Caller) -> Case {
+    let profile = move |side| {
+        client::check_agreement(call)?;
+        client::profile(if side == Side::Ours { Caller::Ours } else { baseline }, call)
+    };
     Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(profile) }
 }

@@ -6,10 +6,10 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::{ChildStdin, ChildStdout};
 
-use counterpart::server::{ConnectionLimits, serve};
+use counterpart::server::{ConnectionLimits, Service, serve};
 use counterpart_cost::listening::Server;
 use counterpart_cost::requests::Request;
-use counterpart_cost::{Outcome, by_hand, generated};
+use counterpart_cost::{Outcome, by_hand, generated, v3};
 
 use crate::connection::Connection;
 use crate::{Arguments, hyper_alone};
@@ -42,9 +42,11 @@ impl Load {
 pub(crate) enum Stack {
     /// The generated service with `counterpart::server::serve`.
     Ours,
-    /// The same with the baseline's limit of 100 header fields.
+    /// The same with the interface `v3`.
+    V3,
+    /// Ours with the baseline's limit of 100 header fields.
     OursWithFewerFields,
-    /// Ours in a router with a further route, and with metrics: a service of `counterpart new`,
+    /// Ours in a router with a further route, and with metrics: a service of `counterpart init`,
     /// without its log.
     OursInRouter,
     /// axum, serde_json and validation by hand.
@@ -56,11 +58,12 @@ pub(crate) enum Stack {
 impl Stack {
     pub(crate) fn start(self) -> Outcome<Server> {
         match self {
-            Self::Ours => start_ours(ConnectionLimits::default()),
+            Self::Ours => start_ours(generated::service(), ConnectionLimits::default()),
+            Self::V3 => start_ours(v3::service(), ConnectionLimits::default()),
             Self::OursWithFewerFields => {
                 let mut limits = ConnectionLimits::default();
                 limits.header_fields = 100;
-                start_ours(limits)
+                start_ours(generated::service(), limits)
             }
             Self::OursInRouter => start_ours_in_router(),
             Self::Baseline => Server::start(by_hand::router()),
@@ -69,13 +72,10 @@ impl Stack {
     }
 }
 
-fn start_ours(limits: ConnectionLimits) -> Outcome<Server> {
+fn start_ours(service: Service, limits: ConnectionLimits) -> Outcome<Server> {
     // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
     Server::start_with(|listener| {
-        serve(listener, generated::service())
-            .with_limits(limits)
-            .with_shutdown(pending())
-            .into_future()
+        serve(listener, service).with_limits(limits).with_shutdown(pending()).into_future()
     })
 }
 
@@ -97,6 +97,7 @@ pub(crate) struct Program {
 
 impl Program {
     pub(crate) const OURS: &'static str = "ours";
+    pub(crate) const V3: &'static str = "ours-v3";
     pub(crate) const BASELINE: &'static str = "axum-serde_json";
 
     /// Ours is the first.
@@ -105,6 +106,7 @@ impl Program {
         let own = |name, stack| Self { name, path: this.clone(), arguments: vec!["serve", stack] };
         let mut programs = vec![
             own(Self::OURS, "ours"),
+            own(Self::V3, "v3"),
             own("ours-100-fields", "ours-with-fewer-fields"),
             own("ours-in-router", "ours-in-router"),
             own("hyper-alone", "hyper"),

@@ -31,18 +31,18 @@ impl Authenticator for Notes {
 }
 
 impl Api for Notes {
-    async fn put_note(&self, _: Call, request: PutNoteRequest) -> Result<PutNoteResponse, Failure<PutNoteError>> {
+    async fn put_note(&self, _: Call, request: PutNoteRequest) -> PutNoteResult {
         let mut note = request.body;
         match request.id.as_str() {
             "missing" => return Err(PutNoteError::NotFound.into()),
             "slow" => std::future::pending().await,
             id => note.text = format!("{id}: {}", note.text),
         }
-        Ok(PutNoteResponse::Ok(note))
+        Ok(note)
     }
 
-    async fn echo(&self, _: Call, request: EchoRequest) -> Result<EchoResponse, Failure<EchoError>> {
-        Ok(EchoResponse::Ok(request.body.bytes(1 << 20).await.unwrap().into()))
+    async fn echo(&self, _: Call, request: EchoRequest) -> EchoResult {
+        Ok(request.body.bytes(1 << 20).await.unwrap().into())
     }
 }
 

@@ -20,8 +20,8 @@ impl Transport for Fixed {
 
 /// Servers and clients select the variant, and write the same value again.
 macro_rules! keeps {
-    ($union:ident::$variant:ident, $method:ident, $request:ident, $response:ident, $text:literal) => {
-        let $response::Ok(received) = Client::new(Fixed(200, $text)).$method(&$request {}).await.unwrap();
+    ($union:ident::$variant:ident, $method:ident, $text:literal) => {
+        let received = Client::new(Fixed(200, $text)).$method().await.unwrap();
         for value in [decode::<$union>($text.as_bytes()).unwrap(), received] {
             assert!(matches!(value, $union::$variant(_)), "{} is not {}", $text, stringify!($variant));
             assert_eq!(Json::of(&value), decode::<Json>($text.as_bytes()).unwrap());
@@ -30,9 +30,9 @@ macro_rules! keeps {
 }
 
 macro_rules! fails_on_errors {
-    ($method:ident, $request:ident) => {
+    ($method:ident) => {
         for status in [200, 400, 404, 418, 500, 503] {
-            let result = Client::new(Fixed(status, r#"{"error":"down"}"#)).$method(&$request {}).await;
+            let result = Client::new(Fixed(status, r#"{"error":"down"}"#)).$method().await;
             assert_eq!(result.is_ok(), status == 200, "{}: {status}", stringify!($method));
         }
     };

@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_build::write;
-use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime, Severity};
+use counterpart_build::{
+    Build, Interface, Layout, Membership, Package, Product, Runtime, Severity,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::cost::Cost;
@@ -14,7 +16,34 @@ use crate::workspace::{Outcome, nested_cargo, root, target};
 
 /// With `--quick`, each compilation costs about this many lines on average: a crate of ten times
 /// the size is compiled with a probability of one in ten.
-const SAMPLED_LINES: u64 = 800;
+const SAMPLED_LINES: u64 = 480;
+/// Cargo's own start takes as long as a crate of this many lines, so smaller ones count as such.
+const LEAST_LINES: u64 = 1600;
+
+/// One way in which the crate of a document is generated and compiled.
+struct Variant {
+    name: &'static str,
+    /// `None` stands for the crate that the table describes.
+    change: Option<fn(Build) -> Build>,
+    features: &'static str,
+}
+
+const BOTH: &str = "both";
+
+const VARIANTS: [Variant; 5] = [
+    Variant { name: "client", change: None, features: "client" },
+    Variant { name: "server", change: None, features: "server" },
+    Variant { name: BOTH, change: None, features: "client,server" },
+    Variant { name: "sdk", change: Some(Build::sdk), features: "client" },
+    Variant {
+        name: "v1",
+        change: Some(|build| build.interface(Interface::V1)),
+        features: "client,server",
+    },
+];
+
+/// Generated code has this text once for each list.
+const PAGER: &str = "pub fn pages(self)";
 
 /// The cell `compiles` of a crate that was not compiled.
 pub(super) const NOT_TRIED: &str = "not tried";
@@ -53,7 +82,7 @@ pub(crate) struct Row {
     pub(crate) generate: Cost,
     /// Cost of compiling client and server together.
     pub(crate) check: Cost,
-    /// `yes`, `not tried`, `crashed`, or the sides that do not compile.
+    /// `yes`, `not tried`, `crashed`, or the variants that do not compile.
     pub(crate) compiles: String,
     /// The first error message.
     pub(crate) fault: Option<String>,
@@ -79,7 +108,7 @@ pub(crate) fn run(arguments: &DocumentArguments) -> Outcome {
     let mut row = row(arguments, &product);
     row.generate = cost;
     if !arguments.no_check && !product.files.is_empty() {
-        compile(arguments, &product, &mut row)?;
+        compile(arguments, &build, &product, &mut row)?;
     }
     let text = serde_json::to_string(&row).map_err(|error| error.to_string())?;
     println!("{text}");
@@ -104,7 +133,7 @@ fn row(arguments: &DocumentArguments, product: &Product) -> Row {
         product.contract.as_ref().map_or(0, |c| c.operations.len())
     };
     row.triples = product.contract.as_ref().map_or(0, counterpart_build::triples);
-    row.pagers = product.files.iter().map(|file| file.text.matches("self.0.pager(").count()).sum();
+    row.pagers = product.files.iter().map(|file| file.text.matches(PAGER).count()).sum();
     row.lines = lines(&product.files);
     row
 }
@@ -126,6 +155,7 @@ pub(crate) fn build(document: &Path, shown: &str) -> Build {
     Build::new(document)
         .shown(shown)
         .name(name)
+        .interface(Interface::V4)
         .published(Vec::new())
         .layout(layout)
         .command("cargo xtask corpus")
@@ -145,20 +175,32 @@ fn folder(shown: &str) -> PathBuf {
     target().join("corpus").join(crate_name(shown))
 }
 
-/// Compiles the client, the server, and both together, with warnings denied.
-fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> Outcome {
-    let mut sides = vec![("client", "client"), ("server", "server"), ("both", "client,server")];
-    sides.retain(|(name, _)| !arguments.quick || is_sampled(row, name));
-    if sides.is_empty() {
+/// Compiles the variants, with warnings denied.
+fn compile(
+    arguments: &DocumentArguments,
+    build: &Build,
+    product: &Product,
+    row: &mut Row,
+) -> Outcome {
+    let mut variants = Vec::from(VARIANTS);
+    variants.retain(|variant| !arguments.quick || is_sampled(row, variant.name));
+    if variants.is_empty() {
         return Ok(());
     }
-    let folder = folder(&arguments.shown);
-    write_crate(&folder, product).map_err(|error| format!("{}: {error}", folder.display()))?;
+
     let mut failed = Vec::new();
-    for (name, features) in sides {
+    for Variant { name, change, features } in variants {
+        let mut folder = folder(&arguments.shown);
+        let mut files = product.files.clone();
+        if let Some(change) = change {
+            folder.add_extension(name);
+            files = change(build.clone()).generate(&mut |_| ())?.into_product().files;
+        }
+        write_crate(&folder, files).map_err(|error| format!("{}: {error}", folder.display()))?;
+
         let (output, cost) = Cost::children(|| check(&folder, features).output())?;
         let output = output.map_err(|error| format!("cargo: {error}"))?;
-        if name == "both" {
+        if name == BOTH {
             row.check = cost;
         }
         if !output.status.success() {
@@ -175,17 +217,14 @@ fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> O
 }
 
 /// The names are the seed, so that a document keeps its place in the sample when others are added.
-fn is_sampled(row: &Row, side: &str) -> bool {
-    let random = BuildHasherDefault::<DefaultHasher>::default().hash_one((&row.name, side));
-    // Cargo's own start takes as long as a small crate, so even those are compiled only half of the
-    // time.
-    let lines = (row.lines as u64).max(2 * SAMPLED_LINES);
+fn is_sampled(row: &Row, variant: &str) -> bool {
+    let random = BuildHasherDefault::<DefaultHasher>::default().hash_one((&row.name, variant));
+    let lines = (row.lines as u64).max(LEAST_LINES);
     random / (u64::MAX / lines) < SAMPLED_LINES
 }
 
 /// Warnings are denied in the manifest: `RUSTFLAGS` would compile the dependencies again.
-fn write_crate(folder: &Path, product: &Product) -> std::io::Result<()> {
-    let mut files = product.files.clone();
+fn write_crate(folder: &Path, mut files: Vec<write::File>) -> std::io::Result<()> {
     for manifest in files.iter_mut().filter(|file| file.path == "Cargo.toml") {
         manifest.text += "\n[lints.rust]\nwarnings = \"deny\"\n";
     }

@@ -2,7 +2,6 @@
 //! snapshot.
 
 mod bodies;
-mod camara;
 mod codes;
 mod contracts;
 mod corpus;

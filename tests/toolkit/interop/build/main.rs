@@ -26,7 +26,7 @@ fn billing() {
 fn fastapi() {
     Build::new("../fastapi/openapi.json")
         .name("kilns")
-        .interface(Interface::V2)
+        .interface(Interface::V4)
         .sides(Sides::Client)
         .tolerant()
         .compile();

@@ -5,10 +5,10 @@
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use counterpart::client::{ClientOptions, ReqwestTransport, Tolerance};
+use counterpart::client::Tolerance;
 use counterpart::{Body, Encode, encode};
 use counterpart_interop_tests::fastapi::client::Client;
-use counterpart_interop_tests::fastapi::operations::*;
+use counterpart_interop_tests::fastapi::operations::{AddPhotoBodyMultipart, GetSessionResponse};
 use counterpart_test_support::components::{component, skip};
 use counterpart_test_support::programs::Program;
 use futures::TryStreamExt;
@@ -30,11 +30,7 @@ async fn a_tolerant_client_gets_the_values_of_direct_calls() {
     let mut program =
         Program::start(Command::new(python).arg("../fastapi/service.py").stdout(Stdio::piped()));
     let url = format!("http://{}", program.read_address().unwrap());
-    let service = Service {
-        client: Client::new(ReqwestTransport::new(&url)),
-        direct: reqwest::Client::new(),
-        url,
-    };
+    let service = Service { client: Client::new(&url), direct: reqwest::Client::new(), url };
 
     let document: Value = serde_json::from_str(include_str!("../../fastapi/openapi.json")).unwrap();
     assert_eq!(
@@ -72,8 +68,7 @@ impl Service {
     }
 
     async fn dates_durations_and_urls(&self) {
-        let ListFiringsResponse::Ok(firings) =
-            self.client.list_firings(&ListFiringsRequest {}).await.unwrap();
+        let firings = self.client.list_firings().await.unwrap();
         assert_eq!(self.get("/firings").await, [json_of(&firings)]);
         let starts =
             firings.iter().map(|firing| (firing.start.unix_seconds(), firing.start.has_offset()));
@@ -91,22 +86,13 @@ impl Service {
         assert_eq!(firings[0].link.as_str(), "https://example.com/a?f[x]=1");
 
         for (position, body) in (0..).zip(firings) {
-            let FindFiringResponse::Ok(found) =
-                self.client.find_firing(&FindFiringRequest { body }).await.unwrap();
-            assert_eq!(found, position);
+            assert_eq!(self.client.find_firing(body).await.unwrap(), position);
         }
     }
 
     async fn a_strict_client_names_the_option(&self) {
-        let mut options = ClientOptions::default();
-        options.tolerance = Tolerance::Strict;
-        let error = self
-            .client
-            .clone()
-            .with_options(options)
-            .list_firings(&ListFiringsRequest {})
-            .await
-            .unwrap_err();
+        let strict = self.client.clone().with_tolerance(Tolerance::Strict);
+        let error = strict.list_firings().await.unwrap_err();
         for part in
             ["/0/start must", "/0/alarm must", "/0/length must", "/0/link must", "--tolerant"]
         {
@@ -115,14 +101,12 @@ impl Service {
     }
 
     async fn streams(&self) {
-        let StreamLinesResponse::Ok(lines) =
-            self.client.stream_lines(&StreamLinesRequest {}).await.unwrap();
+        let lines = self.client.stream_lines().await.unwrap();
         let lines: Vec<Value> =
             lines.map_ok(|firing| json_of(&firing)).try_collect().await.unwrap();
         assert_eq!((lines.len(), lines), (3, self.get("/lines").await));
 
-        let StreamEventsResponse::Ok(events) =
-            self.client.stream_events(&StreamEventsRequest {}).await.unwrap();
+        let events = self.client.stream_events().await.unwrap();
         let events: Vec<Value> =
             events.map_ok(|event| json_of(&event.data)).try_collect().await.unwrap();
         assert_eq!((events.len(), events), (3, self.get("/events").await));
@@ -136,10 +120,8 @@ impl Service {
         for (photo, part, expected) in
             [(Some(photo), file.as_slice(), "Vase: a.jpg ff00"), (None, b"", "Vase: no photo")]
         {
-            let request =
-                AddPhotoRequest { body: AddPhotoBodyMultipart { title: "Vase".to_owned(), photo } };
-            let AddPhotoResponse::Ok(arrived) = self.client.add_photo(&request).await.unwrap();
-            assert_eq!(arrived, expected);
+            let body = AddPhotoBodyMultipart::new("Vase").with_photo(photo);
+            assert_eq!(self.client.add_photo(body).await.unwrap(), expected);
             let direct = self
                 .direct
                 .post(format!("{}/photos", self.url))
@@ -153,9 +135,9 @@ impl Service {
 
     async fn cookies(&self) {
         for session in [None, Some("a1+b/c=="), Some("a%20b"), Some("100%")] {
-            let request = GetSessionRequest { session: session.map(str::to_owned) };
-            let GetSessionResponse::Ok { set_cookie, body } =
-                self.client.get_session(&request).await.unwrap();
+            let call = self.client.get_session().session(session.map(str::to_owned));
+            let reply = call.reply().await.unwrap();
+            let GetSessionResponse::Ok { set_cookie, body } = reply.into_value();
             assert_eq!(body.as_deref(), session);
             assert_eq!(set_cookie.as_deref(), Some("seen=1; Path=/; SameSite=lax"));
             let cookie =

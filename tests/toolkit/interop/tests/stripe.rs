@@ -11,7 +11,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Interface};
 use counterpart_interop_tests::spector::documents::Document;
 use counterpart_interop_tests::spector::tools::{reached, start};
 use counterpart_interop_tests::spector::workspace::build;
@@ -79,7 +79,7 @@ impl Relay {
         let program = build(
             &folder.join("relay"),
             "stripe-relay",
-            &[Document::generate("stripe", "stripe", document)],
+            &[Document::generate("stripe", "stripe", Interface::V4, document)],
         );
         let [address, behind] = [reserve_address(), reserve_address()];
         let mut command = Command::new(mock.join("stripe-mock"));

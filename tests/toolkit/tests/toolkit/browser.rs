@@ -86,7 +86,7 @@ fn write_workspace(workspace: &Path) {
         runtime: Runtime::Path(runtime),
         membership: Membership::Plain,
     };
-    let api = Build::new(source.join("openapi.yaml")).name("api").interface(Interface::V2);
+    let api = Build::new(source.join("openapi.yaml")).name("api").interface(Interface::V4);
     let product = api.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
     write::write(&workspace.join("api"), &product.files).unwrap();
 }

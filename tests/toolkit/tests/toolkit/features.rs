@@ -1,9 +1,14 @@
 //! Small documents with one OpenAPI feature each: the feature is generated, or a diagnostic names
 //! it.
 
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, Severity, generate};
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::Path;
+
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Severity};
 use counterpart_diagnostic::render;
 use counterpart_test_support::components::component;
+use counterpart_test_support::random::sample_within;
 
 #[test]
 fn each_feature_is_generated_or_has_a_diagnostic() {
@@ -11,37 +16,36 @@ fn each_feature_is_generated_or_has_a_diagnostic() {
     let mut documents: Vec<_> =
         std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     documents.sort();
-    let mut read = 0;
-    for document in documents.iter().filter(|path| path.to_string_lossy().contains(".3.")) {
-        let shown = document.file_name().unwrap().to_string_lossy().into_owned();
-        let package = Package {
-            name: "feature".to_owned(),
-            runtime: Runtime::Workspace,
-            membership: Membership::Plain,
-        };
-        let settings = Settings {
-            shown: shown.clone(),
-            name: "feature".to_owned(),
-            published: Vec::new(),
-            layout: Layout::Crate(package),
-            command: "cargo test".to_owned(),
-            ..Settings::new(document)
-        };
-        let product = generate(&settings, &mut |_| ());
-        let operations = product.contract.as_ref().map_or(0, |contract| contract.operations.len());
-        let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
-        let refused = product.count(Severity::Error) + product.count(Severity::Skipped);
-        assert!(
-            refused > 0 || operations >= product.declared,
-            "{shown}: {operations} of {}\n{text}",
-            product.declared
-        );
-        // Every diagnostic has a position in the document.
-        for diagnostic in &product.diagnostics {
-            assert!(!diagnostic.labels.is_empty(), "{shown}: {} has no place", diagnostic.code);
-        }
-        assert_eq!(product.files.is_empty(), product.has_errors(), "{shown}");
-        read += 1;
+    documents.retain(|path| path.to_string_lossy().contains(".3."));
+    assert!(documents.len() > 100, "{} documents are not all features", documents.len());
+
+    for document in &documents {
+        check(document, Interface::V4);
     }
-    assert!(read > 100, "{read} documents are not all features");
+    for document in sample_within(documents, 10, |_| 1) {
+        check(&document, Interface::V1);
+    }
+}
+
+fn check(document: &Path, interface: Interface) {
+    let shown = document.file_name().unwrap().to_string_lossy().into_owned();
+    let name = "feature".to_owned();
+    let package = Package { name, runtime: Runtime::Workspace, membership: Membership::Plain };
+    let build = Build::new(document).shown(&shown).name("feature").interface(interface);
+    let build = build.published(Vec::new()).layout(Layout::Crate(package));
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
+
+    let operations = product.contract.as_ref().map_or(0, |contract| contract.operations.len());
+    let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
+    let refused = product.count(Severity::Error) + product.count(Severity::Skipped);
+    assert!(
+        refused > 0 || operations >= product.declared,
+        "{shown}: {operations} of {}\n{text}",
+        product.declared
+    );
+    // Every diagnostic has a position in the document.
+    for diagnostic in &product.diagnostics {
+        assert!(!diagnostic.labels.is_empty(), "{shown}: {} has no place", diagnostic.code);
+    }
+    assert_eq!(product.files.is_empty(), product.has_errors(), "{shown}");
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 use counterpart_build::diagnostic::render;
 use counterpart_build::write::File;
 use counterpart_build::{
-    Build, Interface, Layout, Membership, Package, Runtime, RustType, Settings, Severity, generate,
+    Build, Interface, Layout, Membership, Package, Runtime, RustType, Severity,
 };
 use counterpart_test_support::cargo::{check, nested_cargo};
 use counterpart_test_support::root;
@@ -176,7 +176,7 @@ paths:
 
 /// Sends a request that only clients know to the handler that serves it.
 const FILES_TEST: &str = r#"
-use counterpart::server::{Call, Failure};
+use counterpart::server::Call;
 use construct_files::client::Client;
 use construct_files::operations::*;
 use construct_files::server::{Files, Router};
@@ -185,9 +185,9 @@ use construct_files::types::{File, Link};
 struct Shelf;
 
 impl Files for Shelf {
-    async fn put_file(&self, _: Call, request: PutFileRequest) -> Result<PutFileResponse, Failure<PutFileError>> {
+    async fn put_file(&self, _: Call, request: PutFileRequest) -> PutFileResult {
         assert_eq!(request.id, "7");
-        Ok(PutFileResponse::Ok(request.body))
+        Ok(request.body)
     }
 }
 
@@ -196,7 +196,7 @@ async fn a_server_handles_an_operation_that_only_clients_have() {
     let client = Client::new(Router { files: Shelf }.into_service());
     let body = Link { name: "a".to_owned(), link: "b".to_owned() };
     let request = ShareFileRequest { id: "7".to_owned(), fields: "link".to_owned(), body };
-    let ShareFileResponse::Ok(file) = client.share_file(&request).await.unwrap();
+    let file = client.call(request).await.unwrap();
     assert_eq!(file, File { name: "a".to_owned(), link: Some("b".to_owned()) });
 }
 "#;
@@ -229,7 +229,7 @@ paths:
 
 /// Sends values as XML and back.
 const PETS_TEST: &str = r#"
-use counterpart::server::{Call, Failure};
+use counterpart::server::Call;
 use construct_pets::client::Client;
 use construct_pets::operations::*;
 use construct_pets::server::{Pets, Router};
@@ -238,8 +238,8 @@ use construct_pets::types::Pet;
 struct Shop;
 
 impl Pets for Shop {
-    async fn make_pet(&self, _: Call, request: MakePetRequest) -> Result<MakePetResponse, Failure<MakePetError>> {
-        Ok(MakePetResponse::Ok(request.body))
+    async fn make_pet(&self, _: Call, request: MakePetRequest) -> MakePetResult {
+        Ok(request.body)
     }
 }
 
@@ -253,12 +253,10 @@ fn pet(name: &str, young: Option<Box<Pet>>) -> Pet {
 async fn xml_keeps_values() {
     let client = Client::new(Router { pets: Shop }.into_service());
     for young in [None, Some(Box::new(pet("\u{fc}", None)))] {
-        let request = MakePetRequest { body: pet("Rex", young) };
-        let MakePetResponse::Ok(answer) = client.make_pet(&request).await.unwrap();
-        assert_eq!(answer, request.body);
+        let sent = pet("Rex", young);
+        assert_eq!(client.make_pet(sent.clone()).await.unwrap(), sent);
     }
-    let request = MakePetRequest { body: pet("\u{1}", None) };
-    assert!(client.make_pet(&request).await.is_err(), "XML has no such character");
+    assert!(client.make_pet(pet("\u{1}", None)).await.is_err(), "XML has no such character");
 }
 "#;
 
@@ -275,7 +273,12 @@ struct Generated {
 }
 
 /// The files for a document, which must not have problems.
-fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
+fn files(
+    name: &'static str,
+    text: Option<&str>,
+    interface: Interface,
+    layout: Layout,
+) -> Vec<File> {
     let document = match text {
         None => root().join("contracts").join(name).join("openapi.yaml"),
         Some(text) => {
@@ -284,13 +287,8 @@ fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
             path
         }
     };
-    let settings = Settings {
-        name: name.to_owned(),
-        published: Vec::new(),
-        layout,
-        ..Settings::new(document)
-    };
-    let product = generate(&settings, &mut |_| ());
+    let build = Build::new(document).name(name).interface(interface).published(Vec::new());
+    let product = build.layout(layout).generate(&mut |_| ()).unwrap().into_product();
     let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
     assert_eq!(product.count(Severity::Error) + product.count(Severity::Skipped), 0, "{text}");
     product.files
@@ -305,11 +303,11 @@ fn webhook_files(layout: Layout) -> Vec<File> {
 /// The OpenAPI documents, each as a crate of a workspace.
 fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let documents = [
-        ("shapes", Some(SHAPES)),
-        ("files", Some(FILES)),
-        ("pets", Some(PETS)),
-        ("jobs", Some(JOBS)),
-        ("provider-bundles", None),
+        ("shapes", Some(SHAPES), Interface::V4),
+        ("files", Some(FILES), Interface::V4),
+        ("pets", Some(PETS), Interface::V4),
+        ("jobs", Some(JOBS), Interface::V1),
+        ("provider-bundles", None, Interface::V4),
     ];
     let layout = |name: &str| {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
@@ -319,8 +317,9 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
             membership: Membership::Plain,
         })
     };
-    let generated =
-        documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
+    let generated = documents
+        .into_iter()
+        .map(|(name, text, interface)| (name, files(name, text, interface, layout(name))));
     let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml"))
         .interface(Interface::V2);
     let frameworks =
@@ -411,7 +410,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
 fn write_including_crate(folder: &Path) {
     let mut library = "//! Includes generated modules.\n#![deny(missing_docs)]\n".to_owned();
     let modules = [("shapes", SHAPES), ("files", FILES)]
-        .map(|(name, text)| (name, files(name, Some(text), Layout::Modules)));
+        .map(|(name, text)| (name, files(name, Some(text), Interface::V1, Layout::Modules)));
     for (name, files) in modules.into_iter().chain([("webhooks", webhook_files(Layout::Modules))]) {
         for file in files {
             put(&folder.join("src/generated").join(name).join(file.path), &file.text);

@@ -5,6 +5,7 @@ mod agreement;
 mod browser;
 mod build_script;
 mod calls;
+mod camara;
 mod codes;
 mod coverage;
 #[cfg(feature = "compile-tests")]

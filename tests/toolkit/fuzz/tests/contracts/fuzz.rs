@@ -4,10 +4,9 @@
 use counterpart_fuzz::{Amount, Document, Report, Stricter, compare, faults};
 use counterpart_test_support::random::sample_or_all;
 
-use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
+use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER, RELEASED};
 
-fn run(contract: Contract, seed: u64) -> Report {
-    let faulty = sample_or_all(10_000, 150_000);
+fn run(contract: Contract, faulty: usize, seed: u64) -> Report {
     let report = compare(
         (contract.types)(),
         &Document::of_contract(contract.name),
@@ -22,7 +21,7 @@ fn run(contract: Contract, seed: u64) -> Report {
 
 #[test]
 fn types_of_bundles_agree_with_their_schemas() {
-    let report = run(PROVIDER_BUNDLES, 1);
+    let report = run(PROVIDER_BUNDLES, sample_or_all(9_000, 150_000), 1);
     assert!(report.reasons().keys().copied().eq(Stricter::ALL), "{report}");
     let unmade: Vec<_> =
         faults().into_iter().filter(|fault| !report.answers().contains_key(fault.name)).collect();
@@ -31,5 +30,12 @@ fn types_of_bundles_agree_with_their_schemas() {
 
 #[test]
 fn types_of_the_provisioner_agree_with_their_schemas() {
-    run(PROVISIONER, 2);
+    run(PROVISIONER, sample_or_all(9_000, 150_000), 2);
+}
+
+#[test]
+fn released_types_agree_with_their_schemas() {
+    for contract in RELEASED {
+        run(contract, sample_or_all(1_000, 15_000), 3);
+    }
 }

@@ -3,12 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::File;
-use counterpart_build::{Build, Layout, Membership, Package, Runtime};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
 use counterpart_model::Contract;
 use counterpart_test_support::root;
 
 /// The OpenAPI versions of the documents: their name in the score, and their folder.
 pub const SETS: &[(&str, &str)] = &[("3.0", "3.0.0"), ("3.1", "3.1.0")];
+
+/// The documents with which a sample tests the interface `v1`. Their score is the same as with the
+/// present one.
+pub const WITH_V1: &[&str] =
+    &["authentication_api-key", "encode_datetime", "parameters_spread", "type_dictionary"];
 
 #[derive(Debug)]
 pub struct Document {
@@ -16,24 +21,26 @@ pub struct Document {
     pub set: &'static str,
     /// The name of the crate, such as `encode-bytes`.
     pub name: String,
+    pub interface: Interface,
     pub contract: Contract,
     pub files: Vec<File>,
 }
 
-/// Generates all documents of an OpenAPI version.
+/// Generates all documents of an OpenAPI version, those in `with_v1` with that interface.
 ///
 /// # Panics
 ///
 /// If the folder cannot be read, or if nothing is generated from a document.
 #[must_use]
-pub fn all(folder: &Path, (set, version): (&'static str, &str)) -> Vec<Document> {
+pub fn all(folder: &Path, (set, version): (&'static str, &str), with_v1: &[&str]) -> Vec<Document> {
     let mut documents = Vec::new();
     for name in entries(folder) {
         let name = name.file_name().expect("an entry has a name").to_string_lossy().into_owned();
+        let interface = if with_v1.contains(&&*name) { Interface::V1 } else { Interface::V4 };
         for path in entries(&folder.join(&name).join(version)) {
             let stem = path.file_stem().expect("a document has a name").to_string_lossy();
             let name = format!("{name}{}", stem.trim_start_matches("openapi"));
-            documents.push(Document::generate(set, &name, Build::new(&path)));
+            documents.push(Document::generate(set, &name, interface, Build::new(&path)));
         }
     }
     documents
@@ -57,17 +64,18 @@ impl Document {
     ///
     /// If nothing is generated from the document.
     #[must_use]
-    pub fn generate(set: &'static str, name: &str, build: Build) -> Self {
+    pub fn generate(set: &'static str, name: &str, interface: Interface, build: Build) -> Self {
         let name = crate_name(name);
         let package =
             Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
         let build =
             build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
-        let generation = build.layout(Layout::Crate(package)).generate(&mut |_| ());
+        let generation =
+            build.interface(interface).layout(Layout::Crate(package)).generate(&mut |_| ());
         let product = generation.expect("the options are valid").into_product();
         assert!(!product.files.is_empty(), "nothing is generated for {name}");
         let contract = product.contract.expect("what is generated has a model");
-        Self { set, name, contract, files: product.files }
+        Self { set, name, interface, contract, files: product.files }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Generates the relay of a document: handlers that call the generated client.
 
-use counterpart_model::{Contract, Operation, Scheme, SchemeKind, Service};
+use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Operation, Scheme, SchemeKind, Service, Status};
 
 use crate::spector::documents::Document;
 
@@ -10,11 +11,18 @@ pub fn text(document: &Document) -> String {
     let contract = &document.contract;
     let authenticates =
         document.files.iter().any(|file| file.text.contains("pub trait Authenticator"));
+    let has_calls = document.interface.has(Difference::OwnedCalls);
+    let method = if has_calls { method } else { legacy_method };
+    let with_accept = if has_calls {
+        "with_header(\"accept\", accept)"
+    } else {
+        "with_options(counterpart_spector_relay::legacy::options(accept))"
+    };
     let services = contract
         .services
         .iter()
         .enumerate()
-        .map(|(index, service)| bodies(contract, index, service));
+        .map(|(index, service)| handlers(contract, index, service, method));
     let services: String = services.collect();
     let mut fields: Vec<&str> =
         contract.services.iter().map(|service| service.field.as_str()).collect();
@@ -26,7 +34,7 @@ pub fn text(document: &Document) -> String {
     let credentials: String =
         if authenticates { tokens(contract).map(credential).collect() } else { String::new() };
     format!(
-        "//! The server of `{name}`, whose bodies call the client.
+        "//! The server of `{name}`, whose handlers call the client.
 
 use counterpart::server::{{Call, Service}};
 
@@ -42,7 +50,10 @@ pub fn service(base: &str) -> Service {{
 
 impl Relay {{
     fn client(&self, call: &Call) -> crate::client::Client {{
-        let client = self.0.clone().with_options(counterpart_spector_relay::options(call));
+        let client = match counterpart_spector_relay::accept(call) {{
+            Some(accept) => self.0.clone().{with_accept},
+            None => self.0.clone(),
+        }};
 {credentials}        client
     }}
 }}
@@ -51,7 +62,12 @@ impl Relay {{
     )
 }
 
-fn bodies(contract: &Contract, index: usize, service: &Service) -> String {
+fn handlers(
+    contract: &Contract,
+    index: usize,
+    service: &Service,
+    method: fn(&Operation) -> String,
+) -> String {
     let own = contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
     let own = own.filter(|operation| operation.is_served());
     let methods: String = own.map(method).collect();
@@ -68,6 +84,34 @@ fn method(operation: &Operation) -> String {
     let names = &operation.names;
     let method = &names.method;
     let request = &names.request;
+    let stem = &names.stem;
+    let result = if returns_body(operation) {
+        "await"
+    } else {
+        "reply().await.map(counterpart::client::Reply::into_value)"
+    };
+    format!(
+        "    async fn {method}(
+        &self,
+        call: Call,
+        request: crate::operations::{request},
+    ) -> crate::operations::{stem}Result {{
+        counterpart_spector_relay::hand_on(self.client(&call).call(request).{result})
+    }}
+"
+    )
+}
+
+/// Returns true if the handler returns a body, and not the response enum.
+fn returns_body(operation: &Operation) -> bool {
+    let [response] = operation.responses.as_slice() else { return false };
+    matches!(response.status, Status::Exact(_)) && response.headers.is_empty()
+}
+
+fn legacy_method(operation: &Operation) -> String {
+    let names = &operation.names;
+    let method = &names.method;
+    let request = &names.request;
     let response = &names.response;
     let error = &names.error;
     format!(
@@ -76,7 +120,7 @@ fn method(operation: &Operation) -> String {
         call: Call,
         request: crate::operations::{request},
     ) -> Result<crate::operations::{response}, counterpart::server::Failure<crate::operations::{error}>> {{
-        counterpart_spector_relay::hand_on(self.client(&call).{method}(&request).await)
+        counterpart_spector_relay::legacy::hand_on(self.client(&call).{method}(&request).await)
     }}
 "
     )
@@ -100,7 +144,7 @@ fn credential(scheme: &Scheme) -> String {
     )
 }
 
-/// An authenticator that accepts all credentials.
+/// An authenticator that accepts all credentials, with the scopes that the operation requires.
 fn authenticator(contract: &Contract) -> String {
     let pair = |scheme: &Scheme| format!("(\"{0}\", credentials.{0}), ", scheme.name.rust);
     let pairs: String = tokens(contract).map(pair).collect();
@@ -110,9 +154,9 @@ impl crate::server::Authenticator for Relay {{
     async fn authenticate(
         &self,
         credentials: crate::server::Credentials,
-        _: counterpart::server::SecurityRequirement,
+        requirement: counterpart::server::SecurityRequirement,
     ) -> Result<counterpart::server::Caller, counterpart::server::Failure<counterpart::server::Unauthenticated>> {{
-        Ok(counterpart_spector_relay::caller([{pairs}]))
+        Ok(counterpart_spector_relay::caller([{pairs}]).with_scopes(requirement.scopes))
     }}
 }}
 "

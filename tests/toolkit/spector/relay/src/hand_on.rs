@@ -1,9 +1,9 @@
 //! Passes requests from a generated server to a generated client, and results back.
 
-use std::fmt::{Debug, Display};
-
+use axum::http::HeaderValue;
 use axum::http::header::ACCEPT;
-use counterpart::client::{CallError, ClientOptions, ReqwestTransport};
+use counterpart::client::{Error, ReqwestTransport};
+use counterpart::message::Response;
 use counterpart::server::{Call, Caller, Failure, Token};
 
 /// The credentials of a caller, by scheme.
@@ -15,14 +15,9 @@ pub fn transport(base: &str) -> ReqwestTransport {
     ReqwestTransport::new(base)
 }
 
-/// Client options with the caller's `Accept` header, which decides if a response has several media
-/// types.
-pub fn options(call: &Call) -> ClientOptions {
-    let mut options = ClientOptions::default();
-    if let Some(accept) = call.headers().get(ACCEPT).filter(|accept| *accept != "*/*") {
-        options.headers.insert(ACCEPT, accept.clone());
-    }
-    options
+/// The caller's `Accept` header, which decides if a response has several media types.
+pub fn accept(call: &Call) -> Option<HeaderValue> {
+    call.headers().get(ACCEPT).filter(|accept| *accept != "*/*").cloned()
 }
 
 /// A caller with these credentials, which are not checked.
@@ -40,18 +35,15 @@ pub fn credential(call: &Call, scheme: &str) -> Option<String> {
 
 /// Returns responses and documented problems as they are. Any other error becomes a failure, and
 /// its reason is logged.
-pub fn hand_on<R, E>(outcome: Result<R, CallError<E>>) -> Result<R, Failure<E>>
-where
-    E: Display + Debug + Send + Sync + 'static,
-{
-    match outcome {
-        Ok(response) => Ok(response),
-        Err(CallError::Problem(problem)) => Err(Failure::Problem(problem)),
+pub fn hand_on<R, E: Response + 'static>(outcome: Result<R, Error<E>>) -> Result<R, Failure<E>> {
+    outcome.map_err(|error| match error.into_problem() {
+        Ok(problem) => Failure::Problem(problem),
         Err(other) => {
-            eprintln!("  client: {other}{}", content(&other));
-            Err(other.into())
+            let body = other.body().map(|body| line(body)).unwrap_or_default();
+            eprintln!("  client: {other}: {body}");
+            other.into()
         }
-    }
+    })
 }
 
 /// The beginning of a body on one line, for the log.
@@ -61,14 +53,4 @@ pub(crate) fn line(body: &[u8]) -> String {
         .take(600)
         .map(|c| if c.is_control() { ' ' } else { c })
         .collect()
-}
-
-/// The body of a response that the client could not decode.
-fn content<E>(error: &CallError<E>) -> String {
-    let body = match error {
-        CallError::Undocumented(answer) => &answer.body,
-        CallError::Decode(failure) => &failure.body,
-        _ => return String::new(),
-    };
-    format!(": {}", line(body))
 }

@@ -2,7 +2,8 @@
 
 mod hand_on;
 mod layout;
+pub mod legacy;
 mod serve;
 
-pub use hand_on::{caller, credential, hand_on, options, transport};
+pub use hand_on::{accept, caller, credential, hand_on, transport};
 pub use serve::{Mounted, run};

@@ -75,7 +75,7 @@ impl Seeded {
         });
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("seeded.json");
         std::fs::write(&path, document.to_string()).unwrap();
-        let build = Build::new(path).interface(Interface::V2).published(Vec::new()).layout(layout);
+        let build = Build::new(path).interface(Interface::V4).published(Vec::new()).layout(layout);
         build.generate(&mut |_| ()).unwrap().into_product()
     }
 
@@ -90,8 +90,7 @@ impl Seeded {
     fn add_handler(&mut self, name: &str) {
         let stem = name.get(..1).unwrap().to_uppercase() + name.get(1..).unwrap();
         self.handlers.push(format!(
-            "async fn {name}(&self, _: Call, _: {stem}Request) -> Result<{stem}Response, \
-             Failure<{stem}Error>> {{ unreachable!() }}"
+            "async fn {name}(&self, _: Call, _: {stem}Request) -> {stem}Result {{ unreachable!() }}"
         ));
     }
 }

@@ -21,5 +21,5 @@ pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
     }
     let name = letters(number);
     seeded.add_call(&format!("status{name}"), &responses);
-    seeded.checks.push(format!("fails_on_errors!(status{name}, Status{name}Request);"));
+    seeded.checks.push(format!("fails_on_errors!(status{name});"));
 }

@@ -29,9 +29,7 @@ pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
     seeded.add_call(&method, &json!({ "200": json_response(&reference(&name)) }));
     for (value, variant) in samples {
         let text = value.to_string();
-        seeded.checks.push(format!(
-            "keeps!({name}::{variant}, {method}, {name}Request, {name}Response, {text:?});"
-        ));
+        seeded.checks.push(format!("keeps!({name}::{variant}, {method}, {text:?});"));
     }
 }
 

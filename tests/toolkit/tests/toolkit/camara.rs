@@ -1,10 +1,12 @@
 //! Compares the problem codes of public documents with a list that an independent program created.
 
-use super::lowered_file;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use counterpart_build::{DocumentInput, Interface, LoadedDocument};
+use counterpart_document::load::Disk;
 use counterpart_model::{Contract, ErrorKind};
 use counterpart_test_support::components::component;
-use std::collections::BTreeSet;
-use std::path::Path;
 
 /// The operation, status and code of every problem.
 fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
@@ -24,7 +26,6 @@ fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
 #[test]
 fn all_codes_are_found() {
     let Some(folder) = component("COUNTERPART_CAMARA") else { return };
-    let folder = Path::new(&folder);
     let list = std::fs::read_to_string(folder.join("TRIPLES.tsv")).expect("the list of triples");
     let rows: Vec<Vec<&str>> =
         list.lines().skip(1).map(|line| line.split('\t').collect()).collect();
@@ -32,22 +33,24 @@ fn all_codes_are_found() {
     assert_eq!((documents.len(), rows.len()), (25, 814));
     let mut wrong = Vec::new();
     for document in documents {
-        let lowered = lowered_file(&folder.join(document));
-        let contract = lowered.contract.as_ref().expect("a contract");
+        let input = |path: PathBuf| DocumentInput::new(path).interface(Interface::V4);
+        let loaded = LoadedDocument::open(input(folder.join(document)), &Disk).unwrap();
         let expected: BTreeSet<(String, u16, String)> = rows
             .iter()
             .filter(|row| row.first() == Some(&document))
             .map(|row| (row[1].to_owned(), row[2].parse().expect("a status"), row[3].to_owned()))
             .collect();
-        let found = pinned(contract);
+        let found = pinned(&loaded.contract);
         wrong.extend(
             expected.difference(&found).map(|triple| format!("{document}: {triple:?} is missing")),
         );
         wrong.extend(
             found.difference(&expected).map(|triple| format!("{document}: {triple:?} is too much")),
         );
-        let expanded = super::lowered(lowered.expanded.as_deref().expect("an expanded document"));
-        let again = pinned(expanded.contract.as_ref().expect("a contract"));
+
+        let path = PathBuf::from("expanded.json");
+        let files = BTreeMap::from([(path.clone(), loaded.expanded().unwrap().into_bytes())]);
+        let again = pinned(&LoadedDocument::open(input(path), &files).unwrap().contract);
         wrong.extend(
             found
                 .symmetric_difference(&again)

@@ -9,8 +9,8 @@ use crate::operations::place_in_request;
 use crate::print::literal::joined;
 use crate::scope::Scope;
 
-/// The call of an operation on a client, such as `get_pet(1)`. Returns `None` if it needs a body, or
-/// a parameter that is no plain string, integer or boolean.
+/// The call of an operation on a client, such as `get_pet(1)`. Returns `None` if it needs a body,
+/// or a parameter that is no plain string, integer or boolean.
 pub fn example_call(contract: &Contract, operation: &Operation) -> Option<String> {
     let arguments = arguments(contract, operation, "\"example\"")?;
     Some(format!("{}({})", method_name(operation, contract), joined(arguments)))

@@ -35,7 +35,7 @@ pub(crate) fn getting_started(
     sections.iter().flat_map(|section| section.lines()).map(str::to_owned).collect()
 }
 
-/// It is an outline, since a whole server has a handler for every operation.
+/// The example is only an outline, since a whole server has a handler for every operation.
 fn serving(contract: &Contract, operation: &Operation, import: &str) -> String {
     let Some(service) = contract.services.get(operation.service.0 as usize) else {
         return String::new();

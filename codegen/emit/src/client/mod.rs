@@ -7,6 +7,7 @@
 //! | `list.rs`, `wait.rs` | further methods of a call: `items`, `pages` and `wait` |
 //! | `credential.rs`, `servers.rs` | setters for security schemes, and for servers of operations |
 //! | `idempotent.rs`, `secrets.rs` | names that the constructor passes to the runtime |
+//! | `legacy/` | the client and the sender of the interfaces before `v4` |
 //!
 //! `names.rs` keeps the names of the document apart from those that every client or call has.
 

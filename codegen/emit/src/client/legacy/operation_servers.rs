@@ -1,4 +1,4 @@
-//! The constructor `for_url`, without which such a client does not use the servers of operations.
+//! The constructor `for_url`, which a client before `v4` needs to use the servers of operations.
 
 use counterpart_model::{Contract, Operation};
 

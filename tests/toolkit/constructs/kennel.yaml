@@ -1,6 +1,7 @@
 # Each kind of call that a client has, and names that collide with those of the client.
 openapi: 3.2.0
 info: { title: Kennel, version: 1.0.0 }
+servers: [{ url: 'https://kennel.example/api/v1' }]
 x-counterpart: { notation: 1 }
 paths:
   /owners/{owner}/dogs/{id}:

@@ -58,8 +58,9 @@ fn print_method(
     let mut parameters = vec!["&self".to_owned()];
     let mut fields = Vec::new();
     let mut docs = operation_docs(operation);
-    for Input { field, ty, is_required, is_unchecked, .. } in inputs {
-        let takes_text = ty == "String" && !is_unchecked;
+    for input in inputs {
+        let Input { field, ty, is_required, is_unchecked, .. } = input;
+        let takes_text = input.takes_text();
         if *is_required {
             parameters
                 .push(format!("{field}: {}", if takes_text { "impl Into<String>" } else { ty }));

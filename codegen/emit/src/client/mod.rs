@@ -127,14 +127,13 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         "Creates a {kind}client. `server` is the base URL, or a transport such as a service in \
          the same process."
     ));
-    let mut main = String::new();
     if !constants.is_empty() {
         let rules = servers::selection("server", contract);
         docs = docs.and(format!("For a URL, it also uses the servers of operations. {rules}"));
-        main = contract.main_url();
     }
     let parameter = format!("server: impl {}", scope.import("counterpart::client::IntoTransport"));
-    let creation = format!("for_server(server, {}, {})", string(&main), servers::names(&constants));
+    let main = string(&contract.main_url());
+    let creation = format!("for_server(server, {main}, {})", servers::names(&constants));
 
     sheet.blank();
     sheet.open("impl Client {");
@@ -191,7 +190,7 @@ fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
 
 fn print_credential_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     for scheme in &contract.schemes {
-        let name = credential_setter_name(scheme, contract);
+        let name = credential_setter_name(scheme, contract, scope.interface);
         credential::print_credential_method(scheme, &name, SELECTION, scope, sheet);
     }
 }

@@ -3,7 +3,10 @@
 //! Clients and calls have methods of their own, whose names mean the same in every crate. A name
 //! from the document that equals one of them gets a trailing underscore.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Operation, Scheme};
+
+use crate::interface::Interface;
 
 use crate::print::free_name::with_suffix;
 
@@ -40,14 +43,19 @@ pub(crate) fn method_name(operation: &Operation, contract: &Contract) -> String 
 }
 
 /// `with_token` for the security scheme `token`.
-pub(crate) fn credential_setter_name(scheme: &Scheme, contract: &Contract) -> String {
+pub(crate) fn credential_setter_name(
+    scheme: &Scheme,
+    contract: &Contract,
+    interface: Interface,
+) -> String {
     let plain_name =
         |scheme: &Scheme| format!("with_{}", scheme.name.rust.trim_start_matches("r#"));
     let is_of_operation =
         |name: &str| contract.operations.iter().any(|one| method_name(one, contract) == name);
 
     let name = plain_name(scheme);
-    if !OF_CLIENTS.contains(&name.as_str()) && !is_of_operation(&name) {
+    let is_taken = OF_CLIENTS.contains(&name.as_str()) || is_of_operation(&name);
+    if !is_taken || !interface.has(Difference::OwnedCalls) {
         return name;
     }
     with_underscores(&name, |name| {

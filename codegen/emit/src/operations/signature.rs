@@ -22,6 +22,13 @@ pub(crate) struct Input<'c> {
     pub is_unchecked: bool,
 }
 
+impl Input<'_> {
+    /// Returns true if the argument for a required input is `impl Into<String>`.
+    pub(crate) fn takes_text(&self) -> bool {
+        self.ty == "String" && !self.is_unchecked
+    }
+}
+
 /// What awaiting a call gives.
 pub(crate) struct Output {
     pub ty: String,

@@ -32,7 +32,9 @@ pub(super) fn example_program(
         .map(|_| format!(", {library}::version::{}", contract.version.rust));
     let schemes = schemes_of(contract, operation).into_iter();
     let credentials: String = schemes
-        .map(|scheme| credential_call(scheme, &setter_name(scheme, contract, interface), &library))
+        .map(|scheme| {
+            credential_call(scheme, &credential_setter_name(scheme, contract, interface), &library)
+        })
         .collect();
     let example = Example {
         contract,
@@ -57,8 +59,11 @@ pub(crate) fn call_or_outline(contract: &Contract, operation: &Operation) -> Str
         let mut scope = Scope::beside_types(contract, BTreeSet::new());
         let required = inputs(operation, &mut scope).into_iter().filter(|input| input.is_required);
         let arguments = required.map(|input| {
-            let is_text = input.ty == "String" && !input.is_unchecked;
-            if is_text { string("example") } else { format!("todo!({})", string(input.field)) }
+            if input.takes_text() {
+                string("example")
+            } else {
+                format!("todo!({})", string(input.field))
+            }
         });
         format!("{}({})", method_name(operation, contract), joined(arguments))
     })
@@ -117,14 +122,6 @@ impl Example<'_> {
         sheet.line("Ok(())");
         sheet.close("}");
         sheet.finish()
-    }
-}
-
-fn setter_name(scheme: &Scheme, contract: &Contract, interface: Interface) -> String {
-    if interface.has(Difference::OwnedCalls) {
-        credential_setter_name(scheme, contract)
-    } else {
-        format!("with_{}", scheme.name.rust.trim_start_matches("r#"))
     }
 }
 

@@ -112,6 +112,7 @@ impl EndedCall {
 impl Circumstances {
     fn report(self, response: Option<RawResponse>) -> Report {
         Report::new(&self.client, self.name, response, self.history, self.idempotence)
+            .with_hint(&self.client)
             .with_internal_cause(self.internal_cause)
     }
 }

@@ -128,6 +128,8 @@ struct Inner {
     deadline: Option<Duration>,
     /// The reasons why no request can be sent, such as an invalid header field.
     faults: Vec<String>,
+    /// The path in the URL of the contract's first server, unless it is empty.
+    documented_path: Option<String>,
     /// It is not among the options, because those are replaced as a whole.
     generated_mode: Mode,
     /// Credentials by scheme name.
@@ -169,6 +171,7 @@ impl Client {
             defaults: Defaults::Legacy,
             deadline: None,
             faults: Vec::new(),
+            documented_path: None,
             generated_mode: Mode::Response,
             credentials: BTreeMap::new(),
             contract: None,

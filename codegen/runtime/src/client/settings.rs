@@ -3,7 +3,7 @@
 
 use super::into_transport::{IntoTransport, Target};
 use super::{Client, ClientOptions, Credential, Defaults, OperationServer, Repetition, Tolerance};
-use http::{HeaderName, HeaderValue};
+use http::{HeaderName, HeaderValue, Uri};
 use std::time::Duration;
 
 /// Without a limit, a stream over a connection that has died silently would wait for ever. Proxies
@@ -27,6 +27,7 @@ impl Client {
             }
         };
         client.change(|inner| {
+            inner.documented_path = path_of(main);
             inner.defaults = Defaults::Recommended;
             inner.options.repetition = Some(Repetition::default());
             inner.options.stream_timeout = Some(STREAM_TIMEOUT);
@@ -115,4 +116,10 @@ impl Client {
     fn change_options(self, change: impl FnOnce(&mut ClientOptions)) -> Self {
         self.change(|inner| change(&mut inner.options))
     }
+}
+
+fn path_of(url: &str) -> Option<String> {
+    let url: Uri = url.parse().ok()?;
+    let path = url.path().trim_end_matches('/');
+    path.starts_with('/').then(|| path.to_owned())
 }

@@ -10,7 +10,7 @@ use counterpart_model::{Contract, Operation};
 use super::credential::print_credential_method;
 use super::list::description;
 use super::wait::Work;
-use super::{client_docs, print_constructor};
+use super::{client_docs, credential_setter_name, print_constructor};
 use crate::decoding::decode_value;
 use crate::layout::{Modules, Part};
 use crate::print::Sheet;
@@ -75,7 +75,7 @@ fn print_configuration_methods(contract: &Contract, scope: &mut Scope<'_>, sheet
     sheet.line("Self(self.0.with_options(options))");
     sheet.close("}");
     for scheme in &contract.schemes {
-        let name = format!("with_{}", scheme.name.rust.trim_start_matches("r#"));
+        let name = credential_setter_name(scheme, contract, scope.interface);
         print_credential_method(scheme, &name, SELECTION, scope, sheet);
     }
 }

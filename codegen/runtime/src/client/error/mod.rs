@@ -1,9 +1,10 @@
 //! The error of a call, of a list and of waiting.
 //!
 //! `report.rs` has the response and the attempts of a failed call, and writes its text. `causes.rs`
-//! has the failures that are no problem of the contract.
+//! has the failures that are no problem of the contract, and `hint.rs` names likely mistakes.
 
 mod causes;
+mod hint;
 mod report;
 
 pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
@@ -72,7 +73,7 @@ pub enum ErrorKind {
     Undocumented,
     /// The content of a documented response violates the contract.
     InvalidResponse,
-    /// The request was not sent, because it violates the contract.
+    /// The request was not sent, because it violates the contract or the base URL is invalid.
     InvalidRequest,
     /// The response did not arrive in time, or long-running work did not end in time.
     TimedOut,
@@ -153,6 +154,9 @@ impl<E> Error<E> {
             Failure::Decode(_) => ErrorKind::InvalidResponse,
             Failure::InvalidRequest(_) => ErrorKind::InvalidRequest,
             Failure::Transport(TransportError::Token(_)) => ErrorKind::Token,
+            Failure::Transport(error) if error.misconfiguration().is_some() => {
+                ErrorKind::InvalidRequest
+            }
             Failure::Transport(
                 TransportError::TimedOut | TransportError::Body(BodyError::TimedOut),
             ) => ErrorKind::TimedOut,

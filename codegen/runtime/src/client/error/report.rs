@@ -1,5 +1,6 @@
 //! What is known about a failed call, and the text that says it.
 
+use super::hint::hint;
 use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
 use crate::client::reply::RawResponse;
 use crate::client::server_message::{one_line, server_message};
@@ -25,6 +26,7 @@ pub(crate) struct Report {
     /// The scheme, host and port of a server whose response did not arrive.
     origin: Option<String>,
     internal_cause: Option<InternalCause>,
+    hint: Option<String>,
     history: History,
     pub(crate) verdict: Verdict,
 }
@@ -54,7 +56,22 @@ impl Report {
         });
         let origin = if response.is_none() { origin(client.transport()) } else { None };
         let verdict = history.verdict(idempotence);
-        Self { name, response, server_message, origin, internal_cause: None, history, verdict }
+        Self {
+            name,
+            response,
+            server_message,
+            origin,
+            internal_cause: None,
+            hint: None,
+            history,
+            verdict,
+        }
+    }
+
+    /// Adds a likely mistake in the setup of the client.
+    pub(in crate::client) fn with_hint(self, client: &Client) -> Self {
+        let hint = self.status().and_then(|status| hint(client, self.name.spec, status));
+        Self { hint, ..self }
     }
 
     /// Adds what a server in this process has logged, so that a failing test shows the cause.
@@ -115,6 +132,7 @@ impl Report {
         {
             write!(f, " ({response})")?;
         }
+        self.hint.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
     }
 

@@ -141,9 +141,11 @@ fn base_url(base: &str) -> Result<Url, String> {
         base.contains(['@', '?', '#']) || after_scheme.trim_end_matches('/').contains('/');
     let shown = if has_more { "the text".to_owned() } else { format!("`{base}`") };
     let url = Url::options().base_url(platform::page_url().as_ref()).parse(base);
-    let url = url.map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
-    match url.scheme() {
-        "http" | "https" => Ok(url),
+    match url {
+        Ok(url) if matches!(url.scheme(), "http" | "https") => Ok(url),
+        Err(error) if base.contains("://") => {
+            Err(format!("{shown} is not a valid base URL: {error}"))
+        }
         _ => Err(format!(
             "{shown} is not a valid base URL: it must begin with `http://` or `https://`"
         )),
@@ -302,7 +304,10 @@ mod tests {
     #[test]
     fn invalid_base_urls_are_reported_when_sending() {
         let sentence = ReqwestTransport::new("localhost").server.expect_err("there is no scheme");
-        assert_eq!(sentence, "`localhost` is not a valid base URL: relative URL without a base");
+        assert_eq!(
+            sentence,
+            "`localhost` is not a valid base URL: it must begin with `http://` or `https://`"
+        );
         let sentence = ReqwestTransport::new("ada:secret@localhost:8080")
             .server
             .expect_err("there is no scheme");

@@ -83,7 +83,7 @@ async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
     let invalid = client("/api/v1").with_options(bank::repeating(Repetition::default()));
     let error = bank::call(&invalid, &bank::CancelRequest {}).detailed().await.unwrap_err();
     let expected = "Cancel (DELETE /charges) failed: the request cannot be sent: the text is not \
-                    a valid base URL: relative URL without a base";
+                    a valid base URL: it must begin with `http://` or `https://`";
     assert_eq!((error.to_string().as_str(), error.verdict()), (expected, Verdict::Final));
 }
 

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use axum::http::Response;
-use counterpart::client::{ErrorKind, Verdict};
+use axum::http::{Request, Response, Uri};
+use counterpart::Body;
+use counterpart::client::{ErrorKind, Transport, TransportFuture, Verdict};
 
 use super::kennel::prelude::*;
 use super::{Dog, client, json};
@@ -54,7 +55,7 @@ async fn other_failures_have_a_kind_and_their_response() {
 #[tokio::test]
 async fn a_url_selects_reqwest_and_an_invalid_one_fails_each_call() {
     let error = Client::new("kennel.example").clone_().await.unwrap_err();
-    assert!(error.is_not_done());
+    assert!(error.is_not_done() && error.kind() == ErrorKind::InvalidRequest);
     assert!(error.to_string().contains("`kennel.example` is not a valid base URL"), "{error}");
 }
 
@@ -81,4 +82,38 @@ async fn the_error_of_a_service_in_this_process_has_its_internal_cause() {
     let sender = Sender::new(Subscriber::with_transport(app, "http://shop/hook"));
     let text = sender.dog_added(Dog::new("Rex")).await.unwrap_err().to_string();
     assert!(text.contains("the server logged: ") && text.contains("the disk is full"), "{text}");
+}
+
+#[tokio::test]
+async fn a_refusal_names_the_credentials_that_the_client_lacks() {
+    let (client, double) = client();
+    double.respond::<GetDogRequest>(403, &());
+    let text =
+        async |client: Client| client.get_dog("ada", 7, "north").await.unwrap_err().to_string();
+
+    let other = text(client.clone().with_login("secret")).await;
+    assert!(other.ends_with("; the client has no credential for `header` or `token`"), "{other}");
+    let wrong = text(client.with_token("secret")).await;
+    assert!(!wrong.contains("credential"), "{wrong}");
+}
+
+#[tokio::test]
+async fn a_missing_page_names_the_path_that_the_base_url_lacks() {
+    struct Empty(&'static str);
+    impl Transport for Empty {
+        fn send(&self, _: Request<Body>) -> TransportFuture<'_> {
+            let response = Response::builder().status(404).body(Body::empty());
+            Box::pin(std::future::ready(Ok(response.unwrap())))
+        }
+
+        fn base_url(&self) -> Option<Uri> {
+            self.0.parse().ok()
+        }
+    }
+
+    for (base, is_named) in [("http://staging/s3cret", true), ("http://proxy/a/api/v1/", false)] {
+        let text = Client::new(Empty(base)).clone_().await.unwrap_err().to_string();
+        assert_eq!(text.contains("the base URL lacks the path `/api/v1`"), is_named, "{text}");
+        assert!(!text.contains("s3cret"), "{text}");
+    }
 }

@@ -30,8 +30,9 @@ async fn main() {
     tokio::spawn(serve(listener, service).into_future());
 
     let client = Client::new(address);
+    let entry = types::Entry { name: "Ada".to_owned(), words: "Lovely.".to_owned() };
     for _ in 0..2 {
-        match client.sign(types::Entry::new("Ada", "Lovely.")).await {
+        match client.sign(entry.clone()).await {
             Ok(entry) => println!("{} signed", entry.name),
             Err(error) => match error.problem() {
                 Some(SignError::AlreadySigned(why)) => println!("rejected: {}", why.message),

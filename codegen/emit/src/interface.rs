@@ -93,7 +93,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::SignedIntegers,
             Difference::NullFromServers,
             Difference::Setters,
-            Difference::StringConversions,
+            Difference::NewtypeConversions,
             Difference::NonExhaustiveSdks,
             Difference::DocumentedLimits,
             Difference::ExactDecimals,

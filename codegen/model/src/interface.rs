@@ -102,8 +102,8 @@ pub enum Difference {
     /// Every struct has `new`, which takes `&str` for a `String`. Those that a program builds have
     /// `with_name` for each optional property.
     Setters,
-    /// A newtype of a string has `Deref<Target = str>` and `Into<String>`.
-    StringConversions,
+    /// A newtype has `Deref` to its value, and that of a string also `Into<String>`.
+    NewtypeConversions,
     /// The structs and error enums of an SDK have `#[non_exhaustive]`.
     NonExhaustiveSdks,
     /// The documentation of a field has its limits, format and default, and the description of the

@@ -1,5 +1,6 @@
 //! Named types with one value: newtypes, tuples and aliases.
 
+use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Type};
 
 use super::{assertion, definition_docs};
@@ -32,8 +33,13 @@ pub(crate) fn declare_newtype(
         _ => ("newtype", format!("pub struct {name}({}) = {decoding}", Declared::new(ty, scope))),
     };
     let attributes = if keyword == "newtype" { derives(&resolved) } else { Vec::new() };
+    let mut clauses = Vec::new();
+    if keyword == "newtype" && scope.interface.has(Difference::NewtypeConversions) {
+        clauses.push(format!("deref {};", scope.ty(ty)));
+    }
+
     let docs = definition_docs(definition, scope);
-    Declaration { keyword, docs, attributes, head, rules, tail, ..Declaration::default() }
+    Declaration { keyword, docs, attributes, head, rules, tail, clauses, ..Declaration::default() }
 }
 
 /// Traits of small values, in addition to those that the runtime's macro implements.

@@ -56,7 +56,7 @@ impl<'a> Implementations<'a> {
         if !derives.is_empty() {
             declaration.attributes.push(format!("#[derive({})]", derives.join(", ")));
         }
-        if declaration.keyword == "text_type" && scope.interface.has(Difference::StringConversions)
+        if declaration.keyword == "text_type" && scope.interface.has(Difference::NewtypeConversions)
         {
             self.lists.entry("string_conversions").or_default().push(name);
         }

@@ -15,10 +15,15 @@
 #[macro_export]
 macro_rules! newtype {
     ($(#[$meta:meta])* pub struct $name:ident($type:ty $(as $view:ty)?) = $read:ident $(($($arg:expr),* $(,)?))?
-        $(where [$($rule:tt)*])? $(, $secret:ident)?;) => {
+        $(where [$($rule:tt)*])? $(, $secret:ident)?; $(deref $target:ty;)?) => {
         $(#[$meta])*
         #[derive(Clone, PartialEq)]
         pub struct $name($type);
+        $(impl ::std::ops::Deref for $name {
+            type Target = $target;
+            #[inline]
+            fn deref(&self) -> &$target { &self.0 }
+        })?
         impl $name {
             /// Creates the value if it satisfies the constraints of the contract.
             pub fn new(value: impl Into<$type>) -> Result<Self, $crate::Invalid> {

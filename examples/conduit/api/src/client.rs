@@ -32,7 +32,7 @@ impl Client {
     /// Creates a client. `server` is the base URL, or a transport such as a service in the same
     /// process.
     pub fn new(server: impl IntoTransport) -> Self {
-        let client = counterpart::client::Client::for_server(server, "", &[]);
+        let client = counterpart::client::Client::for_server(server, "/api", &[]);
         let client = client.with_secret_properties(&["password"]);
         Self(client.named("conduit-api"))
     }

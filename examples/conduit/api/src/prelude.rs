@@ -4,6 +4,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+#[cfg(feature = "client")]
+pub use crate::client;
 pub use crate::types;
 #[cfg(any(feature = "client", feature = "server"))]
 pub use crate::operations::*;

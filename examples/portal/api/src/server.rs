@@ -60,6 +60,18 @@ impl<S: Api> Router<S> {
     }
 }
 
+impl<T> Router<T>
+where
+    T: Clone + Api,
+{
+    /// Uses a value that implements all traits.
+    ///
+    /// It is cloned for each of them, so keep shared state in an `Arc`.
+    pub fn shared(all: T) -> Self {
+        Self { api: all }
+    }
+}
+
 impl<S: Api> Handler for Router<S> {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {

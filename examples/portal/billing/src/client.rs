@@ -20,7 +20,7 @@ impl Client {
     /// Creates a tolerant client. `server` is the base URL, or a transport such as a service in the
     /// same process.
     pub fn new(server: impl IntoTransport) -> Self {
-        let client = counterpart::client::Client::for_server(server, "", &[]).tolerant();
+        let client = counterpart::client::Client::for_server(server, "/", &[]).tolerant();
         Self(client.named("billing"))
     }
 
@@ -38,7 +38,9 @@ impl Client {
             scopes: &["charges"],
             refresh_url: Some("https://login.example/token"),
         };
-        Self(self.0.with_credential("login", Credential::oauth2(token, flows)))
+        let scopes: &[(&str, &[&str])] = &[("CreateChargeRequest", &["charges"])];
+        let credential = Credential::oauth2(token, flows).with_scopes_by_request(scopes);
+        Self(self.0.with_credential("login", credential))
     }
 }
 

@@ -22,7 +22,7 @@ impl Client {
     /// Creates a tolerant client. `server` is the base URL, or a transport such as a service in the
     /// same process.
     pub fn new(server: impl IntoTransport) -> Self {
-        let client = counterpart::client::Client::for_server(server, "", &[]).tolerant();
+        let client = counterpart::client::Client::for_server(server, "/api/v1", &[]).tolerant();
         Self(client.named("gitea"))
     }
 

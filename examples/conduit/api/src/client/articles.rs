@@ -86,8 +86,12 @@ call! {
         /// Only favorites of this user.
         favorited(favorited: String),
         /// Number of articles to skip.
+        ///
+        /// At least 0.
         offset(offset: i64),
         /// Maximum number of articles in the response.
+        ///
+        /// At least 1. Default: `20`.
         limit(limit: i64),
     }
     output types::ArticlesResponse = ListArticlesResponse::into_inner;
@@ -105,8 +109,12 @@ call! {
     pub struct GetFeedCall for Client:
     GetFeedRequest => GetFeedResponse | GetFeedError {
         /// Number of articles to skip.
+        ///
+        /// At least 0.
         offset(offset: i64),
         /// Maximum number of articles in the response.
+        ///
+        /// At least 1. Default: `20`.
         limit(limit: i64),
     }
     output types::ArticlesResponse = GetFeedResponse::into_inner;

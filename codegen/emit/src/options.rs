@@ -97,6 +97,7 @@ pub enum Enums {
 /// can gain fields.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent options")]
 pub struct Settings {
     pub interface: Interface,
     /// A crate also gets a README, which is its documentation, and a module for handwritten code.

@@ -44,7 +44,9 @@ pub(super) fn identifiers(
     if options.has(Difference::ReservedMethods) {
         methods = Scope::avoiding(&METHODS);
         // A stem always has a suffix, so it is no keyword, and rustc warns of `Self_Request`.
-        stems.iter_mut().filter(|stem| *stem == "Self_").for_each(|stem| *stem = "Self".to_owned());
+        for stem in stems.iter_mut().filter(|stem| *stem == "Self_") {
+            "Self".clone_into(stem);
+        }
     }
     // Generated clients have a function of this name themselves.
     methods.take("new");

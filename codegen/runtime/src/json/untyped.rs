@@ -319,6 +319,12 @@ impl fmt::Debug for JsonObject {
     }
 }
 
+impl fmt::Display for JsonObject {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(&self.0, f)
+    }
+}
+
 impl FromStr for JsonObject {
     type Err = DecodeError;
 

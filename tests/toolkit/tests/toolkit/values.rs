@@ -153,11 +153,17 @@ fn a_decimal_keeps_its_digits_and_its_limits() {
     assert_eq!(format!("{:>25.2}", task.budget()), "    12345678901234567.890");
     assert_eq!(Task::new(1, "ada").budget(), "0.1".parse().unwrap());
 
-    let rate = |text: &str| Rate::new(text.parse::<Decimal>().unwrap());
+    let rate = |text: &str| Rate::new(text.parse().unwrap());
     assert_eq!(rate("0.50").unwrap().to_string(), "0.50");
     assert!(rate("0.5").unwrap() < rate("1.0").unwrap());
     assert!(rate("0").is_err() && rate("1.00000000000000000001").is_err());
     assert!(Decimal::try_from(f64::NAN).is_err() && "1,5".parse::<Decimal>().is_err());
+}
+
+#[test]
+fn a_free_form_object_is_printed_as_json() {
+    let text = r#"{"cores":2}"#;
+    assert_eq!(text.parse::<counterpart::JsonObject>().unwrap().to_string(), text);
 }
 
 #[test]

@@ -26,7 +26,7 @@ macro_rules! newtype {
         })?
         impl $name {
             /// Creates the value if it satisfies the constraints of the contract.
-            pub fn new(value: impl Into<$type>) -> Result<Self, $crate::Invalid> {
+            pub fn new(value: $crate::__argument_of_new!($type $(, $target)?)) -> Result<Self, $crate::Invalid> {
                 $crate::__private::checked($(&<$view as $crate::own::View<_>>::view)?(&Into::<$type>::into(value)))
             }
             /// The value.
@@ -94,6 +94,15 @@ macro_rules! text_type {
         }
         $crate::__display!($name $($secret)?);
     };
+}
+
+/// The argument of a newtype's constructor. With `deref`, it is the exact type, which the compiler
+/// can then infer, as in `Price::new(text.parse()?)`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __argument_of_new {
+    ($type:ty) => { impl Into<$type> };
+    ($type:ty, $target:ty) => { $target };
 }
 
 /// Lets types of `text_type!` be used as strings. Earlier interfaces lack these traits, which their

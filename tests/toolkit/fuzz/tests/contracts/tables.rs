@@ -95,7 +95,7 @@ pub(crate) const RELEASED: [Contract; 2] = [
 
 /// The code of `build.rs`.
 #[allow(dead_code, unused_imports, unreachable_pub, reason = "only the types are used")]
-#[allow(clippy::wildcard_imports, reason = "generated code")]
+#[allow(clippy::struct_field_names, clippy::wildcard_imports, reason = "generated code")]
 mod present {
     pub(super) mod bundles {
         include!(concat!(env!("OUT_DIR"), "/provider-bundles/mod.rs"));

@@ -103,11 +103,12 @@ async fn names_of_the_client_are_reserved() {
 fn keywords_and_conversions_are_names_of_operations() {
     let (client, _) = client();
 
-    // The compiler checks this.
-    let _: client::SelfCall = client.self_();
-    let _: client::NewCall = client.new_();
-    let _: client::IntoCall = client.into_();
-    let _: client::TryIntoCall = client.try_into_();
+    let calls = (client.self_(), client.new_(), client.into_(), client.try_into_());
+    assert_eq!(
+        format!("{calls:?}"),
+        "(SelfCall(SelfRequest), NewCall(NewRequest), IntoCall(IntoRequest), \
+         TryIntoCall(TryIntoRequest))"
+    );
 }
 
 #[tokio::test]

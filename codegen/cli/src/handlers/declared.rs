@@ -117,7 +117,10 @@ fn traits(file: &File, api: &str) -> Vec<Trait> {
         has_version: item.items.iter().any(|item| matches!(item, TraitItem::Type(_))),
         origins: origins.clone(),
     });
-    traits.filter(|found| !found.methods.is_empty()).collect()
+    // A service of gRPC needs an implementation even if it has no methods.
+    let is_grpc_service =
+        |found: &Trait| matches!(found.place, Place::Grpc(_)) && found.name == "Handlers";
+    traits.filter(|found| !found.methods.is_empty() || is_grpc_service(found)).collect()
 }
 
 /// The structs and enums of a file, including those that it passes to a macro of the runtime.

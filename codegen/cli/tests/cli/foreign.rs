@@ -83,7 +83,9 @@ fn a_name_that_selects_nothing_is_refused() {
         &["generate", "openapi.yaml", "-o", "api", "--tag", "animal", "--operation", "x"],
     );
     let expected = "error: no operation has the tag `animal`; did you mean `animals`?\nno operation has the name `x`\n";
-    assert_eq!((output.status.code(), &*text(&output)), (Some(2), expected));
+    assert_eq!(output.status.code(), Some(2));
+    // Outside a checkout, the command first warns that it does not know its runtime.
+    assert!(text(&output).ends_with(expected), "{}", text(&output));
     assert!(!folder.join("api").exists());
 }
 

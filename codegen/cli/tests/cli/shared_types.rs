@@ -56,7 +56,8 @@ fn each_form_of_a_file_of_schemas_gives_a_crate_without_warnings() {
         let root = folder("shared-forms");
         write_if_changed(&root.join("money.yaml"), &form);
         let printed = run(&root, "generate money.yaml --output common --only types", 0);
-        assert!(printed.starts_with("1 type\n"), "{form}\n{printed}");
+        // The summary would also count diagnostics.
+        assert!(printed.lines().any(|line| line == "1 type"), "{form}\n{printed}");
         assert!(read(&root, "common/src/types.rs").contains("pub struct Money,"), "{form}");
         assert!(!read(&root, "common/Cargo.toml").contains("counterpart/server"));
         run(&root.join("common"), "check", 0);

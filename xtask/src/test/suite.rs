@@ -119,13 +119,15 @@ impl Suite {
                 command = cargo();
                 command.args(["test", "--doc", "--no-fail-fast"]).args(WORKSPACE);
                 // The code that progenitor writes to `OUT_DIR` has sketches of calls, which are no
-                // tests.
+                // tests, and so have the front pages of the examples' generated crates.
                 command.args([
                     "--",
                     "--skip",
                     "::builder::Client::",
                     "--skip",
                     "_builder::Client::",
+                    "--skip",
+                    "examples/",
                 ]);
             }
             Kind::Corpus { variable, expected } => {

@@ -99,12 +99,6 @@ pub(super) fn print_methods(
 }
 
 fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &operation.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let future = scope.import("counterpart::client::CallFuture");
     sheet.blank();
     sheet.docs(&operation_servers::and_server(
         operation_docs(operation),
@@ -114,6 +108,17 @@ fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet)
     crate::deprecation::print_for_method(operation, scope, sheet);
     // Only the operations that a program calls get machine code then.
     sheet.line("#[inline]");
+    print_call(operation, scope, sheet);
+}
+
+/// Prints the method of an operation or a webhook, below its documentation and attributes.
+fn print_call(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let names = &operation.names;
+    let method = &names.method;
+    let request = &names.request;
+    let response = &names.response;
+    let error = &names.error;
+    let future = scope.import("counterpart::client::CallFuture");
     sheet.open(format!(
         "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
     ));
@@ -187,20 +192,10 @@ fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut S
 }
 
 fn print_webhook_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let names = &webhook.names;
-    let method = &names.method;
-    let request = &names.request;
-    let response = &names.response;
-    let error = &names.error;
-    let future = scope.import("counterpart::client::CallFuture");
     let docs = Paragraphs::of(&webhook.docs);
     sheet.blank();
     sheet.docs(&if webhook.deprecated { docs.and("Deprecated.") } else { docs });
-    sheet.open(format!(
-        "pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"
-    ));
-    sheet.line("self.0.call(request)");
-    sheet.close("}");
+    print_call(webhook, scope, sheet);
 }
 
 /// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use counterpart_model::{Contract, Operation, Parameter, Presence, Type};
 
 use crate::client::method_name;
-use crate::operations::place_in_request;
+use crate::operations::argument_order;
 use crate::print::literal::joined;
 use crate::scope::Scope;
 
@@ -39,10 +39,7 @@ fn arguments(contract: &Contract, operation: &Operation, text: &str) -> Option<V
         .iter()
         .filter(|parameter| parameter.presence == Presence::Required)
         .collect();
-    required.sort_by_key(|&parameter| {
-        let field = parameter.name.rust.trim_start_matches("r#");
-        (place_in_request(operation, field), field)
-    });
+    required.sort_by_key(|&parameter| argument_order(operation, &parameter.name.rust));
 
     let scope = Scope::beside_types(contract, BTreeSet::new());
     required.iter().map(|parameter| example_value(scope.resolved(&parameter.ty), text)).collect()

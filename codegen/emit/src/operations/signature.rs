@@ -64,11 +64,15 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
     }
 
     inputs.sort_by_key(|input| {
-        let name = input.field.trim_start_matches("r#");
-        let place = input.is_required.then(|| (place_in_request(operation, name), name));
-        (!input.is_required, place)
+        (!input.is_required, input.is_required.then(|| argument_order(operation, input.field)))
     });
     inputs
+}
+
+/// The key by which the required input in this field is sorted among the arguments.
+pub(crate) fn argument_order<'f>(operation: &Operation, field: &'f str) -> (usize, &'f str) {
+    let name = field.trim_start_matches("r#");
+    (place_in_request(operation, name), name)
 }
 
 /// The body if all successes have the same type of body, and otherwise the response enum. A header

@@ -43,6 +43,15 @@ pub fn property<'l>(object: &'l Literal, name: &str) -> Option<&'l Literal> {
     members.iter().find(|(own, _)| own == name).map(|(_, value)| value)
 }
 
+/// A value without structure as text.
+pub fn scalar(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Bool(_) | Value::Number(_) => Some(value.to_string()),
+        Value::Null | Value::Array(_) | Value::Object(_) => None,
+    }
+}
+
 /// A step of a JSON pointer, with its slash.
 pub fn step(name: &str) -> String {
     format!("/{}", json_pointer::escape(name))

@@ -34,6 +34,7 @@ pub mod json;
 pub mod names;
 mod random;
 mod regular;
+pub mod resources;
 mod sampler;
 pub mod union;
 mod validator;

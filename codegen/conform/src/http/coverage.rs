@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Contract, ErrorKind, Operation, Status};
+use counterpart_values::resources::title;
 use serde_json::{Value, json};
 
-use super::paths::title;
 use super::response::status_name;
 
 /// Maximum number of operations that the text lists.

@@ -7,12 +7,13 @@ use counterpart_model::{
     Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence,
     Text, Type,
 };
+use counterpart_values::json::scalar;
 pub(super) use counterpart_values::json::step;
+use counterpart_values::resources::{fits_in_path, item_paths};
 pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
-use super::paths::item_paths;
-use super::wire::{fits_in_path, is_valid_text, scalar, typed};
+use super::wire::{is_valid_text, typed};
 use crate::Validator;
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.

@@ -7,6 +7,7 @@ use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::{Contract, Operation, Origin, Shape};
 use counterpart_values::json::constant;
+use counterpart_values::resources::percent_decoded;
 use serde_json::Value;
 
 /// The examples, links and `readOnly` properties of a document, from
@@ -144,7 +145,7 @@ impl<'w> Reader<'_, 'w> {
     fn link(&self, source: usize, link: Node<'w>) -> Option<Link> {
         let text = |name: &str| link.get(name).and_then(Node::as_str);
         let pointer = text("operationRef").and_then(|reference| reference.split_once('#'));
-        let pointer = pointer.map(|(_, pointer)| super::wire::percent_decoded(pointer));
+        let pointer = pointer.map(|(_, pointer)| percent_decoded(pointer));
         let target = self.contract.operations.iter().position(|operation| {
             text("operationId") == Some(&operation.names.wire)
                 || pointer.as_ref() == Some(&operation.origin.pointer)

@@ -7,11 +7,11 @@
 use std::collections::HashSet;
 
 use counterpart_model::{Contract, Presence, Shape};
+use counterpart_values::json::scalar;
+use counterpart_values::names::is_id;
 use serde_json::Value;
 
 use super::hints::Hints;
-use super::names::is_id;
-use super::wire::scalar;
 
 /// Maximum number of texts that are remembered from responses.
 const MAX_SHOWN: usize = 200_000;

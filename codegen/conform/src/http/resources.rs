@@ -3,53 +3,18 @@
 
 use std::collections::{HashMap, HashSet};
 
-use counterpart_model::{Contract, Method, Operation, Status, Type};
+use counterpart_model::{Contract, Method, Operation};
+use counterpart_values::json::scalar;
+use counterpart_values::names::{is_id, is_secret, stem};
+use counterpart_values::resources::{
+    Address, Identifier, Identity, ItemPath, Key, Kinds, find, item_paths, match_path,
+    serial_number, template,
+};
 use serde_json::Value;
 
 use super::client::Response;
 use super::hints::Link;
-use super::identity::{Identifier, Identity, Key, find, id_in};
-use super::names::{is_id, is_secret, stem};
-use super::paths::{
-    ItemPath, item_paths, json_response, match_path, partial_templates, serial_number, template,
-};
 use super::success::Success;
-use super::wire::{percent_encoded, scalar};
-
-/// A resource: an item path and the values of its parameters.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(super) struct Address {
-    pub(super) template: String,
-    pub(super) ids: Vec<String>,
-}
-
-impl Address {
-    /// The resource to which the first of these ids lead.
-    pub(super) fn new(path: &ItemPath, ids: &[String]) -> Self {
-        Self {
-            template: path.template.clone(),
-            ids: ids.iter().take(path.depth).cloned().collect(),
-        }
-    }
-
-    /// The resource with an id, below the parents to which the first of these ids lead.
-    pub(super) fn below(path: &ItemPath, parents: &[String], id: String) -> Self {
-        Self {
-            template: path.template.clone(),
-            ids: parents.iter().take(path.depth - 1).cloned().chain([id]).collect(),
-        }
-    }
-
-    /// `/pets/7`
-    pub(super) fn path(&self) -> String {
-        let ids = self.ids.iter().map(|id| percent_encoded(id)).chain([String::new()]);
-        self.template.split("{}").zip(ids).map(|(literal, id)| literal.to_owned() + &id).collect()
-    }
-
-    pub(super) fn contains(&self, other: &Self) -> bool {
-        other.template.starts_with(&self.template) && other.ids.starts_with(&self.ids)
-    }
-}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
@@ -69,24 +34,12 @@ pub(super) struct Candidate {
 
 #[derive(Debug, Default)]
 pub(super) struct Resources {
-    /// The kinds of resources in the contract.
-    pub(super) paths: Vec<ItemPath>,
-    /// The names of the parameters before the last that a resource supplies itself, by its
-    /// template: `owner`.
-    leading: HashMap<String, Vec<String>>,
-    /// The kind of resource that each path lists or creates, by its text.
-    collected: HashMap<String, ItemPath>,
+    pub(super) kinds: Kinds,
     /// The keys at which the server has shown the resources of a template. Several had the same
     /// values so far.
     keys: HashMap<String, Vec<Key>>,
     /// The identifying values of the resources.
     aliases: HashMap<Address, Vec<Identifier>>,
-    /// The kind of resource with which each `POST` responds, by the text of its path.
-    added: HashMap<String, ItemPath>,
-    /// The texts of the paths at which a `POST` creates a resource.
-    collections: HashSet<String>,
-    /// The stems of the last segments of the paths at which a `POST` may create a resource.
-    collection_nouns: HashSet<String>,
     /// In the order in which they became known.
     addresses: Vec<Address>,
     /// The same by their template. Building one request can look at each kind of resource.
@@ -102,88 +55,7 @@ pub(super) struct Resources {
 
 impl Resources {
     pub(super) fn new(contract: &Contract) -> Self {
-        let mut resources = Self::default();
-        let partial = partial_templates(contract);
-        for paths in contract.operations.iter().map(item_paths) {
-            let mut leading = Vec::new();
-            for path in paths {
-                if partial.contains(&path.template) {
-                    leading.push(path.parameter);
-                } else if resources.leading.contains_key(&path.template) {
-                    leading.clear();
-                } else {
-                    resources.leading.insert(path.template.clone(), std::mem::take(&mut leading));
-                    resources.paths.push(path);
-                }
-            }
-        }
-        contract
-            .operations
-            .iter()
-            .for_each(|operation| resources.add_collection(contract, operation));
-        resources
-    }
-
-    fn add_collection(&mut self, contract: &Contract, operation: &Operation) {
-        let own = template(operation);
-        let text = &operation.path.text;
-        let noun = stem(own.rsplit('/').next().unwrap_or_default());
-        if operation.method == Method::Post && declares_created(operation) && !noun.is_empty() {
-            self.collection_nouns.insert(noun.clone());
-        }
-
-        let width = |path: &ItemPath| self.leading(path).len() + 1;
-        let is_below =
-            |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
-        let is_named =
-            |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
-        let below = self.paths.iter().find(is_below);
-        let is_direct = below.is_some();
-        // `/org/{}/repos` may be an old spelling that has no operations on the resource itself.
-        let is_addressed = |path: &&ItemPath| {
-            contract.operations.iter().any(|other| template(other) == path.template)
-        };
-        let named = || self.paths.iter().filter(is_named).min_by_key(|path| !is_addressed(path));
-        let Some(path) = below.or_else(named).cloned() else { return };
-        if operation.method == Method::Post
-            && (is_direct || path.is_returned_by(contract, operation))
-        {
-            // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
-            // So does `/user/repos` for `/repos/{}/{}`.
-            let is_nested =
-                own.ends_with('s') && (own.rsplit('/').nth(1) == Some("{}") || width(&path) > 1);
-            if is_direct
-                || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other)))
-            {
-                self.collections.insert(text.clone());
-            }
-            self.added.insert(text.clone(), path.clone());
-        }
-        self.collected.insert(text.clone(), path);
-    }
-
-    /// The parameters that a resource supplies before the last one of its path.
-    pub(super) fn leading(&self, path: &ItemPath) -> &[String] {
-        self.leading.get(&path.template).map_or(&[], Vec::as_slice)
-    }
-
-    pub(super) fn identity(&self, path: &ItemPath, object: &Value, sent: &Value) -> Identity {
-        Identity::new(path, self.leading(path), object, sent)
-    }
-
-    /// The address that the names of an object's properties suggest, below the resources with the
-    /// ids `parents`.
-    pub(super) fn guessed(
-        &self,
-        path: &ItemPath,
-        object: &Value,
-        parents: &[String],
-    ) -> Option<Address> {
-        Some(Address::below(
-            path,
-            parents,
-            id_in(object, path).filter(|_| self.leading(path).is_empty())?,
-        ))
+        Self { kinds: Kinds::new(contract), ..Self::default() }
     }
 
     /// The addresses for the keys that the server has shown, or else for all keys, the likeliest
@@ -299,77 +171,6 @@ impl Resources {
         self.linked.get(&(operation.names.wire.clone(), name.to_owned())).map(String::as_str)
     }
 
-    /// The kinds of resources to which a parameter or property may refer: `/pets/{}` for `petId`,
-    /// `parentPetIds` or `pet`.
-    pub(super) fn referred_by<'r>(
-        &'r self,
-        name: &str,
-    ) -> impl Iterator<Item = &'r ItemPath> + use<'r> {
-        let name = stem(name);
-        self.paths.iter().filter(move |path| path.is_referred_by(&name))
-    }
-
-    /// The other kinds of resources next to a path that its parameter may mean: `/repos/{}/tags/{}`
-    /// for `/repos/{}/releases/tags/{tag}`.
-    pub(super) fn namesakes<'r>(
-        &'r self,
-        path: &'r ItemPath,
-    ) -> impl Iterator<Item = &'r ItemPath> {
-        let parent =
-            |path: &'r ItemPath| path.collection().rsplit_once("{}").map(|(parent, _)| parent);
-        let is_next = move |other: &&'r ItemPath| {
-            other.template != path.template && parent(other) == parent(path)
-        };
-        self.referred_by(&path.parameter)
-            .filter(move |other| other.depth == path.depth)
-            .filter(is_next)
-    }
-
-    /// The kind of resource that an operation lists or creates, according to its path.
-    pub(super) fn collected_by(&self, operation: &Operation) -> Option<&ItemPath> {
-        self.collected.get(&operation.path.text)
-    }
-
-    /// Whether the stem of a name is that of a collection, even if its items have no path.
-    pub(super) fn is_collection(&self, noun: &str) -> bool {
-        self.collection_nouns.contains(noun)
-    }
-
-    /// The kind of resource with which a `POST` responds.
-    pub(super) fn added_by(&self, operation: &Operation) -> Option<&ItemPath> {
-        self.added.get(&operation.path.text)
-    }
-
-    /// The kind of resource at the top whose `GET` has the same schema as the response of an
-    /// operation.
-    pub(super) fn returned_by(
-        &self,
-        contract: &Contract,
-        operation: &Operation,
-    ) -> Option<&ItemPath> {
-        let ty = json_response(operation).filter(|ty| matches!(ty, Type::Named(_)))?;
-        let readers = contract
-            .operations
-            .iter()
-            .filter(|one| one.method == Method::Get && json_response(one) == Some(ty));
-        let is_top = |path: &&ItemPath| path.depth == self.leading(path).len() + 1;
-        readers
-            .map(template)
-            .find_map(|read| self.paths.iter().filter(is_top).find(|path| path.template == read))
-    }
-
-    /// Whether an operation adds a resource, rather than changing one.
-    pub(super) fn is_creator(&self, operation: &Operation) -> bool {
-        (operation.method == Method::Post && declares_created(operation))
-            || self.adds_to_collection(operation)
-    }
-
-    /// Whether an operation adds a resource that has a path. Some frameworks declare 201 for every
-    /// `POST`.
-    pub(super) fn adds_to_collection(&self, operation: &Operation) -> bool {
-        operation.method == Method::Post && self.collections.contains(&operation.path.text)
-    }
-
     pub(super) fn add_found(&mut self, address: Address) {
         if self.state(&address).is_none() {
             self.set(address, State::Found);
@@ -450,12 +251,14 @@ impl Resources {
     }
 
     fn learn_listed(&mut self, success: &Success<'_, '_>) {
-        let Some(path) = self.collected_by(success.draft.layout.operation).cloned() else { return };
+        let Some(path) = self.kinds.collected_by(success.draft.layout.operation).cloned() else {
+            return;
+        };
         let parents = success.draft.ids();
         for item in success.listed() {
             let address = self.listed(&path, item, &parents);
             if let Some(address) = address.filter(|one| self.state(one).is_none()) {
-                self.set_aliases(&address, &self.identity(&path, item, &Value::Null));
+                self.set_aliases(&address, &self.kinds.identity(&path, item, &Value::Null));
                 self.set(address, State::Found);
             }
         }
@@ -469,12 +272,12 @@ impl Resources {
         parents: &[String],
     ) -> Option<Address> {
         if let Some(id) = scalar(item) {
-            return self.leading(path).is_empty().then(|| Address::below(path, parents, id));
+            return self.kinds.leading(path).is_empty().then(|| Address::below(path, parents, id));
         }
 
-        let guess = self.guessed(path, item, parents).filter(|_| !self.has_key(path));
+        let guess = self.kinds.guessed(path, item, parents).filter(|_| !self.has_key(path));
         guess.or_else(|| {
-            let identity = self.identity(path, item, &Value::Null);
+            let identity = self.kinds.identity(path, item, &Value::Null);
             Some(self.candidates(path, &identity, parents).into_iter().next()?.address)
         })
     }
@@ -487,6 +290,7 @@ impl Resources {
     ) -> Option<Address> {
         // A link may also lead to a resource that the new one refers to, such as its owner.
         let is_new = |link: &Link, address: &Address| match self
+            .kinds
             .added_by(success.draft.layout.operation)
         {
             Some(path) => path.template == address.template,
@@ -514,7 +318,7 @@ impl Resources {
     pub(super) fn located(&self, response: &Response) -> Option<Address> {
         let location = response.header("location")?.split(['?', '#']).next()?;
         location.match_indices('/').find_map(|(start, _)| {
-            self.paths.iter().filter(|path| !path.noun.is_empty()).find_map(|path| {
+            self.kinds.paths.iter().filter(|path| !path.noun.is_empty()).find_map(|path| {
                 Some(Address {
                     ids: match_path(&path.template, location.get(start..)?)?,
                     template: path.template.clone(),
@@ -522,8 +326,4 @@ impl Resources {
             })
         })
     }
-}
-
-pub(super) fn declares_created(operation: &Operation) -> bool {
-    operation.responses.iter().any(|response| response.status == Status::Exact(201))
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Operation, Served, wildcard};
+use counterpart_values::resources::title;
 
 use super::document::Document;
 use super::hints::Hints;
-use super::paths::title;
 
 /// The operations that a run may request, for [`Plan::select`](super::Plan::select). The default
 /// has all.

@@ -1,23 +1,17 @@
 //! A successful response, and the values that links take from it.
 
 use counterpart_model::{Operation, Place};
+use counterpart_values::json::scalar;
+use counterpart_values::names::stem;
+use counterpart_values::resources::{Address, ENVELOPES, ItemPath, item_paths, lists_in};
 use serde_json::Value;
 
 use super::client::Response;
 use super::draft::{Carrier, Draft};
 use super::hints::Link;
-use super::identity::id_in;
-use super::names::stem;
-use super::paths::{ItemPath, item_paths};
-use super::resources::Address;
-use super::wire::scalar;
 
 /// Maximum number of items that are taken from an array in a response.
 const MAX_LISTED: usize = 100;
-/// The properties in which responses commonly have the resource.
-const ENVELOPES: [&str; 2] = ["data", "result"];
-/// The properties of an envelope that describe the response.
-const METADATA: [&str; 6] = ["_links", "links", "_meta", "meta", "errors", "warnings"];
 
 /// A successful response, with its request.
 pub(super) struct Success<'s, 'c> {
@@ -107,36 +101,4 @@ impl Success<'_, '_> {
                 .1,
         )
     }
-}
-
-/// The items of the lists in a body: `[…]`, `{"users": […]}` or `{"_embedded": {"users": […]}}`.
-pub(super) fn items_in(body: &Value) -> impl Iterator<Item = &Value> {
-    lists_in(body).into_iter().flatten()
-}
-
-fn lists_in(body: &Value) -> Vec<&Vec<Value>> {
-    let Some(properties) = body.as_object() else { return Vec::from_iter(body.as_array()) };
-    let mut lists: Vec<_> = properties.values().filter_map(Value::as_array).collect();
-
-    // Only an object without a list of its own is an envelope.
-    let content = properties.iter().filter(|(name, _)| !METADATA.contains(&name.as_str()));
-    let content = content.map(|(_, value)| value);
-    if !content.clone().any(Value::is_array) {
-        lists.extend(content.flat_map(lists_in));
-    }
-    lists
-}
-
-/// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.
-pub(super) fn resource_in<'v>(body: &'v Value, path: &ItemPath) -> &'v Value {
-    let Some(members) = body.as_object() else { return body };
-    let is_wrapper =
-        |name: &str| members.len() == 1 || ENVELOPES.contains(&name) || stem(name) == path.noun;
-    let mut wrapped = members
-        .iter()
-        .filter(|(name, value)| value.is_object() && is_wrapper(name))
-        .map(|(_, one)| one);
-    let with_id =
-        [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
-    with_id.or_else(|| wrapped.next()).unwrap_or(body)
 }

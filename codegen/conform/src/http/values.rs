@@ -9,16 +9,18 @@ use counterpart_model::{
 };
 use counterpart_values::build::{Place as Part, Policy, walk};
 use counterpart_values::json::{constant, literal};
+use counterpart_values::names::{has_word, is_id, is_name, stem};
+use counterpart_values::resources::{
+    Address, ItemPath, fits_in_path, is_reading, item_paths, key_names, template,
+};
 use counterpart_values::union::variant_of;
 use serde_json::{Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
 use super::hints::Hints;
-use super::identity::key_names;
-use super::names::{has_word, is_id, is_name, is_opaque, stem};
-use super::paths::{ItemPath, is_reading, item_paths, template};
-use super::resources::{Address, Resources, State};
-use super::wire::{fits_in_path, typed};
+use super::names::is_opaque;
+use super::resources::{Resources, State};
+use super::wire::typed;
 use crate::{Sampler, Validator};
 
 /// Optional properties are only built down to this depth.
@@ -182,7 +184,7 @@ impl<'c> Builder<'_, 'c> {
     pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {
         let resources = self.resources;
         let operation = self.operation;
-        let collection = resources.collected_by(operation);
+        let collection = resources.kinds.collected_by(operation);
         let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name)))
             || stem(name) == "id";
         let is_in_path = operation
@@ -192,7 +194,7 @@ impl<'c> Builder<'_, 'c> {
         let valid = |text: &str| {
             typed(self.sampler.validator(), ty, text).filter(|_| !is_in_path || fits_in_path(text))
         };
-        if name.is_empty() || (is_key && !is_in_path && resources.is_creator(operation)) {
+        if name.is_empty() || (is_key && !is_in_path && resources.kinds.is_creator(operation)) {
             return None;
         }
         let given =
@@ -200,19 +202,20 @@ impl<'c> Builder<'_, 'c> {
         // Every other attempt has a new path, at which a `PUT` can create something.
         // It also has new names, since the `username` of a new organization need not refer to a
         // user.
-        let may_be_new = is_in_path || (resources.is_creator(operation) && is_name(name));
+        let may_be_new = is_in_path || (resources.kinds.is_creator(operation) && is_name(name));
         if given.is_some() || (may_be_new && self.recipe.choice % 2 == 1) {
             return given;
         }
         let own = collection.cloned().or_else(|| item_paths(operation).pop());
-        let mut paths: Vec<&ItemPath> = resources.referred_by(name).collect();
+        let mut paths: Vec<&ItemPath> = resources.kinds.referred_by(name).collect();
         if is_key || stem(name) == "parentid" {
             paths.extend(&own);
         }
         // The ids of existing resources are only read or referred to.
         let is_update = matches!(operation.method, Method::Put | Method::Patch);
-        let may_be_foreign =
-            is_reading(operation) || resources.is_creator(operation) || (is_update && !is_key);
+        let may_be_foreign = is_reading(operation)
+            || resources.kinds.is_creator(operation)
+            || (is_update && !is_key);
         let states: &[State] =
             if may_be_foreign { &[State::Own, State::Found] } else { &[State::Own] };
         let first = |path: &ItemPath, skip: usize| {
@@ -234,6 +237,7 @@ impl<'c> Builder<'_, 'c> {
         let may_be_any = !is_key && paths.is_empty() && self.recipe.choice > 0 && is_id(name);
         known.or_else(|| {
             let any: Vec<Value> = resources
+                .kinds
                 .paths
                 .iter()
                 .take_while(|_| may_be_any)
@@ -284,7 +288,7 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
     fn wants(&mut self, member: &Member, count: usize, part: Part<'_>) -> bool {
         // An account usually needs a password, which is only optional for other ways to sign in.
         let is_first_password =
-            part.name == "password" && self.resources.is_creator(self.operation);
+            part.name == "password" && self.resources.kinds.is_creator(self.operation);
         if is_first_password
             || self.named(part.name, &member.ty).is_some_and(|value| value.is_boolean())
         {

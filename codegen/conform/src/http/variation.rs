@@ -3,11 +3,12 @@
 use counterpart_model::{Array, Member, Shape, Type, UnionVariant};
 use counterpart_values::build::{Policy, walk};
 use counterpart_values::json::constant;
+use counterpart_values::names::is_secret;
 use counterpart_values::vary::Supplier;
 pub(super) use counterpart_values::vary::{Change, Intent, Variator};
 use serde_json::Value;
 
-use super::names::{is_opaque, is_secret};
+use super::names::is_opaque;
 use super::values::{Builder, Fill};
 use super::wire::typed;
 use crate::{Sampler, Validator};

@@ -3,7 +3,8 @@
 use counterpart_model::{
     Content, Field, Media, Parameter, ParameterStyle, Part, PathPart, Place, Type,
 };
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use counterpart_values::json::scalar;
+use counterpart_values::resources::{fits_in_path, percent_encoded};
 use serde_json::Value;
 
 use super::client::Request;
@@ -121,13 +122,6 @@ fn path_value(parameter: &Parameter, value: &Value) -> Option<String> {
         .then(|| prefix + &join(&encoded, &separator, explode && is_object))
 }
 
-/// Returns false for a text that clients, proxies and routers treat as a part of the path's
-/// structure.
-pub(super) fn fits_in_path(text: &str) -> bool {
-    !matches!(text, "" | "." | "..")
-        && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
-}
-
 /// The names and values of a parameter in a query, or of a field in a form.
 fn pairs(name: &str, style: &ParameterStyle, value: &Value) -> Option<Vec<(String, String)>> {
     let pairs: Option<Vec<_>> = match (style, value) {
@@ -183,15 +177,6 @@ fn flattened(value: &Value, separator: &str) -> Option<Vec<String>> {
 fn join(texts: &[String], separator: &str, as_pairs: bool) -> String {
     let groups = texts.chunks(if as_pairs { 2 } else { 1 });
     groups.map(|group| group.join("=")).collect::<Vec<_>>().join(separator)
-}
-
-/// A value without structure as text.
-pub(super) fn scalar(value: &Value) -> Option<String> {
-    match value {
-        Value::String(text) => Some(text.clone()),
-        Value::Bool(_) | Value::Number(_) => Some(value.to_string()),
-        Value::Null | Value::Array(_) | Value::Object(_) => None,
-    }
 }
 
 fn header(parameter: &Parameter, value: &Value) -> Option<String> {
@@ -308,15 +293,4 @@ pub(super) fn has_valid_reading(
         whole.pointer_mut(pointer).map(|part| *part = reading).is_some()
             && validator.check(ty, &whole).is_ok()
     })
-}
-
-pub(super) fn percent_encoded(text: &str) -> String {
-    /// All but the unreserved characters of RFC 3986.
-    const ENCODED: &AsciiSet =
-        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
-    utf8_percent_encode(text, ENCODED).to_string()
-}
-
-pub(super) fn percent_decoded(text: &str) -> String {
-    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }

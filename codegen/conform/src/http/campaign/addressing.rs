@@ -6,16 +6,17 @@
 //! [`PathKey`].
 
 use counterpart_model::Method;
+use counterpart_values::resources::{
+    Address, Identity, ItemPath, find, item_paths, resource_in, serial_number, template,
+};
 use serde_json::Value;
 
 use super::Campaign;
 use super::exchange::{Exchange, Probe};
 use super::path_keys::PathKey;
-use crate::http::identity::{Identity, find};
-use crate::http::paths::{ItemPath, item_paths, serial_number, template};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, Candidate, State};
-use crate::http::success::{Success, resource_in};
+use crate::http::resources::{Candidate, State};
+use crate::http::success::Success;
 
 /// Maximum number of paths that are read in search of one resource.
 const MAX_CANDIDATES: usize = 6;
@@ -115,13 +116,14 @@ impl<'c> Campaign<'c> {
         let path = self
             .known
             .resources
+            .kinds
             .collected_by(operation)
             .filter(|_| operation.method == Method::Get)
             .cloned();
         let (Some(path), Some(item)) = (path, success.listed().next()) else { return };
-        let identity = self.known.resources.identity(&path, item, &Value::Null);
+        let identity = self.known.resources.kinds.identity(&path, item, &Value::Null);
         let parents = success.draft.ids();
-        let guess = self.known.resources.guessed(&path, item, &parents);
+        let guess = self.known.resources.kinds.guessed(&path, item, &parents);
         self.search(at, &Unlocated { path: &path, identity: &identity, parents: &parents }, guess);
     }
 
@@ -146,7 +148,7 @@ impl<'c> Campaign<'c> {
         let response =
             self.peek(address).filter(|response| (200..300).contains(&response.status))?;
         let body = response.json().unwrap_or_default();
-        Some(self.known.resources.identity(path, resource_in(&body, path), &Value::Null))
+        Some(self.known.resources.kinds.identity(path, resource_in(&body, path), &Value::Null))
     }
 
     /// Sends a request. If it fails, it is sent with the other identifying values of the resource

@@ -4,6 +4,10 @@ use std::collections::HashSet;
 use std::rc::Rc;
 
 use counterpart_model::{Method, Place};
+use counterpart_values::names::stem;
+use counterpart_values::resources::{
+    Address, ItemPath, is_reading, item_paths, key_names, template,
+};
 use serde_json::Value;
 
 use super::Campaign;
@@ -11,10 +15,7 @@ use super::exchange::{Exchange, Probe};
 use super::fields::WRAPPERS;
 use super::renewal::Renewal;
 use crate::http::draft::{Draft, Input, Layout, Spot};
-use crate::http::identity::key_names;
-use crate::http::names::stem;
-use crate::http::paths::{ItemPath, is_reading, item_paths, template};
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::values::{Fill, Recipe};
 use crate::http::wire::{self, typed};
 
@@ -120,7 +121,7 @@ impl<'c> Campaign<'c> {
     fn list_below_existing(&mut self, at: usize) {
         let operation = self.operation(at);
         let is_list = operation.method == Method::Get
-            && self.known.resources.collected_by(operation).is_some();
+            && self.known.resources.kinds.collected_by(operation).is_some();
         let Some(parent) = item_paths(operation).pop().filter(|_| is_list) else { return };
 
         let parents = self.known.resources.at(&parent, State::Found).take(CHOICES / 2);
@@ -201,7 +202,7 @@ impl<'c> Campaign<'c> {
     pub(super) fn aim(&mut self, at: usize, draft: &mut Draft<'c>, choice: usize) {
         let operation = self.operation(at);
         let paths = item_paths(operation);
-        let changes = !is_reading(operation) && !self.known.resources.is_creator(operation);
+        let changes = !is_reading(operation) && !self.known.resources.kinds.is_creator(operation);
 
         // Every other attempt of a `POST` keeps its invented id, at which it may create something.
         let keeps_id = choice % 2 == 1
@@ -239,7 +240,7 @@ impl<'c> Campaign<'c> {
         // `/releases/tags/{tag}` can be read with the name of a resource at `/tags/{tag}`.
         let mut kinds = vec![path];
         if is_reading(operation) {
-            kinds.extend(resources.namesakes(path));
+            kinds.extend(resources.kinds.namesakes(path));
         }
         let at_path = |address: &Address| match resources.id_for(&path.parameter, address) {
             Some(id) if address.template != path.template => {

@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 
 use counterpart_model::Method;
+use counterpart_values::resources::{Address, title};
 
 use super::Campaign;
 use super::exchange::{Probe, Purpose};
 use crate::http::leftovers::Leftovers;
-use crate::http::paths::title;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 
 impl Campaign<'_> {
     /// Deletes a resource of this run. Returns the status, if the request was sent and got a

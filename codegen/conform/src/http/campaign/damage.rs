@@ -6,16 +6,16 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use counterpart_model::Method;
+use counterpart_values::json::scalar;
+use counterpart_values::names::{has_word, is_id};
+use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
 use super::Campaign;
 use super::existing_data::{Read, Seen};
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
-use crate::http::names::{has_word, is_id};
-use crate::http::resources::{Address, State};
-use crate::http::success::items_in;
-use crate::http::wire::scalar;
+use crate::http::resources::State;
 
 /// A clock that counts seconds shows another value after this time.
 const TICK: Duration = Duration::from_millis(1_050);
@@ -163,7 +163,8 @@ impl Campaign<'_> {
         let id = text.trim_end_matches('/').rsplit('/').next();
 
         let resources = &self.known.resources;
-        let kinds: Vec<&String> = resources.referred_by(name).map(|kind| &kind.template).collect();
+        let kinds: Vec<&String> =
+            resources.kinds.referred_by(name).map(|kind| &kind.template).collect();
         let mut own = resources.in_state(State::Own).chain(resources.in_state(State::Gone));
         own.any(|address| {
             let path_id = address.ids.last().map(String::as_str);

@@ -1,6 +1,7 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
 use counterpart_model::{Fault, Method, Operation, Problem, Status};
+use counterpart_values::resources::{Address, is_reading};
 use serde_json::Value;
 
 use super::Campaign;
@@ -10,9 +11,7 @@ use crate::http::client::{Failure, Request, Response, SendError};
 use crate::http::draft::Draft;
 use crate::http::id::{Case, Key};
 use crate::http::overlay::Observation;
-use crate::http::paths::is_reading;
 use crate::http::report::Outcome;
-use crate::http::resources::Address;
 use crate::http::response::{Comparison, KindedMismatch, compare};
 use crate::http::success::Success;
 use crate::http::symptom::Heading;

@@ -7,15 +7,15 @@
 use std::collections::HashSet;
 
 use counterpart_model::Method;
+use counterpart_values::json::scalar;
+use counterpart_values::resources::{Address, item_paths, items_in, last_segment};
 use serde_json::Value;
 
 use super::{Calls, Campaign};
 use crate::http::client::Request;
 use crate::http::names::is_removal;
-use crate::http::paths::{item_paths, last_segment};
-use crate::http::resources::{Address, State};
-use crate::http::success::{Success, items_in};
-use crate::http::wire::scalar;
+use crate::http::resources::State;
+use crate::http::success::Success;
 
 /// Maximum number of requests that are repeated.
 const MAX_READS: usize = 500;
@@ -122,7 +122,7 @@ impl<'c> Campaign<'c> {
 
     fn listed(&self, request: &Request, success: &Success<'_, 'c>, item: &Value) -> Option<Seen> {
         let resources = &self.known.resources;
-        let kind = resources.collected_by(success.draft.layout.operation);
+        let kind = resources.kinds.collected_by(success.draft.layout.operation);
         let address = kind.and_then(|kind| resources.listed(kind, item, &success.draft.ids()));
 
         let path_id = address.as_ref().and_then(|address| address.ids.last());
@@ -146,7 +146,7 @@ impl<'c> Campaign<'c> {
     /// Returns false for a resource that the run may have created, or that the user has named.
     pub(super) fn is_existing(&self, seen: &Seen) -> bool {
         let Some(address) = &seen.address else { return true };
-        let is_named = self.known.resources.paths.iter().any(|kind| {
+        let is_named = self.known.resources.kinds.paths.iter().any(|kind| {
             let id = address.ids.get(kind.depth - 1).map(String::as_str);
             address.template.starts_with(&kind.template)
                 && id.is_some_and(|id| self.plan.value(&kind.parameter) == Some(id))

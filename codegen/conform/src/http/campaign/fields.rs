@@ -8,17 +8,16 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use counterpart_model::{Method, Operation, Shape, Type};
+use counterpart_values::json::scalar;
+use counterpart_values::names::{is_id, is_name, stem};
+use counterpart_values::resources::{Address, ItemPath, item_paths, key_names, template};
 use serde_json::Value;
 
 use super::knowledge::Knowledge;
 use super::unique::free_part;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
-use crate::http::identity::key_names;
-use crate::http::names::{is_id, is_name, stem};
-use crate::http::paths::{ItemPath, item_paths, template};
 use crate::http::provenance::{default_text, is_varied};
-use crate::http::resources::{Address, Resources};
-use crate::http::wire::scalar;
+use crate::http::resources::Resources;
 
 /// The stems of the objects that hold the properties of the resource itself, rather than those of a
 /// part.
@@ -71,8 +70,11 @@ pub(super) struct Target {
 
 impl Target {
     pub(super) fn new(resources: &Resources, operation: &Operation) -> Self {
-        let path =
-            resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
+        let path = resources
+            .kinds
+            .collected_by(operation)
+            .cloned()
+            .or_else(|| item_paths(operation).pop());
         let keys = path.as_ref().map_or_else(|| vec!["id".to_owned()], key_names);
         let nouns =
             template(operation).split('/').map(stem).filter(|noun| !noun.is_empty()).collect();
@@ -157,7 +159,7 @@ impl<'c> Knowledge<'c> {
         // `username` refers to a user if there is a path for users, unless the operation writes
         // one.
         let is_reference = || {
-            let mut referred = self.resources.referred_by(&field.name).peekable();
+            let mut referred = self.resources.kinds.referred_by(&field.name).peekable();
             referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref())
         };
         let is_own_name = unqualified.any(is_name) && !is_reference();
@@ -218,7 +220,7 @@ impl<'c> Knowledge<'c> {
                 Kind::Name => is_id(&field.name) && self.provenance.is_own_id(&text),
                 Kind::Other => {
                     self.provenance.is_own_id(&text)
-                        || self.resources.referred_by(&field.name).any(is_known)
+                        || self.resources.kinds.referred_by(&field.name).any(is_known)
                 }
             }
     }

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 
+use counterpart_values::resources::title;
+
 use super::exchange::Sent;
 use super::{Calls, Campaign, Progress};
 use crate::http::id::{Case, Gist, Key};
-use crate::http::paths::title;
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::results::Results;
 use crate::http::shell::quoted;

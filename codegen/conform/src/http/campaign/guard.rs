@@ -18,6 +18,11 @@ mod tests;
 use std::ops::ControlFlow::{self, Break, Continue};
 
 use counterpart_model::{Format, Method, Operation, Place, Type};
+use counterpart_values::json::scalar;
+use counterpart_values::names::{is_id, stem};
+use counterpart_values::resources::{
+    Address, ItemPath, is_reading, item_paths, key_names, last_segment, serial_number, template,
+};
 
 use super::Calls;
 use super::exchange::{Edit, Probe};
@@ -25,12 +30,9 @@ use super::fields::{Field, Kind};
 use super::knowledge::{Existence, Knowledge, Lookup};
 use super::references::readings;
 use crate::http::draft::Draft;
-use crate::http::identity::key_names;
-use crate::http::names::{is_destructive, is_id, is_removal, is_update, stem};
-use crate::http::paths::{ItemPath, is_reading, item_paths, last_segment, serial_number, template};
+use crate::http::names::{is_destructive, is_removal, is_update};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, State};
-use crate::http::wire::scalar;
+use crate::http::resources::State;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Decision {
@@ -92,8 +94,8 @@ impl<'c> Knowledge<'c> {
         let name = last_segment(operation);
         let is_plain_post = operation.method == Method::Post
             && !is_destructive(name)
-            && (!is_update(name) || self.resources.adds_to_collection(operation));
-        if is_plain_post && self.resources.is_creator(operation) {
+            && (!is_update(name) || self.resources.kinds.adds_to_collection(operation));
+        if is_plain_post && self.resources.kinds.is_creator(operation) {
             return Continue(self.has_allowed_parent(at, draft)? && self.has_free_key(draft)?);
         }
 
@@ -188,8 +190,8 @@ impl<'c> Knowledge<'c> {
         let is_list =
             draft.present().any(|(input, value)| input.name.is_empty() && value.is_array());
         // The ids within one new resource are references, which have their own rule.
-        let may_be_bulk =
-            draft.layout.path.is_empty() && (is_list || !self.resources.is_creator(operation));
+        let may_be_bulk = draft.layout.path.is_empty()
+            && (is_list || !self.resources.kinds.is_creator(operation));
         if operation.method != Method::Post || !may_be_bulk {
             return false;
         }
@@ -218,7 +220,7 @@ impl<'c> Knowledge<'c> {
         };
         let is_only_choice = !has_creator(parent)
             && (!outer.iter().any(has_creator) || outer.iter().any(is_own_or_named));
-        if self.resources.adds_to_collection(operation) && is_only_choice {
+        if self.resources.kinds.adds_to_collection(operation) && is_only_choice {
             return Continue(true);
         }
         self.has_own_target(at, draft, parent)
@@ -228,8 +230,12 @@ impl<'c> Knowledge<'c> {
     /// an update are references, which have their own rule.
     fn ids_in_fields<'d>(&self, draft: &'d Draft<'c>) -> Vec<(&'d str, String)> {
         let operation = draft.layout.operation;
-        let path =
-            self.resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
+        let path = self
+            .resources
+            .kinds
+            .collected_by(operation)
+            .cloned()
+            .or_else(|| item_paths(operation).pop());
         let keys = path.as_ref().map(key_names).unwrap_or_default();
         let is_header = |name: &str| {
             draft.present().any(|(input, _)| input.is_in(Place::Header) && input.name == name)
@@ -257,11 +263,11 @@ impl<'c> Knowledge<'c> {
         }
 
         // A plain `id` is that of the kind which the path of the operation names.
-        let mut kinds: Vec<&ItemPath> = self.resources.referred_by(name).collect();
+        let mut kinds: Vec<&ItemPath> = self.resources.kinds.referred_by(name).collect();
         if kinds.is_empty() {
             let own = template(operation);
             let above =
-                self.resources.paths.iter().filter(|path| own.starts_with(path.collection()));
+                self.resources.kinds.paths.iter().filter(|path| own.starts_with(path.collection()));
             kinds.extend(above.max_by_key(|path| path.template.len()));
         }
 
@@ -275,13 +281,13 @@ impl<'c> Knowledge<'c> {
 
     /// A `POST` with the id of an existing resource may replace it.
     fn has_free_key(&self, draft: &Draft<'c>) -> Step<bool> {
-        let path = self.resources.collected_by(draft.layout.operation);
+        let path = self.resources.kinds.collected_by(draft.layout.operation);
         let keys = path.map_or_else(|| vec!["id".to_owned()], key_names);
         let mut ids = draft.fields();
         ids.retain(|(name, _)| keys.contains(&stem(name)));
 
         // The address of `/repos/{owner}/{repo}` needs more than the id.
-        let Some(path) = path.filter(|path| self.resources.leading(path).is_empty()) else {
+        let Some(path) = path.filter(|path| self.resources.kinds.leading(path).is_empty()) else {
             let mut ids = ids.iter().filter_map(|(_, id)| scalar(id));
             return Continue(ids.all(|id| self.provenance.is_unique_id(&id)));
         };

@@ -5,14 +5,14 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{Contract, Method, Operation};
+use counterpart_values::resources::{Address, ItemPath, declares_created, is_reading, template};
 
 use super::Plan;
 use super::fields::{Role, Target};
 use super::path_keys::PathKey;
 use crate::http::draft::{Draft, Input, Spot};
-use crate::http::paths::{ItemPath, is_reading, template};
 use crate::http::provenance::Provenance;
-use crate::http::resources::{Address, Resources, State, declares_created};
+use crate::http::resources::{Resources, State};
 use crate::http::values::{Leaf, collect_leaves};
 use crate::{Side, Validator};
 
@@ -112,7 +112,7 @@ impl<'c> Knowledge<'c> {
     pub(super) fn can_create(&self, kind: &ItemPath) -> bool {
         let may_create = |facts: &Facts<'_>| match facts.operation.method {
             _ if facts.skip.is_some() || facts.has_failed_to_create => false,
-            Method::Post => self.resources.added_by(facts.operation) == Some(kind),
+            Method::Post => self.resources.kinds.added_by(facts.operation) == Some(kind),
             Method::Put => facts.template == kind.template,
             _ => false,
         };
@@ -124,7 +124,7 @@ impl<'c> Knowledge<'c> {
     pub(super) fn is_creatable(&self, kind: &ItemPath) -> bool {
         let is_excluded_creation = |facts: &Facts<'_>| match facts.operation.method {
             _ if self.plan.selection.contains(facts.operation) => false,
-            Method::Post => self.resources.added_by(facts.operation) == Some(kind),
+            Method::Post => self.resources.kinds.added_by(facts.operation) == Some(kind),
             Method::Put => facts.template == kind.template && declares_created(facts.operation),
             _ => false,
         };
@@ -133,7 +133,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if a resource is below one that the run has created, and so belongs to it.
     pub(super) fn has_own_ancestor(&self, address: &Address) -> bool {
-        self.resources.paths.iter().any(|outer| {
+        self.resources.kinds.paths.iter().any(|outer| {
             outer.depth < address.ids.len()
                 && address.template.starts_with(&outer.template)
                 && self.resources.state(&Address::new(outer, &address.ids)) == Some(State::Own)

@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use counterpart_model::Method;
+use counterpart_values::names::is_id;
+use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths, template, title};
 
 use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe, Purpose};
@@ -10,10 +12,8 @@ use super::findings::Cause;
 use super::{Campaign, Topic};
 use crate::http::draft::Draft;
 use crate::http::id::{Key, Survivor};
-use crate::http::names::is_id;
-use crate::http::paths::{ItemPath, is_reading, item_paths, template, title};
 use crate::http::report::Outcome;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::wire::typed;
 
 /// The time that a server gets to show a change, since it may read from a replica.
@@ -43,7 +43,7 @@ impl<'c> Campaign<'c> {
         let target =
             item_paths(operation).pop().map(|path| Address::new(&path, &probe.draft.ids()));
         let updated = target.filter(|target| {
-            !self.known.resources.is_creator(operation)
+            !self.known.resources.kinds.is_creator(operation)
                 && self.known.resources.state(target) == Some(State::Own)
         });
         let Some(address) = exchange.created.clone().or(updated) else { return };
@@ -145,7 +145,7 @@ impl<'c> Campaign<'c> {
     /// Takes new resources through their operations in several orders, deletes them, and calls the
     /// operations again.
     pub(super) fn check_life_cycles(&mut self) {
-        for path in self.known.resources.paths.clone() {
+        for path in self.known.resources.kinds.paths.clone() {
             if self.has_ended() || !self.known.creators.contains_key(&path.template) {
                 continue;
             }
@@ -194,7 +194,8 @@ impl<'c> Campaign<'c> {
                 continue;
             };
             let reference = self.known.leaves(&base).into_iter().find_map(|(spot, leaf)| {
-                let refers = self.known.resources.referred_by(leaf.name).any(|other| other == path);
+                let refers =
+                    self.known.resources.kinds.referred_by(leaf.name).any(|other| other == path);
                 let id = typed(
                     &self.known.validator,
                     leaf.ty,

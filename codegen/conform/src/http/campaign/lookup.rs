@@ -1,6 +1,7 @@
 //! Reads the addresses that the guard has to know about before it lets a request pass.
 
 use counterpart_model::Method;
+use counterpart_values::resources::Address;
 
 use super::Campaign;
 use super::exchange::{Probe, Sent};
@@ -10,7 +11,6 @@ use super::knowledge::Lookup;
 use super::life_cycle::READ_BY_ID;
 use crate::http::client::Response;
 use crate::http::draft::Draft;
-use crate::http::resources::Address;
 
 impl<'c> Campaign<'c> {
     /// The reason for which the guard refuses a request, after the lookups that it has asked for.

@@ -84,15 +84,14 @@ use std::rc::Rc;
 use std::time::Instant;
 
 use counterpart_model::{Contract, Method, Operation, Presence};
+use counterpart_values::names::is_id;
+use counterpart_values::resources::{Address, is_reading, item_paths, title};
 
 use super::client::{Client, Request, SendError};
 use super::coverage::{Coverage, Reach};
 use super::document::Document;
 use super::draft::Layout;
-use super::names::is_id;
-use super::paths::{is_reading, item_paths, title};
 use super::report::{Outcome, Report};
-use super::resources::Address;
 use super::symptom::Symptom;
 use super::values::{Builder, Recipe};
 use crate::{Sampler, Side, Validator};
@@ -308,10 +307,10 @@ impl<'c> Campaign<'c> {
             let needs_values =
                 operation.parameters.iter().any(|one| one.presence == Presence::Required);
             let stage = match operation.method {
-                Method::Get if self.known.resources.collected_by(operation).is_some() => 0,
+                Method::Get if self.known.resources.kinds.collected_by(operation).is_some() => 0,
                 // This may be a list whose items have no path.
                 Method::Get if !needs_values => 1,
-                _ if self.known.resources.is_creator(operation) => 2,
+                _ if self.known.resources.kinds.is_creator(operation) => 2,
                 Method::Put => 3,
                 _ => 4,
             };

@@ -5,11 +5,11 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use counterpart_model::Operation;
+use counterpart_values::resources::{is_reading, title};
 
 use crate::http::draft::Layout;
 use crate::http::hints::Hints;
 use crate::http::overlay::Overlay;
-use crate::http::paths::{is_reading, title};
 use crate::http::selection::Selection;
 
 /// The operations that are called.

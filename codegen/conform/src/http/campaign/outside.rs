@@ -5,15 +5,15 @@ use std::collections::HashSet;
 use std::rc::Rc;
 
 use counterpart_model::{Method, Operation, Outside, PathPart, Server};
+use counterpart_values::resources::{Address, item_paths, last_segment, match_path, template};
 
 use super::findings::check;
 use super::{Calls, Campaign};
 use crate::http::client::{Client, Failure, Request, Response, SendError};
 use crate::http::id::Key;
 use crate::http::names::is_removal;
-use crate::http::paths::{item_paths, last_segment, match_path, template};
 use crate::http::report::{Check, Outcome};
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::response::compare;
 use crate::http::symptom::{Kind, Symptom};
 use crate::http::values::Recipe;

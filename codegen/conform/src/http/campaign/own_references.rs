@@ -9,6 +9,8 @@
 
 use std::ops::ControlFlow::{Break, Continue};
 
+use counterpart_values::json::scalar;
+use counterpart_values::resources::{Address, ItemPath, percent_decoded, percent_encoded};
 use serde_json::Value;
 
 use super::Campaign;
@@ -16,10 +18,9 @@ use super::exchange::{Exchange, Probe, Purpose};
 use super::guard::{Decision, Risk};
 use super::references::{Reference, Referent};
 use crate::http::draft::{Draft, Spot};
-use crate::http::paths::ItemPath;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::values::Recipe;
-use crate::http::wire::{self, percent_encoded, scalar, typed};
+use crate::http::wire::{self, typed};
 
 /// Maximum number of the run's resources of one kind that are tried for a reference.
 const MAX_CANDIDATES: usize = 8;
@@ -92,7 +93,7 @@ impl<'c> Campaign<'c> {
         }
 
         let kinds = match reference.referent {
-            Referent::Any => self.known.resources.paths.clone(),
+            Referent::Any => self.known.resources.kinds.paths.clone(),
             _ => reference.kinds().to_vec(),
         };
         let own = kinds.iter().filter_map(|kind| self.look_up_remaining_own(kind));
@@ -266,7 +267,7 @@ impl<'c> Campaign<'c> {
     fn newest_of_each_kind(&self) -> Vec<Address> {
         let resources = &self.known.resources;
         let newest =
-            resources.paths.iter().filter_map(|kind| resources.at(kind, State::Own).last());
+            resources.kinds.paths.iter().filter_map(|kind| resources.at(kind, State::Own).last());
         newest.take(MAX_CANDIDATES).cloned().collect()
     }
 
@@ -348,7 +349,7 @@ fn with_ids(url: &str, old: &[String], new: &[String]) -> String {
     let mut pairs = old.iter().zip(new).rev().peekable();
     let mut segments: Vec<String> = path.split('/').map(str::to_owned).collect();
     for segment in segments.iter_mut().rev() {
-        if let Some((_, new)) = pairs.next_if(|(old, _)| wire::percent_decoded(segment) == **old) {
+        if let Some((_, new)) = pairs.next_if(|(old, _)| percent_decoded(segment) == **old) {
             *segment = percent_encoded(new);
         }
     }

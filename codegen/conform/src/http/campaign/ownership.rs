@@ -5,6 +5,11 @@
 //! resources to requests that differ only in unique values.
 
 use counterpart_model::{Method, Operation};
+use counterpart_values::json::scalar;
+use counterpart_values::names::is_id;
+use counterpart_values::resources::{
+    Address, ItemPath, declares_created, item_paths, resource_in, serial_number, template,
+};
 use serde_json::Value;
 
 use super::Campaign;
@@ -12,11 +17,8 @@ use super::addressing::Unlocated;
 use super::fields::{Kind, Role};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
-use crate::http::names::is_id;
-use crate::http::paths::{ItemPath, item_paths, serial_number, template};
-use crate::http::resources::{Address, State, declares_created};
-use crate::http::success::{Success, resource_in};
-use crate::http::wire::scalar;
+use crate::http::resources::State;
+use crate::http::success::Success;
 
 /// What is known about the resources in the responses of a `POST`.
 #[derive(Debug, Default)]
@@ -89,7 +91,7 @@ impl<'c> Campaign<'c> {
     ) -> Written {
         let operation = success.draft.layout.operation;
         let is_created = success.response.status == 201;
-        let is_creator = is_created || self.known.resources.is_creator(operation);
+        let is_creator = is_created || self.known.resources.kinds.is_creator(operation);
         let linked = self.known.resources.linked_by(success, links);
         let addressed =
             if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
@@ -110,20 +112,21 @@ impl<'c> Campaign<'c> {
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
     fn addressed(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
         let located = self.known.resources.located(success.response);
-        let Some(path) = self.known.resources.added_by(success.draft.layout.operation).cloned()
+        let Some(path) =
+            self.known.resources.kinds.added_by(success.draft.layout.operation).cloned()
         else {
             return located;
         };
         let object = resource_in(&success.body, &path);
         let sent = success.sent();
         let parents = success.draft.ids();
-        let in_body = self.known.resources.guessed(&path, object, &parents);
+        let in_body = self.known.resources.kinds.guessed(&path, object, &parents);
         if in_body.is_none() && located.is_some() {
             return located;
         }
 
-        let guess = in_body.or_else(|| self.known.resources.guessed(&path, &sent, &parents));
-        let identity = self.known.resources.identity(&path, object, &sent);
+        let guess = in_body.or_else(|| self.known.resources.kinds.guessed(&path, &sent, &parents));
+        let identity = self.known.resources.kinds.identity(&path, object, &sent);
         let address = self.locate(
             at,
             &Unlocated { path: &path, identity: &identity, parents: &parents },
@@ -139,11 +142,12 @@ impl<'c> Campaign<'c> {
         let path = self
             .known
             .resources
+            .kinds
             .returned_by(self.contract, success.draft.layout.operation)?
             .clone();
         let object = resource_in(&success.body, &path);
-        let identity = self.known.resources.identity(&path, object, &Value::Null);
-        let guess = self.known.resources.guessed(&path, object, &[]);
+        let identity = self.known.resources.kinds.identity(&path, object, &Value::Null);
+        let guess = self.known.resources.kinds.guessed(&path, object, &[]);
         let address =
             self.locate(at, &Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
         self.known
@@ -278,6 +282,7 @@ impl<'c> Campaign<'c> {
             && self
                 .known
                 .resources
+                .kinds
                 .added_by(operation)
                 .is_some_and(|path| self.known.resources.is_addressed_by_name(path));
         is_in_path

@@ -5,15 +5,16 @@
 //! has shown what the `DELETE` takes, `/teams/3` may mean an existing team with the name `3`.
 
 use counterpart_model::Method;
+use counterpart_values::names::is_id;
+use counterpart_values::resources::{
+    Address, Identifier, ItemPath, find, is_reading, item_paths, serial_number,
+};
 
 use super::knowledge::Knowledge;
 use crate::http::client::Request;
 use crate::http::draft::Draft;
-use crate::http::identity::{Identifier, find};
-use crate::http::names::is_id;
-use crate::http::paths::{ItemPath, is_reading, item_paths, serial_number};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::wire;
 
 /// The property whose value an operation takes for one kind of resource in its path.

@@ -7,19 +7,17 @@
 //! a limit or a fault. The module `referents` decides whose resource a reference means.
 
 use counterpart_model::{Format, Method, Place, Presence, Shape, Text, Type};
-use counterpart_values::json::constant;
-use counterpart_values::names::words;
+use counterpart_values::json::{constant, scalar};
+use counterpart_values::names::{is_id, is_name, stem, words};
+use counterpart_values::resources::{Address, ItemPath, last_segment, match_path};
 use serde_json::{Map, Value};
 
 use super::fields::Kind;
 use super::knowledge::Knowledge;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot};
-use crate::http::names::{is_id, is_name, stem};
-use crate::http::paths::{ItemPath, last_segment, match_path};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::values::actual_type;
-use crate::http::wire::scalar;
 
 /// Words that may follow the name of a kind: `noteIds`, `note_url`, `note_set`.
 const SUFFIXES: [&str; 22] = [
@@ -163,7 +161,7 @@ impl<'c> Knowledge<'c> {
                 target.is_some_and(|own| own.noun == kind.noun && own.depth > kind.depth)
             };
             let kinds: Vec<ItemPath> = if is_post && key.kind == Kind::Id {
-                self.resources.paths.iter().filter(is_outer_namesake).cloned().collect()
+                self.resources.kinds.paths.iter().filter(is_outer_namesake).cloned().collect()
             } else if reference.kinds().iter().all(|kind| Some(kind) != target) {
                 reference.kinds().to_vec()
             } else {
@@ -203,8 +201,9 @@ impl<'c> Knowledge<'c> {
         let is_meant = |kind: &&ItemPath| {
             !whole.is_empty() && (nouns.contains(&kind.noun) || kind.is_referred_by(&whole))
         };
-        let kinds: Vec<ItemPath> = self.resources.paths.iter().filter(is_meant).cloned().collect();
-        if !kinds.is_empty() || nouns.iter().any(|noun| self.resources.is_collection(noun)) {
+        let kinds: Vec<ItemPath> =
+            self.resources.kinds.paths.iter().filter(is_meant).cloned().collect();
+        if !kinds.is_empty() || nouns.iter().any(|noun| self.resources.kinds.is_collection(noun)) {
             return Some(Referent::Kinds(kinds));
         }
 
@@ -218,7 +217,7 @@ impl<'c> Knowledge<'c> {
         let segments: Vec<&str> = path.split('/').filter(|segment| !segment.is_empty()).collect();
 
         let mut matches = Vec::new();
-        for kind in self.resources.paths.iter().filter(|kind| !kind.noun.is_empty()) {
+        for kind in self.resources.kinds.paths.iter().filter(|kind| !kind.noun.is_empty()) {
             // The document has `/api/notes/{id}`, and the value may be `notes/1`.
             let start = kind.template.find("/{}").unwrap_or_default();
             let prefix = kind.template.get(..start).and_then(|text| text.rfind('/')).unwrap_or(0);
@@ -245,7 +244,7 @@ impl<'c> Knowledge<'c> {
                 found.any(|address| address.ids.last().is_some_and(|id| id == text))
             };
             let kinds: Vec<ItemPath> =
-                self.resources.paths.iter().filter(has_it).cloned().collect();
+                self.resources.kinds.paths.iter().filter(has_it).cloned().collect();
             if !kinds.is_empty() && text.parse::<u32>().is_err() {
                 return Some(Referent::Kinds(kinds));
             }

@@ -7,16 +7,17 @@
 use std::ops::ControlFlow::Continue;
 
 use counterpart_model::{Method, Type};
+use counterpart_values::resources::{
+    Address, ItemPath, find, fits_in_path, item_paths, serial_number,
+};
 
 use super::guard::Step;
 use super::knowledge::{Knowledge, Lookup};
 use super::references::{Reference, Referent, readings};
 use crate::http::draft::Draft;
-use crate::http::identity::find;
-use crate::http::paths::{ItemPath, item_paths, serial_number};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, State};
-use crate::http::wire::{fits_in_path, is_valid_text};
+use crate::http::resources::State;
+use crate::http::wire::is_valid_text;
 
 impl<'c> Knowledge<'c> {
     pub(super) fn refers_to_others(&self, at: usize, draft: &Draft<'c>) -> Step<bool> {
@@ -84,7 +85,7 @@ impl<'c> Knowledge<'c> {
             return false;
         }
 
-        let mut kinds = self.resources.paths.iter().filter(|kind| {
+        let mut kinds = self.resources.kinds.paths.iter().filter(|kind| {
             let is_meant = kind.noun == path.noun || kind.is_referred_by(&path.key);
             is_meant && kind.depth < path.depth && !path.template.starts_with(&kind.template)
         });
@@ -162,7 +163,7 @@ impl<'c> Knowledge<'c> {
 
     /// The value need not be a reference at all, so a small number passes if no kind has it.
     fn may_exist_in_any_kind(&self, reference: &Reference, id: &str) -> Step<bool> {
-        let kinds = &self.resources.paths;
+        let kinds = &self.resources.kinds.paths;
         let is_own = self.has_created(reference, kinds, id);
         let is_number = id.parse::<i128>().is_ok();
 

@@ -1,16 +1,16 @@
 //! Keeps track of the resources of a run when a request changes the name in their path.
 
 use counterpart_model::Method;
+use counterpart_values::names::{is_id, stem};
+use counterpart_values::resources::{
+    Address, ItemPath, find, fits_in_path, item_paths, resource_in, serial_number, template,
+};
 use serde_json::Value;
 
 use super::Campaign;
 use super::fields::{Field, Kind};
-use crate::http::identity::find;
-use crate::http::names::{is_id, stem};
-use crate::http::paths::{ItemPath, item_paths, serial_number, template};
-use crate::http::resources::{Address, State};
-use crate::http::success::{Success, resource_in};
-use crate::http::wire::fits_in_path;
+use crate::http::resources::State;
+use crate::http::success::Success;
 
 impl<'c> Campaign<'c> {
     /// Takes note of the new address, if a successful request has renamed the resource in its path.
@@ -26,7 +26,7 @@ impl<'c> Campaign<'c> {
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
             _ if shown.contains(&old) => {
-                let identity = self.known.resources.identity(
+                let identity = self.known.resources.kinds.identity(
                     &path,
                     resource_in(&success.body, &path),
                     &Value::Null,
@@ -43,10 +43,10 @@ impl<'c> Campaign<'c> {
         let object = resource_in(&success.body, path);
         let parents = success.draft.ids();
         if !self.known.resources.has_key(path) {
-            return Vec::from_iter(self.known.resources.guessed(path, object, &parents));
+            return Vec::from_iter(self.known.resources.kinds.guessed(path, object, &parents));
         }
 
-        let identity = self.known.resources.identity(path, object, &Value::Null);
+        let identity = self.known.resources.kinds.identity(path, object, &Value::Null);
         self.known
             .resources
             .candidates(path, &identity, &parents)
@@ -66,8 +66,11 @@ impl<'c> Campaign<'c> {
     ) {
         // The new name may be that of an existing resource. Then only an unchanged id shows that
         // the response is still about the run's own.
-        let identity =
-            self.known.resources.identity(path, resource_in(&success.body, path), &Value::Null);
+        let identity = self.known.resources.kinds.identity(
+            path,
+            resource_in(&success.body, path),
+            &Value::Null,
+        );
         let is_same = find(identity.aliases(), "id")
             .is_some_and(|id| self.known.resources.aliases(old).contains(id));
         let Some(id) =
@@ -153,7 +156,8 @@ impl<'c> Campaign<'c> {
     fn may_have_moved(&mut self, path: &ItemPath, old: &Address, new: &Address) -> Option<bool> {
         let response = self.peek(new)?;
         let body = response.json().unwrap_or_default();
-        let read = self.known.resources.identity(path, resource_in(&body, path), &Value::Null);
+        let read =
+            self.known.resources.kinds.identity(path, resource_in(&body, path), &Value::Null);
         // An id that is in the path changes with it.
         let id = find(self.known.resources.aliases(old), "id")
             .filter(|id| old.ids.last() != Some(&id.text));

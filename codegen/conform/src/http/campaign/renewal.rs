@@ -5,6 +5,8 @@
 //! them.
 
 use counterpart_model::{Method, Type};
+use counterpart_values::names::{has_word, is_id, stem};
+use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
 use serde_json::Value;
 
 use super::Campaign;
@@ -12,9 +14,7 @@ use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe};
 use super::fields::Role;
 use crate::http::draft::{Draft, Spot};
-use crate::http::names::{has_word, is_id, stem};
-use crate::http::paths::{ItemPath, is_reading, item_paths};
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::typed;
 
@@ -154,9 +154,9 @@ impl<'c> Campaign<'c> {
 
             // A plain `id` is that of the kind which the path of the operation names.
             let resources = &self.known.resources;
-            let own = resources.collected_by(draft.layout.operation);
+            let own = resources.kinds.collected_by(draft.layout.operation);
             let own = own.filter(|_| stem(leaf.name) == "id");
-            let Some(kind) = resources.referred_by(leaf.name).next().or(own).cloned() else {
+            let Some(kind) = resources.kinds.referred_by(leaf.name).next().or(own).cloned() else {
                 continue;
             };
 

@@ -4,12 +4,13 @@
 //! no field selects one. If it responds with the same resource, each field in turn gets a new
 //! value, and those that lead to another resource are the ones that select.
 
+use counterpart_values::resources::Address;
+
 use super::Campaign;
 use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe};
 use super::fields::{Kind, Role};
 use crate::http::draft::Draft;
-use crate::http::resources::Address;
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;

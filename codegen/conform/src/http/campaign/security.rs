@@ -2,16 +2,16 @@
 //! others.
 
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
+use counterpart_values::names::is_secret;
+use counterpart_values::resources::percent_encoded;
 
 use super::exchange::{Edit, Exchange, Probe, Purpose};
 use super::findings::{Cause, check};
 use super::{Campaign, Progress, Topic};
 use crate::http::client::Client;
 use crate::http::id::{Case, Key};
-use crate::http::names::is_secret;
 use crate::http::report::{Check, Outcome};
 use crate::http::symptom::Heading;
-use crate::http::wire::percent_encoded;
 
 const ANONYMOUS: &str = "there are no credentials";
 

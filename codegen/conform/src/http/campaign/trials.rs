@@ -3,6 +3,8 @@
 use std::collections::HashSet;
 
 use counterpart_model::{Content, PathPart, Place, Status};
+use counterpart_values::json::scalar;
+use counterpart_values::resources::{Address, is_reading, item_paths};
 use serde_json::Value;
 
 use super::Campaign;
@@ -10,12 +12,11 @@ use super::exchange::{Edit, Probe, Purpose};
 use crate::http::client::Client;
 use crate::http::draft::{Carrier, Draft, Encoding, Input, Spot};
 use crate::http::id::Case;
-use crate::http::paths::{is_reading, item_paths};
 use crate::http::report::Outcome;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::values::{Fill, Recipe};
 use crate::http::variation::{Change, Intent, Variator};
-use crate::http::wire::{self, has_valid_reading, scalar};
+use crate::http::wire::{self, has_valid_reading};
 
 /// Maximum length of a string in a parameter. Servers limit the request line and the header to a
 /// few kilobytes.

@@ -9,6 +9,8 @@
 use std::collections::HashSet;
 
 use counterpart_model::{Method, Type};
+use counterpart_values::json::scalar;
+use counterpart_values::resources::{Address, item_paths, template};
 use serde_json::Value;
 
 use super::Campaign;
@@ -17,10 +19,8 @@ use super::fields::{Field, Kind};
 use super::guard::Risk;
 use super::guard::stores_values;
 use crate::http::draft::{Draft, Spot};
-use crate::http::paths::{item_paths, template};
 use crate::http::provenance::{is_unguessable, is_varied};
-use crate::http::resources::{Address, State};
-use crate::http::wire::scalar;
+use crate::http::resources::State;
 
 /// Maximum number of requests that keep one or two borrowed values, before a request keeps all of
 /// them.
@@ -54,7 +54,7 @@ impl<'c> Campaign<'c> {
         // the run delete its resource.
         let may_overwrite = self.plan.may_overwrite(operation);
         if !writes
-            || (may_overwrite && !self.known.resources.is_creator(operation))
+            || (may_overwrite && !self.known.resources.kinds.is_creator(operation))
             || self.has_ended()
         {
             return self.send_unchanged(at, probe);

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use counterpart_model::Type;
+use counterpart_values::names::is_id;
 use serde_json::Value;
 
 use super::exchange::{Exchange, Probe, Purpose};
@@ -12,7 +13,6 @@ use super::trials::{Expectation, Trial};
 use super::{Campaign, Topic};
 use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::id::{Case, Key};
-use crate::http::names::is_id;
 use crate::http::report::Outcome;
 use crate::http::symptom::Heading;
 use crate::http::values::{Fill, Recipe};

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_document::load::{Document, Identity, Node};
 use counterpart_model::{Literal, Status};
 use counterpart_openapi::literal;
+use counterpart_values::resources::title;
 
 use super::Observation;
 use super::action::{Actions, json_path, listed, object, text};
@@ -17,7 +18,6 @@ use super::error_schemas::ErrorSchemas;
 use super::shape::Shape;
 use super::source::{Dialect, Source, items, response, swagger_schema};
 use crate::http::client::Response;
-use crate::http::paths::title;
 use crate::http::response::{compare, declares_media_type, essence, has_body, status_name};
 
 const MAX_MEDIA_TYPES: usize = 4;

@@ -1,13 +1,13 @@
 //! The decisions of the guard, without a server.
 
+use counterpart_values::resources::{Address, title};
 use serde_json::{Value, json};
 
 use super::{Decision, Risk};
 use crate::http::campaign::exchange::{Edit, Probe};
 use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
 use crate::http::draft::{Draft, Layout};
-use crate::http::paths::title;
-use crate::http::resources::{Address, State};
+use crate::http::resources::State;
 use crate::http::{Calls, Document, Options, Plan};
 
 const DOCUMENT: &str = "

@@ -9,9 +9,10 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-use super::names::{is_id, is_secret, stem};
+use super::address::fits_in_path;
 use super::paths::ItemPath;
-use super::wire::{fits_in_path, scalar};
+use crate::json::scalar;
+use crate::names::{is_id, is_secret, stem};
 
 /// The stems of the properties that paths commonly have, the likeliest first.
 static IDENTIFIERS: LazyLock<[String; 13]> = LazyLock::new(|| {
@@ -23,27 +24,29 @@ static IDENTIFIERS: LazyLock<[String; 13]> = LazyLock::new(|| {
 });
 
 /// The places of the values in a path, one for each parameter that the resource itself supplies.
-pub(super) type Key = Vec<String>;
+pub type Key = Vec<String>;
 
 /// The identifying values of one resource.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Identity {
+pub struct Identity {
     /// The values that each parameter may have, from left to right. The likeliest come first.
     parts: Vec<Vec<Identifier>>,
 }
 
+/// A value of a resource that its path may have.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Identifier {
+pub struct Identifier {
     /// The stem of a property, or those of an object and its property: `owner/login`.
-    pub(super) place: String,
-    pub(super) text: String,
+    pub place: String,
+    /// The value, without percent-encoding.
+    pub text: String,
 }
 
 impl Identity {
     /// `leading` has the names of the parameters that the resource supplies before the last one.
     /// `sent` has the properties of the request that has created the resource, for those that the
     /// response lacks.
-    pub(super) fn new(path: &ItemPath, leading: &[String], object: &Value, sent: &Value) -> Self {
+    pub fn new(path: &ItemPath, leading: &[String], object: &Value, sent: &Value) -> Self {
         let keys = key_names(path);
         // A secret in a path would appear in the report.
         let shown =
@@ -68,7 +71,7 @@ impl Identity {
     }
 
     /// All keys for which the resource has values, the likeliest first.
-    pub(super) fn keys(&self) -> Vec<Key> {
+    pub fn keys(&self) -> Vec<Key> {
         self.parts.iter().fold(vec![Key::new()], |keys, identifiers| {
             let extended = |key: Key| {
                 identifiers
@@ -79,7 +82,8 @@ impl Identity {
         })
     }
 
-    pub(super) fn ids(&self, key: &Key) -> Option<Vec<String>> {
+    /// The values of the parameters for a key, if the resource has all of them.
+    pub fn ids(&self, key: &Key) -> Option<Vec<String>> {
         let text = |(identifiers, place): (&Vec<Identifier>, &String)| {
             Some(find(identifiers, place)?.text.clone())
         };
@@ -87,12 +91,12 @@ impl Identity {
     }
 
     /// The values that the last parameter may have.
-    pub(super) fn aliases(&self) -> &[Identifier] {
+    pub fn aliases(&self) -> &[Identifier] {
         self.parts.last().map_or(&[], Vec::as_slice)
     }
 
     /// Returns true if the two have different values in one place, and so are different resources.
-    pub(super) fn contradicts(&self, other: &Self) -> bool {
+    pub fn contradicts(&self, other: &Self) -> bool {
         self.aliases().iter().any(|identifier| {
             find(other.aliases(), &identifier.place)
                 .is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&identifier.text))
@@ -102,7 +106,7 @@ impl Identity {
     /// Returns true if the resource that was `read` at `id` has that value, and only in places that
     /// this one has too. `{"id": 7, "number": 7}` may have been found by its id, and so need not be
     /// the new `{"number": 7}`.
-    pub(super) fn accounts_for(&self, read: &Self, id: &str) -> bool {
+    pub fn accounts_for(&self, read: &Self, id: &str) -> bool {
         let mut holders = read
             .aliases()
             .iter()
@@ -114,7 +118,7 @@ impl Identity {
 
     /// Returns true if the resource that was `read` at `id` shows signs of being another one. If
     /// both have that id, other differences do not count, since a server may normalise a name.
-    pub(super) fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
+    pub fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
         let holders: Vec<&Identifier> =
             read.aliases().iter().filter(|identifier| identifier.text == id).collect();
         let shared: Vec<&&Identifier> =
@@ -124,13 +128,14 @@ impl Identity {
     }
 }
 
-pub(super) fn find<'i>(identifiers: &'i [Identifier], place: &str) -> Option<&'i Identifier> {
+/// The identifier at a [place](Identifier::place).
+pub fn find<'i>(identifiers: &'i [Identifier], place: &str) -> Option<&'i Identifier> {
     identifiers.iter().find(|identifier| identifier.place == place)
 }
 
 /// The stems of the properties that hold the last parameter of a path: `petid` and `id` for
 /// `/pets/{petId}`.
-pub(super) fn key_names(path: &ItemPath) -> Vec<String> {
+pub fn key_names(path: &ItemPath) -> Vec<String> {
     let mut names = vec![path.key.clone()];
     names.extend(
         path.key.strip_prefix(&path.noun).filter(|rest| !rest.is_empty()).map(str::to_owned),
@@ -142,7 +147,7 @@ pub(super) fn key_names(path: &ItemPath) -> Vec<String> {
 }
 
 /// The value of the property that the name of a path's last parameter suggests.
-pub(super) fn id_in(object: &Value, path: &ItemPath) -> Option<String> {
+pub fn id_in(object: &Value, path: &ItemPath) -> Option<String> {
     let members: Vec<(String, &Value)> =
         members(object).map(|(name, value)| (stem(name), value)).collect();
     let find = |wanted: &String| scalar(members.iter().find(|(name, _)| name == wanted)?.1);

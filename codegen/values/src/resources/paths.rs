@@ -2,35 +2,35 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, Contract, Method, Operation, PathPart, Type};
+use counterpart_model::{Content, Contract, Method, Operation, PathPart, Status, Type};
 
-use super::names::stem;
-use super::wire::percent_decoded;
+use super::address::percent_decoded;
+use crate::names::stem;
 
 /// A kind of resource: the start of a path, up to one of its parameters.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct ItemPath {
+pub struct ItemPath {
     /// Without the names of parameters, which may differ between operations: `/pets/{}/notes/{}`.
-    pub(super) template: String,
+    pub template: String,
     /// The stem of the segment before the last parameter.
-    pub(super) noun: String,
+    pub noun: String,
     /// The name of the last parameter.
-    pub(super) parameter: String,
+    pub parameter: String,
     /// The stem of that name.
-    pub(super) key: String,
+    pub key: String,
     /// The number of parameters.
-    pub(super) depth: usize,
+    pub depth: usize,
 }
 
 impl ItemPath {
     /// The template of the path that lists and creates these resources.
-    pub(super) fn collection(&self) -> &str {
+    pub fn collection(&self) -> &str {
         self.template.strip_suffix("/{}").unwrap_or(&self.template)
     }
 
     /// Returns true if a name may refer to such a resource: `petId`, `parentPetIds` or `pet`. It
     /// must be a stem.
-    pub(super) fn is_referred_by(&self, name: &str) -> bool {
+    pub fn is_referred_by(&self, name: &str) -> bool {
         let Self { noun, key, .. } = self;
         let is_specific = || !["id", "nam", "kei", "slug", "cod", "uuid"].contains(&key.as_str());
         let is_qualified = |key: &str| {
@@ -40,13 +40,13 @@ impl ItemPath {
     }
 
     /// Whether an operation is the `POST` of the collection.
-    pub(super) fn is_created_by(&self, operation: &Operation) -> bool {
+    pub fn is_created_by(&self, operation: &Operation) -> bool {
         operation.method == Method::Post && template(operation) == self.collection()
     }
 
     /// Whether an operation responds with such a resource. `POST /teams/{}/users` may respond with
     /// a membership, whose id is also that of an unrelated user.
-    pub(super) fn is_returned_by(&self, contract: &Contract, operation: &Operation) -> bool {
+    pub fn is_returned_by(&self, contract: &Contract, operation: &Operation) -> bool {
         let is_reader =
             |other: &Operation| other.method == Method::Get && template(other) == self.template;
         let peers = contract
@@ -77,18 +77,19 @@ pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
     &partial - &whole
 }
 
-pub(super) fn json_response(operation: &Operation) -> Option<&Type> {
+/// The type of the first JSON body among the successful responses.
+pub fn json_response(operation: &Operation) -> Option<&Type> {
     let mut media = operation.responses.iter().flat_map(|response| &response.media);
     media.find_map(|media| if let Content::Json(ty) = &media.content { Some(ty) } else { None })
 }
 
 /// The path of an operation in the form of [`ItemPath::template`].
-pub(super) fn template(operation: &Operation) -> String {
+pub fn template(operation: &Operation) -> String {
     walk(operation).0
 }
 
 /// One item path for each path parameter, from left to right.
-pub(super) fn item_paths(operation: &Operation) -> Vec<ItemPath> {
+pub fn item_paths(operation: &Operation) -> Vec<ItemPath> {
     walk(operation).1
 }
 
@@ -124,7 +125,7 @@ fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
 }
 
 /// The values of the parameters, if a path without a query matches a template.
-pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
+pub fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
     let wanted = template.split('/');
     let found = path.trim_end_matches('/').split('/');
     if wanted.clone().count() != found.clone().count() {
@@ -147,20 +148,27 @@ pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
     Some(values)
 }
 
-pub(super) fn is_reading(operation: &Operation) -> bool {
+/// Whether the method of an operation is safe.
+pub fn is_reading(operation: &Operation) -> bool {
     matches!(operation.method, Method::Get | Method::Head | Method::Options | Method::Trace)
 }
 
-pub(super) fn last_segment(operation: &Operation) -> &str {
+/// The last segment of the path as the document writes it: `{petId}` or `cancel`.
+pub fn last_segment(operation: &Operation) -> &str {
     operation.path.text.trim_end_matches('/').rsplit('/').next().unwrap_or_default()
 }
 
 /// The value of an id that a counter may have assigned.
-pub(super) fn serial_number(id: &str) -> Option<u32> {
+pub fn serial_number(id: &str) -> Option<u32> {
     id.parse().ok().filter(|number| (1..1_000_000_000).contains(number))
 }
 
 /// `GET /pets/{petId}`
-pub(super) fn title(operation: &Operation) -> String {
+pub fn title(operation: &Operation) -> String {
     format!("{} {}", operation.method.as_str(), operation.path.text)
+}
+
+/// Whether an operation has a response with the status 201.
+pub fn declares_created(operation: &Operation) -> bool {
+    operation.responses.iter().any(|response| response.status == Status::Exact(201))
 }

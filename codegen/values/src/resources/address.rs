@@ -1,0 +1,63 @@
+//! The path of one resource.
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+use super::paths::ItemPath;
+
+/// A resource: an item path and the values of its parameters.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Address {
+    /// See [`ItemPath::template`].
+    pub template: String,
+    /// From left to right, without percent-encoding.
+    pub ids: Vec<String>,
+}
+
+impl Address {
+    /// The resource to which the first of these ids lead.
+    pub fn new(path: &ItemPath, ids: &[String]) -> Self {
+        Self {
+            template: path.template.clone(),
+            ids: ids.iter().take(path.depth).cloned().collect(),
+        }
+    }
+
+    /// The resource with an id, below the parents to which the first of these ids lead.
+    pub fn below(path: &ItemPath, parents: &[String], id: String) -> Self {
+        Self {
+            template: path.template.clone(),
+            ids: parents.iter().take(path.depth - 1).cloned().chain([id]).collect(),
+        }
+    }
+
+    /// `/pets/7`
+    pub fn path(&self) -> String {
+        let ids = self.ids.iter().map(|id| percent_encoded(id)).chain([String::new()]);
+        self.template.split("{}").zip(ids).map(|(literal, id)| literal.to_owned() + &id).collect()
+    }
+
+    /// Whether another resource is this one, or is below it.
+    pub fn contains(&self, other: &Self) -> bool {
+        other.template.starts_with(&self.template) && other.ids.starts_with(&self.ids)
+    }
+}
+
+/// Returns false for a text that clients, proxies and routers treat as a part of the path's
+/// structure.
+pub fn fits_in_path(text: &str) -> bool {
+    !matches!(text, "" | "." | "..")
+        && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
+}
+
+/// A text as one segment of a path, or as one value of a query.
+pub fn percent_encoded(text: &str) -> String {
+    /// All but the unreserved characters of RFC 3986.
+    const ENCODED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    utf8_percent_encode(text, ENCODED).to_string()
+}
+
+/// The inverse of [`percent_encoded`]. Invalid UTF-8 is replaced.
+pub fn percent_decoded(text: &str) -> String {
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
+}

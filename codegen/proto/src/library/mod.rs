@@ -1,14 +1,12 @@
 //! Files that many contracts import: those that are built in, and the origin of the others.
 
+mod rpc;
+
 use heck::ToSnakeCase;
-use prost::Message as _;
-use prost_types::{
-    EnumDescriptorProto, EnumValueDescriptorProto, FileDescriptorProto, FileDescriptorSet,
-};
 use protox::file::{File, FileResolver as _, GoogleFileResolver};
 
 /// `counterpart/v1/options.proto`, which contracts can import without a copy in their folder.
-pub(crate) const OPTIONS: &str = include_str!("../options/counterpart/v1/options.proto");
+pub(crate) const OPTIONS: &str = include_str!("../../options/counterpart/v1/options.proto");
 
 /// The files whose names begin with one of some prefixes.
 pub(crate) struct Library {
@@ -98,50 +96,11 @@ pub(crate) fn file_of(full_name: &str) -> Option<String> {
 }
 
 pub(crate) fn built_in_file(name: &str) -> Option<File> {
-    well_known_file(name).or_else(|| rpc_file(name))
+    well_known_file(name).or_else(|| rpc::file(name))
 }
 
 /// A file of `google/protobuf`. It wins over the user's copies, because its types are those of
 /// `prost-types` in any case, and recent copies of `descriptor.proto` need a newer compiler.
 pub(crate) fn well_known_file(name: &str) -> Option<File> {
     GoogleFileResolver::new().open_file(name).ok()
-}
-
-/// A file of `google/rpc`, for users who have no copy.
-fn rpc_file(name: &str) -> Option<File> {
-    let short = name.strip_prefix("google/rpc/")?;
-    let file = if short == "code.proto" {
-        status_codes()
-    } else {
-        let files =
-            FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).ok()?.file.into_iter();
-        files
-            .filter(|file| file.package() == "google.rpc")
-            .find(|file| file.name().rsplit('/').next() == Some(short))?
-    };
-    Some(FileDescriptorProto { name: Some(name.to_owned()), ..file }.into())
-}
-
-/// `google.rpc.Code`, which `tonic-types` lacks.
-fn status_codes() -> FileDescriptorProto {
-    const NAMES: &str = "OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND \
-                         ALREADY_EXISTS PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION \
-                         ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS \
-                         UNAUTHENTICATED";
-    let values = NAMES.split(' ').zip(0..).map(|(name, number)| EnumValueDescriptorProto {
-        name: Some(name.to_owned()),
-        number: Some(number),
-        options: None,
-    });
-    let code = EnumDescriptorProto {
-        name: Some("Code".to_owned()),
-        value: values.collect(),
-        ..EnumDescriptorProto::default()
-    };
-    FileDescriptorProto {
-        package: Some("google.rpc".to_owned()),
-        enum_type: vec![code],
-        syntax: Some("proto3".to_owned()),
-        ..FileDescriptorProto::default()
-    }
 }

@@ -28,6 +28,9 @@ pub(super) struct Graph {
 pub(super) struct Node {
     /// The component that it is. Differences inside are described by this name; it is not compared.
     pub name: Option<Component>,
+    /// The name of a schema at the top of a file, such as `schemas.yaml#/Pet`. It is compared at each
+    /// use, since ids depend on that, but a report lists its changes once, under this name.
+    pub listed_name: Option<Component>,
     pub facts: Facts,
     /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for
     /// verdicts has them.

@@ -15,6 +15,8 @@ pub(super) struct Note {
     /// Unique within a comparison.
     pub number: usize,
     pub sentence: Sentence,
+    /// The sentence for the [`listed_place`](Location::listed_place).
+    pub listed_sentence: Option<Sentence>,
     pub edit: Edit,
     /// The old and the new node whose facts or parts differ.
     pub nodes: [NodeId; 2],
@@ -61,6 +63,8 @@ pub(super) enum Edit {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Location {
     pub place: Place,
+    /// The same place from the nearest schema with a [`listed_name`](Node::listed_name).
+    pub listed_place: Option<Place>,
     pub flow: Flow,
     /// The nearest position in the old and in the new version.
     pub origins: [Option<Span>; 2],
@@ -141,6 +145,7 @@ impl Location {
     pub(super) fn step(&self, part: &Part, old: &Node, new: &Node) -> Self {
         let mut next = Self {
             place: self.place.step_to(part, new),
+            listed_place: self.listed_place.as_ref().map(|place| place.step_to(part, new)),
             origins: [old.origin.or(self.origins[0]), new.origin.or(self.origins[1])],
             start: self.start.clone().or_else(|| start(&old.role)),
             path: self.path.iter().cloned().chain(segment(part)).collect(),
@@ -165,17 +170,20 @@ impl Location {
         next.flow.is_write_only |= is_write_only(old) && is_write_only(new);
         next
     }
+}
 
-    pub(super) fn sentence(&self, difference: &Wording) -> Sentence {
-        let place = self.place.to_string();
+impl Sentence {
+    pub(super) fn new(place: &Place, difference: &Wording) -> Self {
+        let is_in_schema = place.is_in_schema();
+        let place = place.to_string();
         let joint = match difference {
             _ if place.is_empty() => "",
             Wording::State(_) | Wording::Predicate(_) => " ",
             Wording::Clause(_) => ": ",
         };
-        Sentence {
+        Self {
             text: format!("{place}{joint}{}", difference.as_str()),
-            is_in_schema: self.place.is_in_schema(),
+            is_in_schema,
             lacks_subject: place.is_empty() && matches!(difference, Wording::State(_)),
         }
     }

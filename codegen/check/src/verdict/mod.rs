@@ -99,6 +99,9 @@ pub struct Change {
     pub step: Step,
     /// Set if a request of OpenAPI became narrower.
     pub narrowing: Option<Narrowing>,
+    /// The changes that this one stands for, if a schema such as `schemas.yaml#/Pet` has several
+    /// uses. To accept all of them is to accept this one.
+    pub uses: Vec<Change>,
     former_rules: &'static [&'static Rule],
 }
 
@@ -116,6 +119,7 @@ impl Change {
             breaks: rule.breaks,
             step: rule.step,
             narrowing: None,
+            uses: Vec::new(),
             former_rules: &[],
         }
     }

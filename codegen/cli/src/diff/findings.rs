@@ -33,6 +33,8 @@ pub(crate) struct Finding<'a> {
     pub(super) accepted: Option<String>,
     /// The lines that exempt the change, as `FILE:LINE`. If there are any, it counts as accepted.
     pub(super) exempt_by: Vec<String>,
+    /// Those of the [`uses`](Change::uses) that fail the command and are not accepted.
+    open_uses: Vec<&'a Change>,
     /// Whether it fails the command unless it is accepted.
     is_serious: bool,
 }
@@ -76,6 +78,7 @@ impl<'a> Findings<'a> {
             example: None,
             accepted: None,
             exempt_by: Vec::new(),
+            open_uses: change.uses.iter().filter(|one| one.breaks.hurts_callers()).collect(),
             is_serious: change.breaks.hurts_callers(),
         });
         let gaps = verdict.report.not_compared.iter();
@@ -93,9 +96,12 @@ impl<'a> Findings<'a> {
 
     /// Makes changes that break these parties fail the command too.
     pub(super) fn fail_on(&mut self, parties: Breaks) {
-        self.changes
-            .iter_mut()
-            .for_each(|finding| finding.is_serious |= finding.change.breaks.intersects(parties));
+        let is_serious =
+            |change: &&Change| change.breaks.hurts_callers() || change.breaks.intersects(parties);
+        for finding in &mut self.changes {
+            finding.is_serious = is_serious(&finding.change);
+            finding.open_uses = finding.change.uses.iter().filter(is_serious).collect();
+        }
         self.sort();
     }
 
@@ -113,17 +119,24 @@ impl<'a> Findings<'a> {
 
     pub(super) fn accept(&mut self, accepted: &Accepted) {
         for entry in &accepted.entries {
-            match self
-                .changes
-                .iter_mut()
-                .find(|finding| entry.accepts(finding.change, self.step.old.as_deref()))
-            {
-                Some(finding) => finding.accepted = Some(entry.reason.clone()),
-                None => self.unused.push(UnusedEntry {
+            let is_named = |change: &Change| entry.accepts(change, self.step.old.as_deref());
+            let mut changes = self.changes.iter_mut();
+            let named = changes.find(|finding| {
+                is_named(finding.change) || finding.change.uses.iter().any(is_named)
+            });
+            let Some(finding) = named else {
+                self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),
                     line: entry.line,
                     id: entry.id.clone(),
-                }),
+                });
+                continue;
+            };
+
+            // The entry for one use of a schema does not accept the change at its other uses.
+            finding.open_uses.retain(|one| !is_named(one));
+            if is_named(finding.change) || finding.open_uses.is_empty() {
+                finding.accepted = Some(entry.reason.clone());
             }
         }
         self.sort();
@@ -132,7 +145,11 @@ impl<'a> Findings<'a> {
     /// Applies the exemptions to the changes that still fail.
     pub(super) fn exempt(&mut self, accepted: &Accepted, now: Moment) {
         for finding in self.changes.iter_mut().filter(|finding| finding.fails()) {
-            let Some(lines) = exemption::covering(&accepted.exemptions, finding.change, now) else {
+            let mut open = finding.change.clone();
+            if !finding.open_uses.is_empty() {
+                open.scopes = finding.open_uses.iter().flat_map(|one| one.scopes.clone()).collect();
+            }
+            let Some(lines) = exemption::covering(&accepted.exemptions, &open, now) else {
                 continue;
             };
             let reasons =

@@ -13,7 +13,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use super::classes::Classes;
 use super::graph::{Graph, NodeId};
 use super::inclusion::Proofs;
-use super::note::{Edit, Flow, Location, Note};
+use super::note::{Edit, Flow, Location, Note, Sentence};
 use super::words::{self, Wording};
 pub(super) use pairing::Pairing;
 use walk::Walk;
@@ -135,7 +135,8 @@ impl<'g> Comparison<'g> {
         self.notes += 1;
         Note {
             number: self.notes,
-            sentence: location.sentence(text),
+            sentence: Sentence::new(&location.place, text),
+            listed_sentence: location.listed_place.as_ref().map(|place| Sentence::new(place, text)),
             edit,
             nodes,
             location: location.clone(),

@@ -7,6 +7,7 @@ use super::super::data::Kind;
 use super::super::graph::{Component, Node, NodeId, Part, Role};
 use super::super::inclusion::Values;
 use super::super::note::{Edit, Flow, Location};
+use super::super::place::Place;
 use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb, Wording};
 use super::{Comparison, Pairing, Site};
@@ -249,6 +250,9 @@ impl<'c, 'g> Walk<'c, 'g> {
             let at = self.comparison.component(nodes);
             self.site.inner.insert((location.flow, at));
         } else {
+            if let Some(name) = &new.listed_name {
+                location.listed_place = Some(Place::component(name));
+            }
             self.nodes(nodes, &location);
         }
     }

@@ -7,11 +7,12 @@ use counterpart_model::Remainder;
 
 use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
-use super::super::note::{Edit, Flow, Note, Way};
+use super::super::note::{Edit, Flow, Note, Sentence, Way};
 use super::super::topic::Topic;
 use super::super::words::Verb;
 use super::case::Ruling;
 use super::id::{self, WholeEdit};
+use super::listed::{self, ListedChange};
 use super::rules;
 use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Scope, Side};
 
@@ -105,6 +106,7 @@ struct Finding {
     change: Change,
     /// The routes of the operations, unless the place is a component.
     routes: Vec<String>,
+    listed: Option<ListedChange>,
 }
 
 impl Findings {
@@ -134,7 +136,7 @@ impl Findings {
         change.position = subject.origin.map(|span| Position { side, span });
         change.values = Some(values);
         change.scopes.push(subject.scope.clone());
-        self.all.push(Finding { change, routes: vec![subject.route.clone()] });
+        self.all.push(Finding { change, routes: vec![subject.route.clone()], listed: None });
     }
 
     pub(super) fn add_note(
@@ -156,7 +158,7 @@ impl Findings {
             .copied()
             .unwrap_or_else(|| self.insert(graph, note, message, ruling));
         self.by_note.insert(shortcut, at);
-        let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
+        let Some(Finding { change, routes, .. }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
         let Some(subject) = subject else { return };
         if change.scopes.last() != Some(&subject.scope) {
@@ -183,28 +185,37 @@ impl Findings {
     fn insert(&mut self, graph: &Graph, note: &Note, message: Message, ruling: Ruling) -> usize {
         let rule = ruling.rule;
         let place = note.location.place.to_string().replace('`', "");
-        let subject = match message.way.filter(|_| note.sentence.is_in_schema) {
-            Some(Way::Request) if rule.id.starts_with("request-") => "request ",
-            Some(Way::Response) if rule.id.starts_with("response-") => "response ",
-            _ if note.sentence.lacks_subject => "operation ",
-            _ => "",
+        // The same rule has the opposite verdict for a webhook, so that is a separate change.
+        let is_of_webhook = message.is_of_webhook
+            && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start));
+        let with_subject = |sentence: &Sentence| {
+            let subject = match message.way.filter(|_| sentence.is_in_schema) {
+                Some(Way::Request) if rule.id.starts_with("request-") => "request ",
+                Some(Way::Response) if rule.id.starts_with("response-") => "response ",
+                _ if sentence.lacks_subject => "operation ",
+                _ => "",
+            };
+            let webhook = if is_of_webhook { "webhook " } else { "" };
+            format!("{webhook}{subject}{}", sentence.text)
         };
-        let mut change =
-            Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
+
+        let mut change = Change::new(rule, place.clone(), with_subject(&note.sentence));
         (change.breaks, change.values, change.position) =
             (ruling.breaks, id::of_note(graph, note), position(note));
-        // The same rule has the opposite verdict for a webhook, so that is a separate change.
-        if message.is_of_webhook
-            && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start))
-        {
-            change.sentence.insert_str(0, "webhook ");
+        if is_of_webhook {
             change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
         }
+        let listed = note.location.listed_place.as_ref().zip(note.listed_sentence.as_ref());
+        let listed = listed.map(|(place, sentence)| ListedChange {
+            place: place.to_string().replace('`', ""),
+            sentence: with_subject(sentence),
+        });
+
         let position =
             change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
         *self.by_key.entry(key).or_insert_with(|| {
-            self.all.push(Finding { change, routes: Vec::new() });
+            self.all.push(Finding { change, routes: Vec::new(), listed });
             self.all.len() - 1
         })
     }
@@ -212,7 +223,10 @@ impl Findings {
     pub(super) fn into_report(self) -> Report {
         let mut report = Report::default();
         let mut ids = HashSet::new();
-        for mut change in self.all.into_iter().map(Finding::finish) {
+        let mut changes = Vec::new();
+        for mut finding in self.all {
+            let listed = finding.listed.take();
+            let mut change = finding.finish();
             // Operations can share a route, and schemas of different files a name.
             let values = change.values.clone().unwrap_or_default();
             let mut count = ids.len();
@@ -227,15 +241,16 @@ impl Findings {
                 let sentence = format!("{}: the details of its change", change.place);
                 report.not_compared.push(NotCompared { sentence, position: change.position });
             }
-            report.changes.push(change);
+            changes.push((change, listed));
         }
+        report.changes = listed::merge(changes);
         report
     }
 }
 
 impl Finding {
     fn finish(self) -> Change {
-        let Self { mut change, mut routes } = self;
+        let Self { mut change, mut routes, .. } = self;
         routes.sort();
         match routes.as_slice() {
             [] if change.place.is_empty() => "document".clone_into(&mut change.place),

@@ -16,6 +16,7 @@ mod case;
 mod findings;
 mod id;
 mod keywords;
+mod listed;
 mod operation;
 mod rules;
 mod structure;

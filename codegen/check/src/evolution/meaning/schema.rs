@@ -3,6 +3,7 @@
 //! A schema means the same whether it is written in place, behind a `$ref`, or behind several. So
 //! references are followed until there is a type, and what holds on the way is collected.
 
+use counterpart_formats::json_pointer;
 use counterpart_model::{
     Additional, Array, CursorType, Definition, Enum, Map, Member, Object, OneWay, PatternMembers,
     Pin, Presence, Shape, TaggedUnion, Tuple, Type, TypeId, UnionRule, UnionVariant, UntaggedUnion,
@@ -81,6 +82,12 @@ impl<'c> Builder<'c, '_> {
             if node.name.is_none() && is_component(&origin.pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));
                 node.origin = Some(origin.span);
+            }
+            if node.listed_name.is_none() && origin.pointer.rfind('/') == Some(0) {
+                let key = json_pointer::unescape(origin.pointer.trim_start_matches('/'));
+                // The keyword `items` of a file with one schema is at the top too.
+                let is_keyword = ["items", "additionalProperties", "not"].contains(&key.as_str());
+                node.listed_name = (!is_keyword).then(|| Component::Schema(key));
             }
             if !matches!(shape, Shape::Alias(_)) && !node.remarks.contains_key(&Topic::RustName) {
                 self.remark(&mut node, Topic::RustName, &name.rust);

@@ -1,0 +1,69 @@
+//! Lists a change of a schema such as `schemas.yaml#/Pet` once, however many places use it.
+//!
+//! Such a schema is compared at each of its uses, and each of these changes has an id that users
+//! may have stored. So they are merged last, and the merged change keeps their ids.
+
+use std::collections::HashMap;
+
+use crate::verdict::{Change, Step};
+
+/// The place and the sentence of a change, from the name of its schema.
+pub(super) struct ListedChange {
+    pub(super) place: String,
+    pub(super) sentence: String,
+}
+
+/// Each merged change takes the position of its first use in the list.
+pub(super) fn merge(changes: Vec<(Change, Option<ListedChange>)>) -> Vec<Change> {
+    let mut groups: Vec<(Vec<Change>, Option<ListedChange>)> = Vec::new();
+    let mut known = HashMap::new();
+    for (change, listed) in changes {
+        // Two files can have a schema with one name.
+        let file = change.position.map(|position| position.span.source);
+        let key = listed.as_ref().map(|listed| (change.rule.id, listed.sentence.clone(), file));
+        let at = key.map_or(groups.len(), |key| *known.entry(key).or_insert(groups.len()));
+        match groups.get_mut(at) {
+            Some((uses, _)) => uses.push(change),
+            None => groups.push((vec![change], listed)),
+        }
+    }
+
+    let merged = groups.into_iter().filter_map(|(mut uses, listed)| match listed {
+        Some(listed) => of_all_uses(uses, listed),
+        None => uses.pop(),
+    });
+    merged.collect()
+}
+
+fn of_all_uses(uses: Vec<Change>, listed: ListedChange) -> Option<Change> {
+    let (first, others) = uses.split_first()?;
+    let mut merged = first.clone();
+    merged.sentence = listed.sentence;
+    // The id of a single use needs no successor.
+    if others.is_empty() {
+        return Some(merged);
+    }
+
+    for other in others {
+        merged.breaks = merged.breaks.and(other.breaks);
+        merged.step = Step::max(merged.step, other.step);
+        merged.narrowing = merged.narrowing.take().or_else(|| other.narrowing.clone());
+        add_missing(&mut merged.operations, &other.operations);
+        add_missing(&mut merged.scopes, &other.scopes);
+    }
+
+    let mut ids: Vec<String> = uses.iter().map(Change::id).collect();
+    ids.sort();
+    merged.place = listed.place;
+    merged.values = Some(ids.join("\0"));
+    merged.uses = uses;
+    Some(merged)
+}
+
+fn add_missing<T: Clone + PartialEq>(all: &mut Vec<T>, more: &[T]) {
+    for one in more {
+        if !all.contains(one) {
+            all.push(one.clone());
+        }
+    }
+}

@@ -10,6 +10,7 @@ use counterpart_emit::{Evolution, Options};
 use crate::build::Build;
 use crate::diff::Verdict;
 use crate::product::{Changes, Generation, Product, Stage};
+use crate::reserved_names;
 
 /// The steps that differ between languages. A value is the present version of a contract.
 pub(crate) trait Stages: Sized {
@@ -100,6 +101,7 @@ pub(crate) fn run<S: Stages>(
         progress(Stage::Emit);
         let options = build.options(Evolution::new(present.contract(), &published));
         present.emit(build, &options, product);
+        reserved_names::avoid(&mut product.files);
     }
     // Emitting can fail too.
     if product.has_errors() {

@@ -148,7 +148,10 @@ impl Publication {
 
 fn publish_file(existing: Option<PathBuf>, target: PathBuf, text: &str) -> io::Result<Publication> {
     if let Some(existing) = existing {
-        let is_same = existing.is_file() && std::fs::read_to_string(&existing)? == text;
+        // A checkout can change the line ends of either file.
+        let is_same = existing.is_file()
+            && std::fs::read_to_string(&existing)?.replace("\r\n", "\n")
+                == text.replace("\r\n", "\n");
         return Ok(if is_same { Publication::Unchanged(existing) } else { Publication::Rejected });
     }
     write::replace(&target, text)?;

@@ -63,7 +63,7 @@ pub(super) fn file_stem(declared: &Trait, is_taken: &dyn Fn(&str) -> bool) -> Op
         Place::Gate => "gate".to_owned(),
         Place::Service(stem) | Place::Grpc(stem) => stem.clone(),
     };
-    while is_taken(&stem) {
+    while is_taken(&stem) || counterpart_build::is_reserved_file_name(&stem) {
         stem += "_handlers";
     }
     Some(stem)

@@ -154,6 +154,10 @@ fn changes_since_the_published_version_are_listed() {
     assert_eq!(std::fs::read_to_string(folder.join("published/1.0.0.yaml")).unwrap(), DOCUMENT);
     assert!(text(&publish()).contains("already published"));
 
+    // Git can change the line ends of a checkout.
+    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace('\n', "\r\n")).unwrap();
+    assert_eq!(code(&publish()), Some(0));
+
     let longer = DOCUMENT.replace("maxLength: 40", "maxLength: 41");
     std::fs::write(folder.join("openapi.yaml"), &longer).unwrap();
     let same_version = publish();

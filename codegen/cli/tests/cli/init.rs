@@ -48,6 +48,29 @@ fn contents(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
 }
 
 #[test]
+fn no_file_has_a_name_that_windows_reserves() {
+    let root = empty("init-aux");
+    let operation = |tag: &str| {
+        format!(
+            "  /{tag}:\n    get: {{ tags: [{tag}], responses: {{ '204': {{ description: A. }} }} }}\n"
+        )
+    };
+    let head = "openapi: 3.1.0\ninfo: { title: Radio, version: 1.0.0 }\npaths:\n";
+    write_if_changed(
+        &root.join("openapi.yaml"),
+        &format!("{head}{}{}", operation("Aux"), operation("COM1")),
+    );
+
+    run(&root, "init openapi.yaml", 0);
+
+    let files = contents(&root);
+    let stems = files.keys().filter_map(|path| path.file_stem()?.to_str());
+    let stems: Vec<&str> = stems.collect();
+    assert!(stems.contains(&"aux-module"), "{stems:?}");
+    assert!(!stems.contains(&"aux") && !stems.contains(&"com1"), "{stems:?}");
+}
+
+#[test]
 fn a_package_gets_the_crate_and_what_a_program_needs() {
     let root = package("init-package");
     let printed = run(&root.join("src"), "init ../openapi.yaml", 0);

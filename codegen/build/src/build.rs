@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use counterpart_diagnostic::Diagnostics;
+use counterpart_document::resolve::Resolver;
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
+use counterpart_model::Contract;
 use counterpart_openapi::{PageOptions, Selection};
 use counterpart_proto::Include;
 
@@ -64,9 +67,13 @@ pub struct Build {
     pub(crate) shown: Option<String>,
     pub(crate) published: Option<Vec<PathBuf>>,
     pub(crate) is_judged: bool,
+    pub(crate) lint: Option<Lint>,
     /// The `contract.toml` that the options come from.
     pub(crate) project: Option<Project>,
 }
+
+/// A further check of an OpenAPI document.
+pub(crate) type Lint = fn(&Contract, &Resolver<'_>) -> Diagnostics;
 
 /// The interface of the client for an OpenAPI document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -115,6 +122,7 @@ impl Build {
             shown: None,
             published: None,
             is_judged: false,
+            lint: None,
             project: None,
         }
     }
@@ -276,6 +284,14 @@ impl Build {
     #[must_use]
     pub fn judged(mut self) -> Self {
         self.is_judged = true;
+        self
+    }
+
+    /// Adds a check of an OpenAPI document that needs crates which build scripts do without.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_lint(mut self, lint: Lint) -> Self {
+        self.lint = Some(lint);
         self
     }
 

@@ -28,6 +28,8 @@ pub struct Diff {
     pub new: Compared,
     /// `None` if a version has errors.
     pub verdict: Option<Verdict>,
+    /// The actions of overlays that select nothing in either version.
+    pub unused_actions: Diagnostics,
 }
 
 /// The changes between two versions, and the version step that they need.
@@ -117,13 +119,32 @@ pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Di
     let mut old = Loaded::<S>::new(language, old, &mut sources);
     let mut new = Loaded::<S>::new(language, new, &mut sources);
     let report = old.contract().zip(new.contract()).map(|(old, new)| S::judge(old, new));
+    let unused_actions = unused_actions(&old.generation, &new.generation, &sources);
     let old = old.finish();
     let new = new.finish();
     let verdict = report.map(|mut report| {
         add_broken_references(&mut report, &old, &new);
         Verdict::new(report, old.version.as_deref(), new.version.as_deref())
     });
-    Diff { language, sources, old, new, verdict }
+    Diff { language, sources, old, new, verdict, unused_actions }
+}
+
+/// An action that selects something in only one version is normal: that part was added or removed.
+fn unused_actions(old: &Generation, new: &Generation, sources: &Sources) -> Diagnostics {
+    // Each version has read the overlays by itself, so their spans differ.
+    let place = |found: &Diagnostic| {
+        let span = found.labels.first().filter(|_| found.code == codes::load::OVERLAY_TARGET)?.span;
+        Some((sources.get(span.source).name(), span.start))
+    };
+    let unused_in_old: HashSet<_> = old.product.diagnostics.iter().filter_map(place).collect();
+
+    let mut unused = Diagnostics::default();
+    for found in &new.product.diagnostics {
+        if place(found).is_some_and(|place| unused_in_old.contains(&place)) {
+            unused.push(found.clone());
+        }
+    }
+    unused
 }
 
 /// Lists each target that cannot be read, unless the report has it already. A change in such a

@@ -291,6 +291,13 @@ impl Input {
 pub(crate) struct Check {
     #[command(flatten)]
     pub(crate) input: Input,
+    /// Also fail for warnings, skipped parts and unsupported features.
+    #[arg(long)]
+    pub(crate) fail_on_warnings: bool,
+    /// Do not report the warnings and unsupported features with this code, such as `CP2901`. Can be
+    /// repeated.
+    #[arg(long, value_name = "CODE", value_delimiter = ',')]
+    pub(crate) accept: Vec<String>,
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
@@ -329,6 +336,8 @@ pub(crate) enum Format {
     Text,
     /// For editors and scripts, one JSON object per line, on the standard output
     Json,
+    /// For GitHub Actions, annotations on the standard output
+    Github,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

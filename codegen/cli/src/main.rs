@@ -17,6 +17,7 @@
 //! errors that no test provokes, and `explain` describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
+mod annotation;
 mod arguments;
 mod changes;
 mod check;

@@ -6,6 +6,7 @@ use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Losses, Severity};
 
+use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
 use crate::diff::{self, Finding, Findings};
 
@@ -51,6 +52,9 @@ fn print_diagnostics(product: &Product, format: Format) {
         Format::Json => {
             anstream::print!("{}", render::json(&product.diagnostics, &product.sources));
         }
+        Format::Github => product.diagnostics.iter().for_each(|diagnostic| {
+            anstream::print!("{}", Annotation::of_diagnostic(diagnostic, &product.sources));
+        }),
     }
 }
 
@@ -63,6 +67,10 @@ fn print_changes(found: &Changes, format: Format) {
                 render::json_object(&[("since", &found.since), ("change", note)])
             );
         }),
+        Format::Github => {
+            let lines = changes(found).lines().map(str::to_owned).collect();
+            anstream::print!("{}", Annotation::new(Level::Notice, "changes", lines));
+        }
     }
 }
 
@@ -93,6 +101,14 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
             line["change"] = finding.with_operations().into();
             anstream::println!("{}", diff::json::to_text(&line));
         }),
+        Format::Github => {
+            let document = product.documents.first().cloned().unwrap_or_default();
+            for mut annotation in diff::github::changes(&findings, &document) {
+                // A change alone does not fail these commands.
+                annotation.level = Level::Warning;
+                anstream::print!("{annotation}");
+            }
+        }
     }
 }
 

@@ -235,6 +235,9 @@ fn lower(
     product.diagnostics.extend(diagnostics);
     product.declared = declared(&resolver);
     let lowered = lowered?;
+    if let Some(lint) = build.lint.filter(|_| subject == Subject::Present) {
+        product.diagnostics.extend(lint(&lowered.contract, &resolver));
+    }
     // A crate contains its document, and progenitor reads one.
     let expands = subject == Subject::Present
         && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());

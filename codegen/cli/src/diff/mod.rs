@@ -5,6 +5,7 @@ mod example;
 mod exemption;
 mod findings;
 mod git;
+pub(crate) mod github;
 pub(crate) mod json;
 mod markdown;
 mod rules;
@@ -17,14 +18,17 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use counterpart_build::config::{InterfaceName, is_of_present_crate};
 use counterpart_build::verdict::{Breaks, Report};
-use counterpart_build::{Build, Compared, Sources};
+use counterpart_build::{Build, Sources};
+use counterpart_diagnostic::Diagnostics;
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::ExitStatus;
+use crate::annotation::Annotation;
 use accepted::Accepted;
 pub(crate) use accepted::decode;
 use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
+pub(crate) use tree::git;
 use version::Version;
 
 const HELP: &str = "\
@@ -94,6 +98,8 @@ enum Format {
     Json,
     /// For a comment on a pull request
     Markdown,
+    /// For GitHub Actions, an annotation at the line of each change that breaks something
+    Github,
     /// A line for the file of `--accept` for each change that fails the command
     Accepted,
 }
@@ -131,8 +137,12 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     let shown = |text: &str| new.shown(&old.shown(text));
     let diff = compare(&old, &new, &arguments.overlay).map_err(|error| shown(&error))?;
 
-    print_faults(&diff.old, &diff.sources, &shown);
-    print_faults(&diff.new, &diff.sources, &shown);
+    let print =
+        |found: &Diagnostics, format| print_diagnostics(found, &diff.sources, &shown, format);
+    // The lines of the old version are not those of a pull request.
+    print(&diff.old.faults, Format::Text);
+    print(&diff.new.faults, arguments.format);
+    print(&diff.unused_actions, arguments.format);
     let Some(verdict) = &diff.verdict else {
         let faulty = if diff.new.faults.has_errors() { "new" } else { "old" };
         return Err(format!("the {faulty} version has errors, so nothing was compared"));
@@ -165,6 +175,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         Format::Text => text::report(&findings),
         Format::Json => json::report(&findings),
         Format::Markdown => markdown::report(&findings),
+        Format::Github => github::report(&findings, &new.typed),
         Format::Accepted => accepted::entries(&findings),
     };
     anstream::print!("{report}");
@@ -207,6 +218,21 @@ fn compare(
     Ok(new.diff(&old)?)
 }
 
-fn print_faults(version: &Compared, sources: &Sources, shown: &dyn Fn(&str) -> String) {
-    anstream::eprint!("{}", shown(&render::text(&version.faults, sources, Style::Coloured)));
+fn print_diagnostics(
+    diagnostics: &Diagnostics,
+    sources: &Sources,
+    shown: &dyn Fn(&str) -> String,
+    format: Format,
+) {
+    if format != Format::Github {
+        anstream::eprint!("{}", shown(&render::text(diagnostics, sources, Style::Coloured)));
+        return;
+    }
+
+    for diagnostic in diagnostics {
+        let mut annotation = Annotation::of_diagnostic(diagnostic, sources);
+        annotation.file = annotation.file.as_deref().map(shown);
+        annotation.lines.iter_mut().for_each(|line| *line = shown(line));
+        anstream::print!("{annotation}");
+    }
 }

@@ -46,6 +46,7 @@ pub(super) fn list(format: Format) -> Result<String, String> {
             });
             Ok(format!("{}\n", json!({ "rules": rules.collect::<Value>() })))
         }
+        Format::Github => Err("`--format github` has no effect on `--rules`; remove it".to_owned()),
         Format::Accepted => {
             Err("`--format accepted` has no effect on `--rules`; remove it".to_owned())
         }

@@ -28,9 +28,21 @@ fn change(finding: &Finding<'_>) -> String {
         Group::Callers | Group::Others => YELLOW,
         Group::Compatible => GREEN,
     };
-    let accepted = finding.excuse().map(|excuse| format!(" ({excuse})")).unwrap_or_default();
+    let location = finding.location.as_ref().map(|location| ("-->", location.to_string()));
+    let details = location.into_iter().chain(details(finding));
+    let details: String = details.map(|(label, text)| detail(label, &text)).collect();
+    heading(colour, &label(finding), &finding.sentence) + &details
+}
+
+/// `breaks callers (accepted)`
+pub(super) fn label(finding: &Finding<'_>) -> String {
+    let excuse = finding.excuse().map(|excuse| format!(" ({excuse})")).unwrap_or_default();
+    finding.verdict() + &excuse
+}
+
+/// The lines below the sentence of a change, each with its label.
+pub(super) fn details(finding: &Finding<'_>) -> impl Iterator<Item = (&'static str, String)> {
     let details = [
-        ("-->", finding.location.as_ref().map(ToString::to_string)),
         ("in:", finding.operations()),
         ("was valid:", finding.example.as_ref().map(request)),
         ("but now:", finding.example.as_ref().map(Example::violation)),
@@ -38,9 +50,7 @@ fn change(finding: &Finding<'_>) -> String {
         ("reason:", finding.accepted.clone().filter(|reason| !reason.is_empty())),
         ("id:", Some(finding.id.clone())),
     ];
-    let details = details.into_iter().filter_map(|(label, text)| Some(detail(label, &text?)));
-    heading(colour, &(finding.verdict() + &accepted), &finding.sentence)
-        + &details.collect::<String>()
+    details.into_iter().filter_map(|(label, text)| Some((label, text?)))
 }
 
 fn request(example: &Example<'_>) -> String {

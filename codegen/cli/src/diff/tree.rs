@@ -144,7 +144,7 @@ fn object_name(tree: &str, path: &Path) -> Option<String> {
 }
 
 /// Runs git in the repository of the current folder, and returns its output.
-pub(super) fn git(arguments: &[&str]) -> io::Result<String> {
+pub(crate) fn git(arguments: &[&str]) -> io::Result<String> {
     git_in(None, arguments)
 }
 

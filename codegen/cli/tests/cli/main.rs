@@ -1,5 +1,6 @@
 //! Tests that run the command `counterpart`.
 
+mod check;
 mod command;
 mod conform;
 mod coverage;

@@ -86,4 +86,14 @@ crate::code::codes! {
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or remove `type: object` with an overlay.
     TOLERANCE_LIMIT = "CP2906" "a tolerant client loses a value";
+    /// An example of a schema, a parameter or a JSON body is not a value that its schema allows.
+    /// Readers who copy it get an error, and `counterpart mock` replaces it. Generated code is not
+    /// affected, so only `counterpart check` reports this.
+    ///
+    /// ```yaml
+    /// age: { type: integer, example: '7' }
+    /// ```
+    ///
+    /// Correct the example, here to `7`, or the schema if the example shows what the server does.
+    INVALID_EXAMPLE = "CP2920" "an example violates its schema";
 }

@@ -10,6 +10,7 @@ mod exemptions;
 mod openapi;
 mod properties;
 mod proto;
+mod pull_requests;
 mod revisions;
 
 use std::path::{Path, PathBuf};

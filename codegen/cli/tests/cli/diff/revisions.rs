@@ -24,7 +24,7 @@ fn commit(folder: &Path) {
 }
 
 /// A repository with these files on the branch `main`.
-fn repository(files: &[(&str, &str)]) -> PathBuf {
+pub(super) fn repository(files: &[(&str, &str)]) -> PathBuf {
     let folder = folder_with(files);
     git(&folder, "init --quiet --initial-branch main");
     commit(&folder);

@@ -1,0 +1,68 @@
+//! The report as annotations for GitHub Actions.
+
+use std::path::Path;
+
+use counterpart_build::verdict::Side;
+
+use super::findings::{Finding, Findings, Group, Location};
+use super::text;
+use crate::annotation::{Annotation, Level};
+
+/// `new` is the file or folder of the new version.
+pub(super) fn report(findings: &Findings<'_>, new: &Path) -> String {
+    let mut all = changes(findings, new);
+    for entry in &findings.unused {
+        let mut annotation =
+            Annotation::new(Level::Warning, "unused entry", vec![entry.to_string()]);
+        annotation.file = Some(entry.file.clone());
+        annotation.position = Some((entry.line, 1));
+        all.push(annotation);
+    }
+
+    let summary = vec![findings.summary(), findings.step.to_string()];
+    all.push(Annotation::new(Level::Notice, "counterpart diff", summary));
+    all.iter().map(ToString::to_string).collect()
+}
+
+/// Compatible changes get no annotation, since a step can show only a few.
+pub(crate) fn changes(findings: &Findings<'_>, new: &Path) -> Vec<Annotation> {
+    let breaking = findings.changes.iter().filter(|finding| finding.group() != Group::Compatible);
+    let mut all: Vec<Annotation> = breaking.map(|finding| change(finding, new)).collect();
+
+    for gap in &findings.gaps {
+        let annotation =
+            Annotation::new(Level::Warning, "not compared", vec![gap.sentence.clone()]);
+        all.push(located(annotation, gap.location.as_ref(), new));
+    }
+    all
+}
+
+fn change(finding: &Finding<'_>, new: &Path) -> Annotation {
+    let level = match finding.excuse() {
+        Some(_) => Level::Notice,
+        None if finding.fails() => Level::Error,
+        None => Level::Warning,
+    };
+
+    let mut lines = vec![finding.sentence.clone()];
+    lines.extend(text::details(finding).map(|(label, text)| format!("{label} {text}")));
+
+    let annotation = Annotation::new(level, &text::label(finding), lines);
+    located(annotation, finding.location.as_ref(), new)
+}
+
+fn located(mut annotation: Annotation, location: Option<&Location>, new: &Path) -> Annotation {
+    match location {
+        Some(location) if location.side == Side::New => {
+            annotation.file = Some(location.file.clone());
+            annotation.position = Some((location.line, location.column));
+        }
+        // A removed part has a line only in the old version, where the new one has something else.
+        Some(location) => {
+            annotation.lines.push(format!("was at: {location}"));
+            annotation.file = new.is_file().then(|| new.display().to_string());
+        }
+        None => {}
+    }
+    annotation
+}

@@ -1,0 +1,94 @@
+//! `counterpart check` as the guard of a document in CI.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use crate::command::{counterpart, folder, text};
+
+/// Checks a document with one operation. Returns the exit code and the output.
+fn check(name: &str, operation: &str, rest: &str, flags: &[&str]) -> (Option<i32>, String) {
+    let folder = folder(&format!("check-{name}"));
+    let document = format!(
+        "openapi: 3.1.0\ninfo: {{ title: Pets, version: 1.0.0 }}\npaths:\n  /pets:\n    post:\n      \
+         operationId: addPet\n      {operation}\n      responses:\n        '204': {{ description: \
+         Done. }}\n        '400': {{ description: Invalid. }}\n{rest}"
+    );
+    std::fs::write(folder.join("pets.yaml"), document).unwrap();
+
+    let output = counterpart(&folder, &[&["check", "pets.yaml"], flags].concat());
+    (output.status.code(), text(&output))
+}
+
+fn parameter(keys: &str) -> String {
+    format!("parameters: [{{ name: age, in: query, {keys} }}]")
+}
+
+#[test]
+fn common_mistakes_fail_only_with_the_flag() {
+    let repeated =
+        "  /cats:\n    get: { operationId: addPet, responses: { '204': { description: A. } } }";
+    for (operation, rest) in [
+        ("security: [{ k: [] }]", ""),
+        (&parameter("schema: { type: int }"), ""),
+        (&parameter("schema: { type: integer, minimum: 9, maximum: 1 }"), ""),
+        (&parameter("schema: { type: integer }, example: old"), ""),
+        ("", repeated),
+    ] {
+        assert_eq!(check("mistakes", operation, rest, &[]).0, Some(0), "{operation}{rest}");
+        let (code, output) = check("mistakes", operation, rest, &["--fail-on-warnings"]);
+        assert_eq!(code, Some(1), "{output}");
+    }
+
+    let (code, output) = check("mistakes", "", "", &["--fail-on-warnings"]);
+    assert_eq!(code, Some(0), "{output}");
+}
+
+#[test]
+fn an_accepted_warning_does_not_fail() {
+    let operation = parameter("schema: { type: integer }, example: old");
+    let (code, output) =
+        check("accepted", &operation, "", &["--fail-on-warnings", "--accept=CP2920"]);
+    assert_eq!(code, Some(0), "{output}");
+}
+
+#[test]
+fn only_examples_that_violate_their_schema_are_annotated() {
+    let body = "requestBody:
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/Pet' }
+            examples:
+              withoutId: { value: { name: Rex } }
+              withoutName: { $ref: '#/components/examples/Empty' }
+              elsewhere: { externalValue: pet.json }";
+    let components = "components:
+  examples:
+    Empty: { value: {} }
+  schemas:
+    Pet:
+      type: object
+      required: [id, name]
+      properties:
+        id: { type: integer, readOnly: true, examples: [1, one] }
+        name: { type: string, maxLength: 3, example: Rex }
+        toy: { type: [string, 'null'], example: null }
+      example: { name: Tommy }
+";
+
+    let (code, output) = check("examples", body, components, &["--format", "github"]);
+
+    assert_eq!(code, Some(0));
+    let lines = output.lines().filter(|line| line.starts_with("::"));
+    let lines: Vec<&str> = lines.map(|line| line.split_once("pets.yaml,").unwrap().1).collect();
+    let annotation = |position: &str, violation: &str| {
+        format!(
+            "{position},title=warning[CP2920]::an example violates its schema%0A{violation}%0Ahelp: \
+             correct the example or the schema"
+        )
+    };
+    let expected = [
+        annotation("line=20,col=14", "it lacks the required property `name`"),
+        annotation("line=26,col=60", "it must be an integer, not a string"),
+        annotation("line=29,col=7", "`/name` must have at most 3 characters, not 5"),
+    ];
+    assert_eq!(lines, expected);
+}

@@ -1,0 +1,114 @@
+//! What `diff` and `check` report in a pull request.
+
+use super::revisions::repository;
+use super::{folder_with, lines, pets, report, run, write};
+
+/// Three operations that use `Pet` at different places.
+const USES_OF_PET: &str = "openapi: 3.1.0
+info: { title: Pets, version: 1.0.0 }
+paths:
+  /one:
+    get:
+      operationId: one
+      responses: { '200': { description: A., content: { application/json: { schema: { $ref: 'schemas.yaml#/Pet' } } } } }
+  /all:
+    get:
+      operationId: all
+      responses: { '200': { description: B., content: { application/json: { schema: { type: array, items: { $ref: 'schemas.yaml#/Pet' } } } } } }
+  /new:
+    post:
+      operationId: new
+      responses: { '201': { description: C., content: { application/json: { schema: { $ref: 'schemas.yaml#/Pet' } } } } }
+";
+
+/// The ids for the removal of `Pet.name` at each use, which users may have stored.
+const RELEASED_IDS: [&str; 3] = [
+    "response-property-removed:df5e9832042c",
+    "response-property-removed:56d921c758dc",
+    "response-property-removed:f9117f960b6b",
+];
+
+#[test]
+fn a_change_of_a_schema_in_a_list_is_one_entry_and_its_released_ids_still_match() {
+    let folder = folder_with(&[
+        ("old/openapi.yaml", USES_OF_PET),
+        ("new/openapi.yaml", USES_OF_PET),
+        (
+            "old/schemas.yaml",
+            "Pet: { type: object, required: [name], properties: { name: { type: string }, age: { type: integer } } }",
+        ),
+        ("new/schemas.yaml", "Pet: { type: object, properties: { age: { type: integer } } }"),
+    ]);
+    let found = report(&folder, &["old/openapi.yaml", "new/openapi.yaml"]);
+    assert_eq!(
+        lines(&found),
+        "response-property-removed [callers, rust-names] one, all, new: response property \
+         `Pet.name` was removed\n"
+    );
+
+    let [first, second, third] = RELEASED_IDS;
+    let own = found["changes"][0]["id"].as_str().unwrap();
+    for (accepted, code) in [
+        (own.to_owned(), 0),
+        (format!("{first}\n{second}\n{third}"), 0),
+        (format!("{first}\n{second}"), 1),
+        (format!("{first}\n{second}\nexempt path=/new"), 0),
+    ] {
+        write(&folder, &[("accepted.txt", &accepted)]);
+        let output =
+            run(&folder, "diff old/openapi.yaml new/openapi.yaml --accept accepted.txt", code);
+        assert!(!output.contains("matches no change"), "{output}");
+    }
+}
+
+#[test]
+fn an_action_of_an_overlay_is_reported_only_if_it_selects_nothing_in_both_versions() {
+    let overlay = "overlay: 1.0.0
+info: { title: Fixes, version: 1.0.0 }
+actions:
+  - { target: \"$.paths['/pest']\", remove: true }
+  - { target: \"$.paths['/cats']\", update: { summary: Cats. } }
+";
+    let old = pets("1.0.0", 9);
+    let new = old.replace("/pets:", "/cats:");
+    let folder = folder_with(&[("old.yaml", &old), ("new.yaml", &new), ("fixes.yaml", overlay)]);
+
+    for line in ["diff old.yaml new.yaml", "diff new.yaml old.yaml"] {
+        let output = run(&folder, &format!("{line} --overlay fixes.yaml"), 1);
+        assert_eq!(output.matches("CP0041").count(), 1, "{output}");
+        assert!(output.contains("fixes.yaml:4:") && !output.contains("fixes.yaml:5:"), "{output}");
+    }
+}
+
+#[test]
+fn annotations_name_the_file_from_the_top_of_the_repository() {
+    let old =
+        pets("1.0.0", 9) + "  /gone:\n    get: { responses: { '204': { description: A. } } }\n";
+    let folder = repository(&[("api/a,b.yaml", &old)]);
+    write(&folder, &[("api/a,b.yaml", &pets("1.0.1", 3))]);
+
+    let output = run(&folder.join("api"), "diff main: a,b.yaml --format github", 1);
+
+    let expected = [
+        "::error file=api/a%2Cb.yaml,line=13,col=17,title=breaks callers::request body, property \
+         `name`: maximum length changed from 9 to 3%0Ain: addPet%0Awas valid: `POST /pets` with \
+         the body {\"name\": \"aaaa\"}%0Abut now: `/name` must have at most 3 characters, not \
+         4%0Aid: request-max-length-decreased:0e76a3600f95",
+        "::error file=api/a%2Cb.yaml,title=breaks callers%2C Rust names::operation `GET /gone` was \
+         removed%0Ain: getGone%0Aid: operation-removed:9e091201c2ef%0Awas at: main:api/a,b.yaml:16:5",
+        "::notice title=counterpart diff::2 changes: 2 break callers%0Aversion step needed: major; \
+         1.0.0 to 1.0.1 is too small, use 2.0.0",
+    ];
+    assert_eq!(output.lines().collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn text_of_a_document_cannot_begin_a_workflow_command() {
+    let named = |length| pets("1.0.0", length).replace("name:", "\"100%0A\\n::error::x\":");
+    let folder = folder_with(&[("old.yaml", &named(9)), ("new.yaml", &named(3))]);
+
+    let output = run(&folder, "diff old.yaml new.yaml --format github", 1);
+
+    assert_eq!(output.lines().count(), 2, "{output}");
+    assert!(output.contains("100%250A\\"), "{output}");
+}

@@ -1,0 +1,143 @@
+//! Finds the examples of a document that violate their schema, for `counterpart check`.
+
+use std::collections::BTreeMap;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_document::load::Node;
+use counterpart_document::resolve::Resolver;
+use counterpart_model::{Content, Contract, ErrorKind, Media, Operation, Origin, Shape, Type};
+use counterpart_values::{Side, Validator, Violation, json};
+
+use crate::values::examples_of;
+
+/// Reports the examples of schemas, parameters and JSON bodies that their schema does not allow.
+#[doc(hidden)]
+#[must_use]
+pub fn invalid_examples(contract: &Contract, resolver: &Resolver<'_>) -> Diagnostics {
+    let mut search = Search {
+        resolver,
+        requests: Validator::new(&contract.types, Side::Request),
+        responses: Validator::new(&contract.types, Side::Response),
+        verdicts: BTreeMap::new(),
+    };
+    search.definitions(contract);
+    for operation in contract.operations.iter().chain(&contract.webhooks.operations) {
+        search.operation(operation);
+    }
+
+    let mut diagnostics = Diagnostics::default();
+    for (span, verdict) in search.verdicts {
+        if let Err(violation) = verdict {
+            diagnostics.push(warning(span, &violation));
+        }
+    }
+    diagnostics
+}
+
+struct Search<'a, 'd> {
+    resolver: &'a Resolver<'d>,
+    requests: Validator<'a>,
+    responses: Validator<'a>,
+    /// By the position of the example. One that several types share, as through `allOf`, only has
+    /// to fit one of them.
+    verdicts: BTreeMap<Span, Result<(), Violation>>,
+}
+
+impl<'d> Search<'_, 'd> {
+    fn definitions(&mut self, contract: &Contract) {
+        for (id, definition) in contract.types.iter() {
+            self.schema(self.node(&definition.origin), &Type::Named(id));
+
+            if let Shape::Object(object) = &definition.shape {
+                for member in &object.members {
+                    self.schema(self.node(&member.origin), &member.ty);
+                }
+            }
+        }
+    }
+
+    fn operation(&mut self, operation: &Operation) {
+        for parameter in &operation.parameters {
+            self.holder(self.node(&parameter.origin), &parameter.ty, Side::Request);
+        }
+        if let Some(body) = &operation.body {
+            self.bodies(&body.origin, &body.media, Side::Request);
+        }
+
+        for response in &operation.responses {
+            self.bodies(&response.origin, &response.media, Side::Response);
+        }
+        for case in &operation.errors {
+            if let ErrorKind::Codeless { media, .. } = &case.kind {
+                self.bodies(&case.origin, media, Side::Response);
+            }
+        }
+    }
+
+    /// Examples of other notations than JSON are usually a string with the whole body.
+    fn bodies(&mut self, message: &Origin, all: &[Media], side: Side) {
+        let content = self.node(message).and_then(|message| message.get("content"));
+        for media in all {
+            if let Content::Json(ty) = &media.content {
+                self.holder(content.and_then(|content| content.get(&media.media_type)), ty, side);
+            }
+        }
+    }
+
+    /// Checks a parameter or a media type.
+    fn holder(&mut self, holder: Option<Node<'d>>, ty: &Type, side: Side) {
+        let Some(holder) = holder else { return };
+        for example in examples_of(self.resolver, holder) {
+            if example.value.key() != Some("serializedValue") {
+                self.judge(example.value, ty, side);
+            }
+        }
+        self.schema(holder.get("schema"), ty);
+    }
+
+    /// The example of a schema may show a request or a response.
+    fn schema(&mut self, schema: Option<Node<'d>>, ty: &Type) {
+        let Some(schema) = schema else { return };
+        let listed = schema.get("examples").into_iter().flat_map(Node::items);
+
+        // The model allows `null` where a definition is used, and not in the definition.
+        for example in schema.get("example").into_iter().chain(listed) {
+            if !example.is_null() {
+                self.judge(example, ty, Side::Request);
+                self.judge(example, ty, Side::Response);
+            }
+        }
+    }
+
+    fn judge(&mut self, example: Node<'d>, ty: &Type, side: Side) {
+        let span = example.place();
+        if self.verdicts.get(&span).is_some_and(Result::is_ok) {
+            return;
+        }
+        let Some(value) = json::constant(&counterpart_openapi::literal(example)) else { return };
+
+        let validator = match side {
+            Side::Request => &self.requests,
+            Side::Response => &self.responses,
+        };
+        match validator.check(ty, &value) {
+            Err(violation) if !violation.is_limit() => {
+                self.verdicts.entry(span).or_insert(Err(violation));
+            }
+            _ => {
+                self.verdicts.insert(span, Ok(()));
+            }
+        }
+    }
+
+    fn node(&self, origin: &Origin) -> Option<Node<'d>> {
+        self.resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
+    }
+}
+
+fn warning(example: Span, Violation { pointer, message }: &Violation) -> Diagnostic {
+    let subject = if pointer.is_empty() { "it".to_owned() } else { format!("`{pointer}`") };
+    Diagnostic::warning(codes::lint::INVALID_EXAMPLE, "an example violates its schema")
+        .at(example, format!("{subject} {message}"))
+        .help("correct the example or the schema")
+}

@@ -1,8 +1,10 @@
 //! Prints the results of suites.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::suite::{Suite, SuiteResult};
+use crate::components;
 use crate::workspace::Outcome;
 
 pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
@@ -46,13 +48,10 @@ pub(super) fn list_unaffected(suites: &[Suite]) -> Outcome<usize> {
 pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Duration) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
-        println!("\nskipped; `cargo xtask test --all` runs these if it finds what they need:");
+        println!("\nskipped; the files `*.skipped` next to the logs name the tests:");
+        missing(results).iter().for_each(|line| println!("  {line}"));
     }
-    for result in results {
-        for (test, needs) in &result.skipped {
-            println!("  {}: {test} needs {needs}", result.name);
-        }
-    }
+
     let failures: Vec<&SuiteResult> = results.iter().filter(|result| result.failed > 0).collect();
     for failure in &failures {
         println!("\n==== {} ====", failure.name);
@@ -77,9 +76,53 @@ pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Dur
     if passed == 0 { Err("no test ran".to_owned()) } else { Ok(()) }
 }
 
+/// One line for each thing that skipped tests need.
+fn missing(results: &[SuiteResult]) -> Vec<String> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for needs in results.iter().flat_map(|result| result.skipped.values()) {
+        *counts.entry(needs).or_default() += 1;
+    }
+
+    let line = |(needs, count): (&str, usize)| {
+        let tests =
+            if count == 1 { "1 test needs".to_owned() } else { format!("{count} tests need") };
+        let mut known = components::ALL.iter().chain(components::PEERS);
+        match known.find(|component| component.variable == needs) {
+            Some(component) => format!("{tests} `--all` and {} ({needs})", component.name),
+            None => format!("{tests} {needs}"),
+        }
+    };
+    counts.into_iter().map(line).collect()
+}
+
 pub(super) fn duration(duration: Duration) -> String {
     match duration.as_secs() {
         0..60 => format!("{:.1} s", duration.as_secs_f64()),
         seconds => format!("{} min {:02} s", seconds / 60, seconds % 60),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn skipped_tests_have_one_line_for_each_missing_thing() {
+        let suite = |skipped: &[(&str, &str)]| SuiteResult {
+            skipped: skipped.iter().map(|&(test, needs)| (test.into(), needs.into())).collect(),
+            ..SuiteResult::default()
+        };
+        let results = [
+            suite(&[("a", "COUNTERPART_CAMARA"), ("b", "a second shard")]),
+            suite(&[("a", "COUNTERPART_CAMARA")]),
+        ];
+
+        assert_eq!(
+            missing(&results),
+            [
+                "2 tests need `--all` and CAMARA documents (COUNTERPART_CAMARA)",
+                "1 test needs a second shard"
+            ]
+        );
     }
 }

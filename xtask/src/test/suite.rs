@@ -76,8 +76,10 @@ impl Suite {
         // A single test of a soak run can take hours.
         let silence =
             if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
+        // Tests run cargo in these folders.
+        let builds = ["debug/deps", "generated-crates/debug/deps"].map(|deps| target().join(deps));
         let wait4::ResUse { status, rusage } =
-            watch::wait_unless_silent(command.spawn()?, &log, silence)?;
+            watch::wait_unless_silent(command.spawn()?, &log, &builds, silence)?;
         result.duration = begun.elapsed();
         result.cpu = rusage.utime + rusage.stime;
         result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();

@@ -82,4 +82,5 @@ pub use sdk::HANDWRITTEN_MODULE;
 pub use {
     emit::emit_resource_types,
     legacy::{emit, emit_types},
+    print::identifier::identifier,
 };

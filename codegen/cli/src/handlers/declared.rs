@@ -2,6 +2,7 @@
 
 use counterpart_build::Generation;
 use counterpart_build::write::File;
+use counterpart_emit::identifier;
 use syn::{Item, ItemTrait, Meta, TraitItem, TraitItemFn};
 
 use super::scope::{Import, declared_names, joined};
@@ -181,10 +182,4 @@ fn modules_of(file: &File) -> Vec<&str> {
 
 fn items(file: &File) -> Vec<Item> {
     syn::parse_file(&file.text).expect("generated code is valid Rust").items
-}
-
-/// The name of the module in a file with this stem.
-pub(super) fn identifier(stem: &str) -> String {
-    let is_keyword = stem == "gen" || syn::parse_str::<syn::Ident>(stem).is_err();
-    if is_keyword && !stem.is_empty() { format!("r#{stem}") } else { stem.to_owned() }
 }

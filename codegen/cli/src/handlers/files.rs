@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_build::write::File;
 use counterpart_build::{Generation, Interface};
+use counterpart_emit::identifier;
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::StandardService;
 
-use super::declared::{Api, Place, Trait, identifier};
+use super::declared::{Api, Place, Trait};
 use super::scope::{Import, Scope};
 use super::stub;
 

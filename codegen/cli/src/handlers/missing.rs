@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::Generation;
 use counterpart_build::config::relative;
+use counterpart_emit::identifier;
 use syn::TraitItemFn;
 
-use super::declared::{Api, Place, Trait, identifier};
+use super::declared::{Api, Place, Trait};
 use super::files::{self, APP};
 use super::scope::Scope;
 use super::sources::{Implementation, Package, dependents};

@@ -6,6 +6,7 @@ pub(crate) mod constant;
 pub(crate) mod declaration;
 pub(crate) mod docs;
 pub(crate) mod free_name;
+pub(crate) mod identifier;
 mod layout;
 pub(crate) mod literal;
 mod sheet;

@@ -12,6 +12,7 @@ use crate::operations::inputs;
 use crate::options::{Membership, Options, Package};
 use crate::print::Sheet;
 use crate::print::constant::constant_name;
+use crate::print::identifier::identifier;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 
@@ -160,9 +161,7 @@ pub(crate) fn library_name(contract: &Contract, package: &Package) -> String {
     } else {
         &package.name
     };
-    let name = name.replace('-', "_");
-    let is_keyword = syn::parse_str::<syn::Ident>(&name).is_err();
-    if is_keyword { format!("r#{name}") } else { name }
+    identifier(&name.replace('-', "_"))
 }
 
 /// An expression for the first absolute URL in `servers`. Without one, the environment has the URL.

@@ -21,6 +21,7 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// receives the contract's response to internal errors, or status 500. But if reading the body of
 /// the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
 /// [`map_error`](super::MappedRouter::map_error) turns errors of the application into problems.
+/// The failure of another handler needs [`widen`](Self::widen) before the `?`.
 ///
 /// ```
 /// use api::prelude::*;
@@ -76,6 +77,24 @@ impl<E> From<ConstraintError> for Failure<E> {
 }
 
 impl<E> Failure<E> {
+    /// Turns the failure of one handler into that of another, whose operation documents all of its
+    /// problems too: `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
+    ///
+    /// The error enums of operations with the same tag have the `From` for this. For others, use
+    /// [`map_problem`](Self::map_problem).
+    pub fn widen<F: From<E>>(self) -> Failure<F> {
+        self.map_problem(F::from)
+    }
+
+    /// Converts a problem, and keeps any other failure with its cause and its location.
+    pub fn map_problem<F>(self, convert: impl FnOnce(E) -> F) -> Failure<F> {
+        match self {
+            Self::Problem(problem) => Failure::Problem(convert(problem)),
+            Self::Invalid(error) => Failure::Invalid(error),
+            Self::Internal(failure) => Failure::Internal(failure),
+        }
+    }
+
     /// The problem of the contract that a handler's failure is or is mapped to, or the rejection
     /// that leads to another response.
     pub(super) fn into_problem(self, context: &Context) -> Result<E, Rejection>

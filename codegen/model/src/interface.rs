@@ -102,7 +102,8 @@ pub enum Difference {
     /// Every struct has `new`, which takes `&str` for a `String`. Those that a program builds have
     /// `with_name` for each optional property.
     Setters,
-    /// A newtype has `Deref` to its value, and that of a string also `Into<String>`.
+    /// A newtype has `Deref` to its value, and that of a string also `Into<String>`. That of a
+    /// decimal has `FromStr`.
     NewtypeConversions,
     /// The structs and error enums of an SDK have `#[non_exhaustive]`.
     NonExhaustiveSdks,

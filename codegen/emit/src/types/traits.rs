@@ -56,9 +56,8 @@ impl<'a> Implementations<'a> {
         if !derives.is_empty() {
             declaration.attributes.push(format!("#[derive({})]", derives.join(", ")));
         }
-        if declaration.keyword == "text_type" && scope.interface.has(Difference::NewtypeConversions)
-        {
-            self.lists.entry("string_conversions").or_default().push(name);
+        if let Some(conversions) = conversions(definition, declaration.keyword, scope) {
+            self.lists.entry(conversions).or_default().push(name);
         }
         if !derives_serde(definition) {
             self.without_serde.push(name);
@@ -84,6 +83,21 @@ impl<'a> Implementations<'a> {
                 self.without_serde.join(", ")
             ));
         }
+    }
+}
+
+/// The macro that converts a newtype from or to text.
+fn conversions(definition: &Definition, keyword: &str, scope: &Scope<'_>) -> Option<&'static str> {
+    let (Shape::Newtype(ty) | Shape::Alias(ty)) = &definition.shape else { return None };
+    if !scope.interface.has(Difference::NewtypeConversions) {
+        return None;
+    }
+
+    let is_decimal = scope.resolved(ty).own() == Some(&OwnType::decimal());
+    match keyword {
+        "text_type" => Some("string_conversions"),
+        "newtype" if is_decimal => Some("decimal_conversions"),
+        _ => None,
     }
 }
 

@@ -153,7 +153,9 @@ fn a_decimal_keeps_its_digits_and_its_limits() {
     assert_eq!(format!("{:>25.2}", task.budget()), "    12345678901234567.890");
     assert_eq!(Task::new(1, "ada").budget(), "0.1".parse().unwrap());
 
-    let rate = |text: &str| Rate::new(text.parse().unwrap());
+    let rate = |text: &str| text.parse::<Rate>();
+    assert_eq!(rate("0.5").unwrap(), Rate::new("0.5".parse().unwrap()).unwrap());
+    assert!(rate("half").is_err());
     assert_eq!(rate("0.50").unwrap().to_string(), "0.50");
     assert!(rate("0.5").unwrap() < rate("1.0").unwrap());
     assert!(rate("0").is_err() && rate("1.00000000000000000001").is_err());

@@ -123,6 +123,19 @@ macro_rules! string_conversions {
     )*};
 }
 
+/// Lets newtypes around a `Decimal` be parsed, since Rust has no literal for one.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! decimal_conversions {
+    ($($name:ident),* $(,)?) => {$(
+        impl ::std::str::FromStr for $name {
+            type Err = $crate::Invalid;
+            #[inline]
+            fn from_str(text: &str) -> ::std::result::Result<Self, $crate::Invalid> { Self::new(text.parse()?) }
+        }
+    )*};
+}
+
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_inner {

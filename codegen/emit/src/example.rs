@@ -5,13 +5,16 @@ use std::collections::BTreeSet;
 use counterpart_model::{Contract, Operation, Parameter, Presence, Type};
 
 use crate::client::method_name;
-use crate::operations::argument_order;
+use crate::operations::{argument_order, request_fields};
 use crate::print::literal::joined;
 use crate::scope::Scope;
 
 /// The call of an operation on a client, such as `get_pet(1)`. Returns `None` if it needs a body,
-/// or a parameter that is no plain string, integer or boolean.
+/// a struct of its fields, or a parameter that is no plain string, integer or boolean.
 pub fn example_call(contract: &Contract, operation: &Operation) -> Option<String> {
+    if request_fields(operation, &Scope::beside_types(contract, BTreeSet::new())).is_some() {
+        return None;
+    }
     let arguments = arguments(contract, operation, "\"example\"")?;
     Some(format!("{}({})", method_name(operation, contract), joined(arguments)))
 }
@@ -45,7 +48,8 @@ fn arguments(contract: &Contract, operation: &Operation, text: &str) -> Option<V
     required.iter().map(|parameter| example_value(scope.resolved(&parameter.ty), text)).collect()
 }
 
-fn example_value(ty: &Type, text: &str) -> Option<String> {
+/// `text` is the value for a string.
+pub(crate) fn example_value(ty: &Type, text: &str) -> Option<String> {
     match ty {
         Type::Boolean => Some("true".to_owned()),
         Type::Integer(integer) if integer.own.is_none() => {

@@ -100,6 +100,11 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Returns true if the file declares this name, or imports it with a glob.
+    pub(crate) fn is_declared(&self, name: &str) -> bool {
+        self.declared.contains(name)
+    }
+
     /// A name that only decoding needs. Outside of the module `types` it is written with its path,
     /// since an import would be unused in a crate whose features leave out the side that decodes.
     pub(crate) fn decoding_name(&mut self, path: &str) -> String {

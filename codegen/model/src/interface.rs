@@ -99,8 +99,8 @@ pub enum Difference {
     /// In a crate with a server, an optional and nullable property is `Option<Option<T>>` in
     /// responses too, so that a handler can send `null`.
     NullFromServers,
-    /// Every struct has `new`, which takes `&str` for a `String`. Those that a program builds have
-    /// `with_name` for each optional property.
+    /// Every struct has `new`, which takes `&str` for a `String`, or all fields by name if two have
+    /// the same type. Those that a program builds have `with_name` for each optional property.
     Setters,
     /// A newtype has `Deref` to its value, and that of a string also `Into<String>`. That of a
     /// decimal has `FromStr`.

@@ -12,7 +12,7 @@ use counterpart_model::Operation;
 use super::list::List;
 use super::names::{method_name, setter_name};
 use super::wait::Work;
-use crate::operations::{Input, inputs, output};
+use crate::operations::{Input, inputs, output, request_fields};
 use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
 use crate::print::literal::joined;
@@ -55,22 +55,8 @@ fn print_method(
     scope: &mut Scope<'_>,
     sheet: &mut Sheet,
 ) {
-    let mut parameters = vec!["&self".to_owned()];
-    let mut fields = Vec::new();
+    let Arguments { parameters, request } = Arguments::new(operation, inputs, scope);
     let mut docs = operation_docs(operation);
-    for input in inputs {
-        let Input { field, ty, is_required, is_unchecked, .. } = input;
-        let takes_text = input.takes_text();
-        if *is_required {
-            parameters
-                .push(format!("{field}: {}", if takes_text { "impl Into<String>" } else { ty }));
-        }
-        fields.push(match (is_required, takes_text || *is_unchecked) {
-            (false, _) => format!("{field}: None"),
-            (true, true) => format!("{field}: {field}.into()"),
-            (true, false) => (*field).to_owned(),
-        });
-    }
     if let Some(url) = scope.contract.own_url(operation) {
         docs = docs.and(format!("It has its own server, `{}`.", one_line(&url)));
     }
@@ -85,13 +71,49 @@ fn print_method(
     sheet.line("#[inline]");
     let name = method_name(operation, scope.contract);
     sheet.open(format!("pub fn {name}({}) -> {} {{", joined(parameters), call_name(operation)));
-    let request = &operation.names.request;
-    if fields.is_empty() {
-        sheet.line(format!("self.call({request} {{}})"));
-    } else {
-        sheet.code(format!("self.call({request} {{ {} }})", joined(fields)));
-    }
+    sheet.code(format!("self.call({request})"));
     sheet.close("}");
+}
+
+/// The arguments of an operation's method.
+struct Arguments {
+    /// Their declarations, beginning with `&self`.
+    parameters: Vec<String>,
+    /// The expression that makes the request of them.
+    request: String,
+}
+
+impl Arguments {
+    fn new(operation: &Operation, inputs: &[Input<'_>], scope: &Scope<'_>) -> Self {
+        let request = &operation.names.request;
+        let mut parameters = vec!["&self".to_owned()];
+        if let Some(fields) = request_fields(operation, scope) {
+            parameters.push(format!("fields: {fields}"));
+            return Self { parameters, request: format!("{request}::new(fields)") };
+        }
+
+        let mut fields = Vec::new();
+        for input in inputs {
+            let Input { field, ty, is_required, is_unchecked, .. } = input;
+            let takes_text = input.takes_text();
+            if *is_required {
+                let ty = if takes_text { "impl Into<String>" } else { ty };
+                parameters.push(format!("{field}: {ty}"));
+            }
+            fields.push(match (is_required, takes_text || *is_unchecked) {
+                (false, _) => format!("{field}: None"),
+                (true, true) => format!("{field}: {field}.into()"),
+                (true, false) => (*field).to_owned(),
+            });
+        }
+
+        let request = if fields.is_empty() {
+            format!("{request} {{}}")
+        } else {
+            format!("{request} {{ {} }}", joined(fields))
+        };
+        Self { parameters, request }
+    }
 }
 
 fn print_call_type(

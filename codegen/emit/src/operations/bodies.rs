@@ -13,6 +13,7 @@ use crate::print::literal::string;
 use crate::scope::Scope;
 use crate::types::building::{self, Settable};
 use crate::types::limits::with_limits;
+use crate::types::named_arguments::{Kind, fields_struct};
 
 /// Declares the types that a body refers to. `choice` is the name of the enum, if there are several
 /// media types.
@@ -88,9 +89,25 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
         let optional = parts.iter().zip(&entries).filter(|(_, entry)| !entry.required);
         let fields = optional.filter_map(|(part, entry)| settable(part, entry, scope)).collect();
         declaration.setters = building::setters(fields, &entries);
-        declaration.clauses.extend(building::constructor(&entries, |_| (), scope));
+
+        let required = parts.iter().filter(|part| part.presence == Presence::Required);
+        let fields = fields_struct(name, required.map(|part| kind(part, scope)), scope);
+        declaration.clauses.extend(building::constructor(&entries, fields, |_| (), scope));
     }
     Declaration { entries: Some(entries), ..declaration }
+}
+
+fn kind(part: &Part, scope: &Scope<'_>) -> Kind {
+    let kind = match &part.content {
+        Content::Text(ty)
+        | Content::Json(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. }
+        | Content::EventStream(ty)
+        | Content::JsonLines(ty) => Kind::of(ty, scope),
+        Content::Bytes | Content::Multipart(_) | Content::Empty => Kind::file(),
+    };
+    if part.repeated { kind.repeated() } else { kind }
 }
 
 fn settable<'p>(part: &'p Part, entry: &Entry, scope: &mut Scope<'_>) -> Option<Settable<'p>> {

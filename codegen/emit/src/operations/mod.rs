@@ -20,7 +20,7 @@ mod xml;
 pub(crate) use any_problem::declare_any_problem;
 pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
-pub(crate) use request::place_in_request;
+pub(crate) use request::{place_in_request, request_fields};
 pub(crate) use results::{plain_success, result_name};
 pub(crate) use signature::{Input, argument_order, inputs, output};
 

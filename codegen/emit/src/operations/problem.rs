@@ -14,6 +14,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
 use crate::types::Serde;
+use crate::types::named_arguments::{Kind, fields_struct};
 use crate::{legacy, types};
 
 /// The file, if there are coded problems.
@@ -133,18 +134,21 @@ fn print_constructor(problem: &Problem, scope: &mut Scope<'_>, sheet: &mut Sheet
 
     let mut fields = Vec::new();
     let mut entries = Vec::new();
+    let mut kinds = Vec::new();
     for (name, ty, presence) in members.chain(headers) {
         fields.push(format!("{} {}", parameter::presence(presence), name.rust));
         if *presence == Presence::Required {
             let left = parameter::left(&name.rust, ty, presence, scope);
             entries.push(Entry { left, required: true, ..Entry::default() });
+            kinds.push(Kind::of(ty, scope));
         }
     }
+    let named = fields_struct(&problem.rust, kinds, scope);
 
     sheet.blank();
     sheet.open("counterpart::constructor! {");
     sheet.code(format!("{} [{}]", problem.rust, fields.join(", ")));
-    sheet.code(types::building::constructor(&entries, |_| (), scope).unwrap_or_default());
+    sheet.code(types::building::constructor(&entries, named, |_| (), scope).unwrap_or_default());
     sheet.close("}");
 }
 

@@ -8,6 +8,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 use crate::types::building::constructor;
+use crate::types::named_arguments::{Kind, fields_struct};
 
 /// Declares the struct with the parameters and the body of an operation.
 pub(super) fn declare_request(
@@ -32,6 +33,8 @@ pub(super) fn declare_request(
     let media = operation.body.iter().flat_map(|body| &body.media);
     let mut attributes = traits::derives("Clone", media, scope);
     attributes.extend(scope.non_exhaustive());
+    let order = |field: &str| place_in_request(operation, field);
+    let constructor = constructor(&entries, request_fields(operation, scope), order, scope);
     Declaration {
         keyword: "request",
         docs: Paragraphs::sentence(format!("Request of `{}`.", names.wire)),
@@ -41,12 +44,19 @@ pub(super) fn declare_request(
             names.request,
             operation.method.as_str()
         ),
-        clauses: constructor(&entries, |field| place_in_request(operation, field), scope)
-            .into_iter()
-            .collect(),
+        clauses: constructor.into_iter().collect(),
         entries: Some(entries),
         ..Declaration::default()
     }
+}
+
+/// The struct that `new` of the request and the client's method take, if arguments could be
+/// confused. The parameters of the path and the body cannot, since their places are obvious.
+pub(crate) fn request_fields(operation: &Operation, scope: &Scope<'_>) -> Option<String> {
+    let parameters = operation.parameters.iter();
+    let unordered =
+        parameters.filter(|one| one.presence == Presence::Required && one.place != Place::Path);
+    fields_struct(&operation.names.request, unordered.map(|one| Kind::of(&one.ty, scope)), scope)
 }
 
 /// Path parameters come first, in the order of the path, and the body last.

@@ -3,7 +3,7 @@
 use counterpart_model::{Operation, Presence, Response, Status, Type};
 
 use super::content::body_type;
-use super::place_in_request;
+use super::{place_in_request, request_fields};
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 use crate::types::limits::with_limits;
@@ -38,19 +38,25 @@ pub(crate) struct Output {
 
 /// All inputs. The required ones come first, in the order of the request's constructor.
 pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec<Input<'c>> {
+    // The file imports the types that its scope has seen, and a struct of fields hides them.
+    let mut hidden = request_fields(operation, scope).map(|_| scope.for_another_file());
+
     let mut inputs = Vec::new();
     for parameter in &operation.parameters {
+        let is_required = parameter.presence == Presence::Required;
+        let scope = hidden.as_mut().filter(|_| is_required).unwrap_or(scope);
         let docs = named_docs(&parameter.docs, &parameter.name);
         inputs.push(Input {
             field: &parameter.name.rust,
             ty: spelled(&parameter.ty, scope),
             docs: with_limits(docs, &parameter.ty, &parameter.presence, scope),
-            is_required: parameter.presence == Presence::Required,
+            is_required,
             is_deprecated: parameter.deprecated,
             is_unchecked: false,
         });
     }
     if let Some(body) = &operation.body {
+        let scope = hidden.as_mut().filter(|_| body.required).unwrap_or(scope);
         let stem = format!("{}Body", operation.names.stem);
         let ty = body_type(&body.media, body.choice.as_ref(), &stem, scope);
         inputs.push(Input {

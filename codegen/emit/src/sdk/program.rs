@@ -6,9 +6,9 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Operation, Presence, Scheme, SchemeKind, Server};
 
 use crate::client::{credential_setter_name, method_name};
-use crate::example::{example_call, example_request};
+use crate::example::{example_request, example_value};
 use crate::interface::Interface;
-use crate::operations::inputs;
+use crate::operations::{inputs, request_fields};
 use crate::options::{Membership, Options, Package};
 use crate::print::Sheet;
 use crate::print::constant::constant_name;
@@ -56,18 +56,26 @@ pub(crate) fn example_operation(contract: &Contract) -> Option<&Operation> {
 
 /// The call of an operation, with `todo!()` in place of inputs that need knowledge of the API.
 pub(crate) fn call_or_outline(contract: &Contract, operation: &Operation) -> String {
-    example_call(contract, operation).unwrap_or_else(|| {
-        let mut scope = Scope::beside_types(contract, BTreeSet::new());
-        let required = inputs(operation, &mut scope).into_iter().filter(|input| input.is_required);
-        let arguments = required.map(|input| {
-            if input.takes_text() {
-                string("example")
-            } else {
-                format!("todo!({})", string(input.field))
-            }
-        });
-        format!("{}({})", method_name(operation, contract), joined(arguments))
-    })
+    let mut scope = Scope::beside_types(contract, BTreeSet::new());
+    let fields = request_fields(operation, &scope);
+    let text = if fields.is_some() { r#""example".to_owned()"# } else { r#""example""# };
+
+    let required = inputs(operation, &mut scope).into_iter().filter(|input| input.is_required);
+    let arguments = required.map(|input| {
+        let field = input.field;
+        let parameter = operation.parameters.iter().find(|one| one.name.rust == field);
+        let value = parameter.and_then(|one| example_value(scope.resolved(&one.ty), text));
+        let value = value.or_else(|| input.takes_text().then(|| text.to_owned()));
+        (field, value.unwrap_or_else(|| format!("todo!({})", string(field))))
+    });
+    let arguments = match fields {
+        Some(fields) => {
+            let named = arguments.map(|(field, value)| format!("{field}: {value}"));
+            format!("{fields} {{ {} }}", joined(named))
+        }
+        None => joined(arguments.map(|(_, value)| value)),
+    };
+    format!("{}({arguments})", method_name(operation, contract))
 }
 
 struct Example<'c> {

@@ -70,9 +70,13 @@ impl<'a> Settable<'a> {
 /// The clause that gives a struct a constructor with all required fields.
 ///
 /// The arguments are sorted by `order` and by name. If they followed the document, another order of
-/// its properties would swap arguments of the same type.
+/// its properties would break callers. With the name of a [`fields_struct`], the constructor takes
+/// that struct instead.
+///
+/// [`fields_struct`]: super::named_arguments::fields_struct
 pub(crate) fn constructor<K: Ord>(
     entries: &[Entry],
+    fields_struct: Option<String>,
     order: impl Fn(&str) -> K,
     scope: &Scope<'_>,
 ) -> Option<String> {
@@ -84,6 +88,11 @@ pub(crate) fn constructor<K: Ord>(
     });
     if !scope.interface.has(Difference::Setters) {
         return exact_constructor(entries, &required);
+    }
+
+    if let Some(fields_struct) = fields_struct {
+        let fields = required.iter().map(|(name, ty)| format!("{name}: {ty}"));
+        return Some(format!("new({}) into {fields_struct};", joined(fields)));
     }
 
     let is_converted = |ty: &str| ty == "String" || ty.starts_with("Box<");

@@ -7,6 +7,7 @@ mod default;
 mod enumeration;
 mod events;
 pub(crate) mod limits;
+pub(crate) mod named_arguments;
 mod newtype;
 mod object;
 mod traits;

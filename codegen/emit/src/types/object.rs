@@ -7,6 +7,7 @@ use super::asserted::asserted;
 use super::building::{self, Settable};
 use super::default::{pinned_value, typed_value};
 use super::limits::{default_value, with_limits};
+use super::named_arguments::{Kind, fields_struct};
 use super::{assertion, definition_docs, named_docs};
 use crate::decoding::{decode_member, decode_rest, length_limit};
 use crate::own::Declared;
@@ -50,7 +51,11 @@ pub(crate) fn declare_object(
     entries.extend(additional_properties(object, scope));
 
     let has_constructor = definition.direction.request || scope.interface.has(Difference::Setters);
-    let constructor = building::constructor(&entries, |_| (), scope).filter(|_| has_constructor);
+    let required = object.members.iter().filter(|member| member.presence == Presence::Required);
+    let kinds = required.map(|member| Kind::of(&member.ty, scope));
+    let fields = fields_struct(&definition.name.rust, kinds, scope);
+    let constructor =
+        building::constructor(&entries, fields, |_| (), scope).filter(|_| has_constructor);
     Declaration {
         keyword: "object",
         docs: definition_docs(definition, scope),

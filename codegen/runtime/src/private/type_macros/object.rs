@@ -125,7 +125,8 @@ macro_rules! tuple {
 /// added.
 ///
 /// `into` lists the arguments that are converted. Without that list, which earlier interfaces lack,
-/// there is no `new` without arguments.
+/// there is no `new` without arguments. If `into` is followed by a name instead, the arguments are
+/// gathered into a struct of that name, which `new` takes.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __constructor {
@@ -141,6 +142,22 @@ macro_rules! __constructor {
             #[inline]
             fn default() -> Self {
                 Self::new()
+            }
+        }
+    };
+    ($name:ident [$($presence:ident $field:ident)*] [$($rest:ident)?] new($($given:ident: $type:ty),+) into $fields:ident) => {
+        #[doc = concat!("The required fields of `", stringify!($name), "`, for its `new`.")]
+        #[allow(missing_docs, missing_debug_implementations, reason = "it only names arguments")]
+        pub struct $fields {
+            $(pub $given: $type,)+
+        }
+        impl $name {
+            /// Creates the value from everything that is required. The fields are passed by name,
+            /// since the compiler would not notice if some of them were swapped.
+            #[inline]
+            pub fn new(fields: $fields) -> Self {
+                let $fields { $($given),+ } = fields;
+                Self { $($field: $crate::__initial!($presence $field),)* $($rest: Default::default(),)? }
             }
         }
     };

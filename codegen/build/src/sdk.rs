@@ -12,7 +12,8 @@ use crate::usage::UsageError;
 impl Build {
     /// Generates an SDK from an OpenAPI document: a [crate](Layout::Crate) that can be published,
     /// with a [tolerant](Self::tolerant) client of the interface [`V3`](Interface::V3), and the
-    /// transport over reqwest by default.
+    /// transport over reqwest by default. With [`V4`](Interface::V4), it has a cargo feature for
+    /// each tag.
     ///
     /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the
     /// crate: `src/extra.rs` for handwritten code once it exists, and `README.md` once its first
@@ -83,7 +84,9 @@ pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut Ma
         manifest.set("package", "publish", true);
         manifest.set("package", "rust-version", env!("CARGO_PKG_RUST_VERSION"));
     }
-    manifest.set("features", "default", vec!["client", "reqwest"]);
+    let mut features = vec!["client", "reqwest"];
+    features.extend(build.interface.has(Difference::TagFeatures).then_some("full"));
+    manifest.set("features", "default", features);
 
     // The README has an example, and handwritten code can have tests.
     manifest.set("lib", "test", true);

@@ -4,6 +4,7 @@ use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
 use crate::arrange::{arrange_for, loose_objects};
+use crate::features::Features;
 use crate::interface::Interface;
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Layout, Options, Settings, Sides};
@@ -37,7 +38,10 @@ pub fn emit_with_settings(
     // Operations that only clients have are not there without a client.
     let known = if options.sides.client() { contract } else { served };
     let header = options.header();
-    let mut modules = Modules::new(known, options, &header).with_interface(interface);
+    let features = has_tag_features(options, settings).then(|| Features::new(contract));
+    let features = features.as_ref();
+    let mut modules =
+        Modules::new(known, options, &header).with_interface(interface).with_features(features);
     modules.is_sdk = settings.is_sdk;
     modules.is_tolerant = settings.is_tolerant;
     modules.idempotent = &settings.idempotent;
@@ -50,10 +54,11 @@ pub fn emit_with_settings(
         interface,
         sides: options.sides,
         is_sdk: settings.is_sdk,
+        features,
     };
     let mut files = types::type_files(contract, around);
     files.extend(settings.is_schema_crate.then(|| shared::fingerprints_file(contract, around)));
-    files.extend(operations::problem::problem_file(
+    files.extend(operations::problem::problem_files(
         contract,
         &layout::root_path(options, 1),
         around,
@@ -64,22 +69,30 @@ pub fn emit_with_settings(
     files.extend(webhooks::webhook_files(&modules, options, &files));
     files
         .extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
-    files
-        .extend((settings.is_sdk && options.layout != Layout::Modules).then(sdk::handwritten_file));
+    if settings.is_sdk && options.layout != Layout::Modules {
+        files.push(sdk::handwritten_file(features));
+    }
     files.extend(prelude::prelude_file(served, &modules, &files));
-    files.push(root_file(contract, options, settings, &files));
+    files.push(root_file(contract, options, &modules, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {
             file.path.insert_str(0, "src/");
         }
-        let text = manifest::manifest_text(contract, package, options);
+        let text = manifest::manifest_text(contract, package, options, features);
         files.push(File { path: "Cargo.toml".to_owned(), text });
-        files.extend(
-            settings.is_sdk.then(|| sdk::readme_file(contract, package, options, interface)),
-        );
+        files.extend(settings.is_sdk.then(|| sdk::readme_file(&modules, package, options)));
     }
     files.sort_by(|one, other| one.path.cmp(&other.path));
     files
+}
+
+/// A server has to serve all operations, so only a crate with nothing but a client can leave some
+/// out.
+fn has_tag_features(options: &Options, settings: &Settings) -> bool {
+    settings.is_sdk
+        && settings.interface.has(Difference::TagFeatures)
+        && options.sides == Sides::Client
+        && options.layout != Layout::Modules
 }
 
 /// Only the types of a contract, for crates from CRDs with the interface `v1`: `types.rs`, and
@@ -98,6 +111,7 @@ pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec
         interface: Interface::V1,
         sides: Sides::Both,
         is_sdk: false,
+        features: None,
     };
     types::type_files(&arrange_for(contract, Interface::V1, around.sides), around)
 }
@@ -133,16 +147,21 @@ fn versions(contract: &Contract, evolution: &Evolution, header: &str) -> File {
 }
 
 /// `lib.rs` of a crate, or `mod.rs` for a crate that includes it.
-fn root_file(contract: &Contract, options: &Options, settings: &Settings, files: &[File]) -> File {
+fn root_file(
+    contract: &Contract,
+    options: &Options,
+    modules: &Modules<'_>,
+    files: &[File],
+) -> File {
     let header = options.header();
     let mut sheet = Sheet::default();
     let is_crate = matches!(options.layout, Layout::Crate(_));
     let lead = format!("{}, version {}.", contract.title.trim(), contract.version.text);
-    if is_crate && settings.is_sdk {
-        sdk::print_crate_docs(&header, &mut sheet);
+    if is_crate && modules.is_sdk {
+        sdk::print_crate_docs(modules, &mut sheet);
     } else if is_crate {
         let docs = Paragraphs::titled(&lead, &contract.docs).and_line(header);
-        let example = front_page::getting_started(contract, options, settings.interface);
+        let example = front_page::getting_started(contract, options, modules.interface);
         sheet.file_docs_with_markdown(&docs, &example);
     } else {
         // An included file can have neither documentation nor attributes of its own.
@@ -151,14 +170,14 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
     }
     let mut files: Vec<&File> = files.iter().collect();
     files.sort_by(|one, other| one.path.cmp(&other.path));
-    let allows_deprecated = deprecation::needs_allowance(contract, settings.interface);
+    let allows_deprecated = deprecation::needs_allowance(contract, modules.interface);
     for file in files.iter().copied() {
         let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/'))
         else {
             continue;
         };
         let is_private = matches!(module, "surface" | "taxonomy");
-        if let Some(condition) = condition(module, options.sides).filter(|_| is_crate) {
+        if let Some(condition) = condition(module, modules).filter(|_| is_crate) {
             sheet.line(format!("#[cfg({condition})]"));
         } else if !is_crate && !is_private {
             sheet.line(
@@ -187,10 +206,11 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
 }
 
 /// The features that a module needs.
-pub(crate) fn condition(module: &str, sides: Sides) -> Option<&'static str> {
+pub(crate) fn condition(module: &str, modules: &Modules<'_>) -> Option<&'static str> {
     let client = "feature = \"client\"";
     let server = "feature = \"server\"";
-    match (module, sides) {
+    match (module, modules.sides) {
+        ("webhooks", _) if modules.features.is_some() => Some("feature = \"webhooks\""),
         ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => {
             Some(client)
         }

@@ -95,6 +95,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::Setters,
             Difference::NewtypeConversions,
             Difference::NonExhaustiveSdks,
+            Difference::TagFeatures,
             Difference::DocumentedLimits,
             Difference::ExactDecimals,
             Difference::LooseObjects,

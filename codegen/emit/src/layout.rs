@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation, Service};
 
+use crate::features::{Condition, Features, Group, Grouping, print_groups};
 use crate::interface::Interface;
 use crate::options::{File, Layout, Options, Sides};
 use crate::print::Sheet;
@@ -30,6 +31,10 @@ pub(crate) struct Modules<'a> {
     pub idempotent: &'a [String],
     /// Set if traits with handlers are generated for the operations.
     pub has_handlers: bool,
+    /// Set if the crate has a feature for each tag.
+    pub features: Option<&'a Features>,
+    /// With such features, they decide the parts.
+    groups: Vec<Group<'a, &'a Operation>>,
     /// Set if the modules are at the root of a crate.
     rooted: bool,
     /// The name of each part and its operations.
@@ -42,6 +47,8 @@ pub(crate) struct Part<'p, 'a> {
     /// The documentation of the file.
     pub docs: Paragraphs,
     pub operations: &'p [&'a Operation],
+    /// The features that enable the part, if the crate has one for each tag.
+    pub condition: Option<&'a Condition>,
 }
 
 /// The path of the generated modules from a module that is `depth` levels below them: `crate`, or
@@ -67,6 +74,8 @@ impl<'a> Modules<'a> {
             is_tolerant: false,
             idempotent: &[],
             has_handlers: options.sides.server(),
+            features: None,
+            groups: Vec::new(),
             rooted,
             parts,
         }
@@ -76,12 +85,36 @@ impl<'a> Modules<'a> {
         Self { interface, ..self }
     }
 
+    pub(crate) fn with_features(self, features: Option<&'a Features>) -> Self {
+        let Some(found) = features else { return self };
+        let grouping: Grouping<&Operation> =
+            Grouping { most: MOST_OPERATIONS, size: |_| 1, name: |one| &one.names.stem };
+        let operations = self.contract.operations.iter();
+        let groups = grouping.groups(operations.map(|one| (found.of_operation(one), one)));
+        let parts = groups.iter().map(|group| (group.module.clone(), group.items.clone()));
+        Self { features, parts: parts.collect(), groups, ..self }
+    }
+
+    /// The operations by their features. It is empty unless the crate has one for each tag.
+    pub(crate) fn groups(&self) -> &[Group<'a, &'a Operation>] {
+        &self.groups
+    }
+
     /// The modules of a contract that has a module of its own among these. Its code names no
     /// version, and its sides are exchanged.
     pub(crate) fn nested(&self, contract: &'a Contract) -> Self {
         let has_handlers = self.sides.client();
         let parts = parts(contract);
-        Self { contract, is_published: false, has_handlers, rooted: false, parts, ..*self }
+        Self {
+            contract,
+            is_published: false,
+            has_handlers,
+            features: None,
+            groups: Vec::new(),
+            rooted: false,
+            parts,
+            ..*self
+        }
     }
 
     /// Returns true if features of the crate decide which modules are compiled.
@@ -90,34 +123,40 @@ impl<'a> Modules<'a> {
     }
 
     pub(crate) fn is_split(&self) -> bool {
-        self.parts.len() > 1
+        self.parts.len() > 1 || self.features.is_some()
     }
 
     /// The files of a module: a single one, or one that lists the parts and one for each of them.
-    /// `print` gets a part and the path of the generated modules.
+    /// `names` is as for [`print_parts`](Self::print_parts). `print` gets a part and the path of
+    /// the generated modules.
     pub(crate) fn files(
         &self,
         module: &str,
         lead: &str,
+        names: fn(&Operation) -> Vec<&str>,
         print: impl Fn(&Part<'_, 'a>, &str) -> String,
     ) -> Vec<File> {
         let docs = Paragraphs::sentence(lead.replace("{}", &self.contract.name.wire))
             .and_line(self.header);
         if !self.is_split() {
             let operations = self.parts.first().map_or(&[][..], |(_, operations)| operations);
-            let text = print(&Part { docs, operations }, &self.root(1));
+            let text = print(&Part { docs, operations, condition: None }, &self.root(1));
             return vec![File { path: format!("{module}.rs"), text }];
         }
         let mut sheet = Sheet::default();
         sheet.file_docs(&docs);
         sheet.blank();
-        self.print_parts(&mut sheet);
+        self.print_parts(names, &mut sheet);
         let root = File { path: format!("{module}.rs"), text: sheet.finish() };
         std::iter::once(root).chain(self.part_files(module, &docs, print)).collect()
     }
 
-    /// Declares the parts, and re-exports their items.
-    pub(crate) fn print_parts(&self, sheet: &mut Sheet) {
+    /// Declares the parts, and re-exports their items. For the `names` of an operation, the
+    /// compiler says which feature is missing.
+    pub(crate) fn print_parts(&self, names: fn(&Operation) -> Vec<&str>, sheet: &mut Sheet) {
+        if self.features.is_some() {
+            return print_groups(&self.groups, |operation| names(operation), sheet);
+        }
         self.print_modules(sheet);
         sheet.blank();
         self.sorted_names().for_each(|name| sheet.line(format!("pub use self::{name}::*;")));
@@ -140,7 +179,7 @@ impl<'a> Modules<'a> {
     /// Prints the only part of a module that is not split.
     pub(crate) fn whole(&self, print: impl FnOnce(&Part<'_, 'a>, &str)) {
         let operations = self.parts.first().map_or(&[][..], |(_, operations)| operations);
-        print(&Part { docs: Paragraphs::default(), operations }, &self.root(1));
+        print(&Part { docs: Paragraphs::default(), operations, condition: None }, &self.root(1));
     }
 
     /// The files of the parts.
@@ -150,9 +189,13 @@ impl<'a> Modules<'a> {
         docs: &Paragraphs,
         print: impl Fn(&Part<'_, 'a>, &str) -> String,
     ) -> Vec<File> {
-        let file = |(name, operations): &(String, Vec<&'a Operation>)| File {
-            path: format!("{module}/{}.rs", name.trim_start_matches("r#")),
-            text: print(&Part { docs: docs.clone(), operations }, &self.root(2)),
+        let file = |(name, operations): &(String, Vec<&'a Operation>)| {
+            let condition = self.features.zip(operations.first());
+            let condition = condition.map(|(features, first)| features.of_operation(first));
+            File {
+                path: format!("{module}/{}.rs", name.trim_start_matches("r#")),
+                text: print(&Part { docs: docs.clone(), operations, condition }, &self.root(2)),
+            }
         };
         self.parts.iter().map(file).collect()
     }

@@ -33,6 +33,7 @@ mod decoding;
 mod deprecation;
 mod emit;
 mod example;
+mod features;
 mod front_page;
 mod gate;
 mod interface;

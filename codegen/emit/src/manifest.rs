@@ -2,8 +2,13 @@
 
 use counterpart_model::{Content, Contract, Node};
 
+use crate::features::{FULL, Features, OTHER_TYPES, WEBHOOKS};
 use crate::options::{Membership, Options, Package, Runtime};
 use crate::print::literal::{joined, toml};
+
+/// Features of the runtime that add to a client.
+const CLIENT_EXTRAS: [&str; 5] =
+    ["plain-http", "reqwest", "reqwest-no-tls", "reqwest-middleware", "oauth2"];
 
 /// Features of the runtime that are only enabled if the contract uses what they add.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -102,13 +107,18 @@ impl Manifest<'_> {
 }
 
 /// The text of the file for a crate that uses the runtime `counterpart`.
-pub(crate) fn manifest_text(contract: &Contract, package: &Package, options: &Options) -> String {
+pub(crate) fn manifest_text(
+    contract: &Contract,
+    package: &Package,
+    options: &Options,
+    parts: Option<&Features>,
+) -> String {
     let needs = Needs::new(contract);
     let manifest = Manifest {
         package,
         header: &options.header(),
         contract: &contract.name.wire,
-        features: features(&needs, options),
+        features: parts.map_or_else(|| features(&needs, options), sdk_features),
         dependencies: vec![package.runtime.dependency("counterpart", &needs.features)],
     };
     manifest.text()
@@ -131,17 +141,49 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
         let features = joined(features.map(|feature| toml(&format!("counterpart/{feature}"))));
         lines.push(format!("{side} = [{features}]"));
     }
-    let extra = |name: &str, side: &str| format!("{name} = [\"{side}\", \"counterpart/{name}\"]");
     if options.sides.server() || needs.has_webhooks {
         lines.push(extra("serve", if options.sides.server() { "server" } else { "client" }));
     }
     if options.sides.client() || needs.has_webhooks {
         let side = if options.sides.client() { "client" } else { "server" };
-        let extras = ["plain-http", "reqwest", "reqwest-no-tls", "reqwest-middleware", "oauth2"];
-        lines.extend(extras.map(|name| extra(name, side)));
+        lines.extend(CLIENT_EXTRAS.map(|name| extra(name, side)));
     }
-    lines.push("serde = [\"counterpart/serde\"]".to_owned());
+    lines.push(forwarded("serde"));
     lines
+}
+
+/// The features of a client with one for each tag. Only its webhooks need the runtime's server.
+fn sdk_features(parts: &Features) -> Vec<String> {
+    let mut lines = vec![feature("default", ["client", FULL]), forwarded("client")];
+    lines.extend(CLIENT_EXTRAS.map(|name| extra(name, "client")));
+    lines.push(forwarded("serde"));
+
+    let mut all: Vec<&str> = parts.tags().into_keys().collect();
+    all.push(OTHER_TYPES);
+    let mut of_parts: Vec<String> = all.iter().map(|name| feature(name, [])).collect();
+    if parts.has_webhooks() {
+        all.push(WEBHOOKS);
+        of_parts.push(feature(WEBHOOKS, ["client", "counterpart/server"]));
+        of_parts.push(extra("serve", WEBHOOKS));
+    }
+    lines.push(feature(FULL, all));
+    lines.extend(of_parts);
+    lines
+}
+
+/// A line of `[features]`.
+fn feature<'f>(name: &str, enabled: impl IntoIterator<Item = &'f str>) -> String {
+    format!("{name} = [{}]", joined(enabled.into_iter().map(toml)))
+}
+
+/// A feature that enables that of the runtime.
+fn forwarded(name: &str) -> String {
+    feature(name, [format!("counterpart/{name}").as_str()])
+}
+
+/// Like [`forwarded`], for one that `needs` another feature of the crate.
+fn extra(name: &str, needs: &str) -> String {
+    feature(name, [needs, &format!("counterpart/{name}")])
 }
 
 impl Runtime {

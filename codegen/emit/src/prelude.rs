@@ -55,11 +55,14 @@ pub(crate) fn prelude_file(
     let mut prelude = Prelude { modules, sheet: Sheet::default() };
     prelude.print_head();
     let root = modules.root(1);
-    let needs = |module: &str| condition(module, modules.sides);
+    let needs = |module: &str| condition(module, modules);
     for module in MODULES.into_iter().filter(|module| has(module)) {
         prelude.export(needs(module), &root, &[module.to_owned()]);
     }
     if has("operations") {
+        if modules.features.is_some() {
+            prelude.sheet.line("#[allow(unused_imports, reason = \"it is empty without a tag\")]");
+        }
         prelude.export(needs("operations"), &format!("{root}::operations"), &["*".to_owned()]);
     }
     if has("client") {
@@ -74,6 +77,7 @@ pub(crate) fn prelude_file(
     let handlers = match (has("server"), has("webhooks/receiver")) {
         (true, true) => Some("webhooks"),
         (true, false) => Some("server"),
+        (false, true) if modules.features.is_some() => Some("webhooks"),
         (false, true) => Some("client"),
         (false, false) => None,
     };

@@ -107,6 +107,8 @@ pub enum Difference {
     NewtypeConversions,
     /// The structs and error enums of an SDK have `#[non_exhaustive]`.
     NonExhaustiveSdks,
+    /// An SDK has a cargo feature for each tag, and one for its webhooks.
+    TagFeatures,
     /// The documentation of a field has its limits, format and default, and the description of the
     /// schema that it refers to.
     DocumentedLimits,

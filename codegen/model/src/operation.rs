@@ -76,6 +76,8 @@ pub struct Operation {
     pub servers: Vec<crate::Server>,
     pub served: Served,
     pub service: ServiceId,
+    /// All tags. The first one decides the `service`.
+    pub tags: Vec<String>,
     /// In the order of the document, those of the path first.
     pub parameters: Vec<Parameter>,
     pub body: Option<RequestBody>,

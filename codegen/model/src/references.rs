@@ -26,7 +26,8 @@ pub fn in_problem(problem: &mut Problem, visit: Visit<'_>) {
     in_headers(&mut problem.headers, visit);
 }
 
-fn in_operation(operation: &mut Operation, visit: Visit<'_>) {
+/// Visits what an operation refers to, apart from its problems.
+pub fn in_operation(operation: &mut Operation, visit: Visit<'_>) {
     for parameter in &mut operation.parameters {
         in_type(&mut parameter.ty, visit);
         if let ParameterStyle::Content(media) = &mut parameter.style {

@@ -30,6 +30,34 @@ paths:
                       holder: { type: string }
                       detail: { type: string }
                   - { required: [code], properties: { code: { const: archived } } }
+  /tasks/{name}/comparison:
+    post:
+      operationId: Compare
+      parameters:
+        - { name: name, in: path, required: true, schema: { type: string } }
+        - { name: since, in: query, required: true, schema: { type: integer, format: int32 } }
+        - { name: before, in: query, required: true, schema: { type: integer, format: int64 } }
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema:
+              type: object
+              required: [old, new]
+              properties: { old: { type: string, format: binary }, new: { type: string, format: binary } }
+      responses:
+        '200':
+          description: The author.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Login' } } }
+        '409':
+          description: It cannot be compared.
+          content:
+            application/problem+json:
+              schema:
+                oneOf:
+                  - required: [code, from, to]
+                    properties: { code: { const: moved }, to: { type: string }, from: { type: string } }
+                  - { required: [code], properties: { code: { const: empty } } }
   /rates:
     put:
       operationId: StreamRates
@@ -83,6 +111,18 @@ components:
         budget: { type: number, format: decimal, minimum: 0, default: 0.10 }
         rates: { type: array, maxItems: 3, items: { $ref: '#/components/schemas/Rate' } }
         place: { type: object, properties: { room: { type: string, pattern: '^[A-Z] <[0-9]+>$' } } }
+    UserName: { type: string }
+    Login:
+      type: object
+      required: [user, password]
+      properties:
+        user: { $ref: '#/components/schemas/UserName' }
+        password: { type: string }
+        fields: { type: boolean }
+    LoginFields:
+      type: object
+      required: [name, count]
+      properties: { name: { type: string }, count: { type: integer } }
     Rate: { type: number, format: decimal, exclusiveMinimum: 0, maximum: 1 }
     TaskPatch:
       type: object

@@ -15,6 +15,15 @@ struct Api {
     ours: &'static str,
     progenitor: &'static str,
     openapi_to_rust: &'static str,
+    /// The programs that use one tag of the SDK.
+    tags: &'static [Tag],
+}
+
+/// A feature of an SDK, and a call of one of its operations.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Tag {
+    feature: &'static str,
+    call: &'static str,
 }
 
 const APIS: [Api; 2] = [
@@ -23,18 +32,26 @@ const APIS: [Api; 2] = [
         ours: "get_customers_customer(name)",
         progenitor: "get_customers_customer(&name.parse().unwrap())",
         openapi_to_rust: "get_customers_customer(name, None::<&str>, None)",
+        tags: &[],
     },
     Api {
         document: "github-full.json",
         ours: "repos_get(&name, &name)",
         progenitor: "repos_get(&name, &name)",
         openapi_to_rust: "repos_get(&name, &name)",
+        // The second is the tag with the most operations.
+        tags: &[
+            Tag { feature: "tag-issues", call: "issues_get(&name, &name, 1)" },
+            Tag { feature: "tag-repos", call: "repos_get(&name, &name)" },
+        ],
     },
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Generator {
     Counterpart,
+    /// Counterpart's SDK, with only this feature.
+    Sdk(Tag),
     /// progenitor cannot read these documents as they are, so it gets them through
     /// `--client progenitor`. It leaves out the operations that it cannot express, which is to its
     /// advantage.
@@ -53,6 +70,7 @@ struct Figures {
 
 /// The aims, as ratios to the best figure of a peer.
 const AIMS: Figures = Figures { check: 0.25, release: 0.5, megabytes: 0.5 };
+const AIMS_FOR_ONE_TAG: Figures = Figures { check: 0.025, release: 0.1, megabytes: 1.0 };
 
 /// How cargo reports SIGXCPU.
 const OUT_OF_TIME: &str = "(signal: 24";
@@ -80,9 +98,11 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         "CPU seconds, and the stripped program", "check", "release", "MB"
     );
     for api in &APIS {
-        let mut ours = None;
+        let mut ours = Vec::new();
         let mut best_peer: Option<Figures> = None;
-        for generator in [Generator::Counterpart, Generator::Progenitor, Generator::OpenapiToRust] {
+        let sdks = api.tags.iter().copied().map(Generator::Sdk);
+        let peers = [Generator::Progenitor, Generator::OpenapiToRust];
+        for generator in [Generator::Counterpart].into_iter().chain(sdks).chain(peers) {
             let name = format!("{}, {}", api.document, generator.name());
             if arguments.only.as_ref().is_some_and(|only| !name.contains(only.as_str())) {
                 continue;
@@ -92,14 +112,14 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
             match generated.and_then(|()| project.measure()) {
                 Ok(figures) => {
                     print_row(&name, figures);
-                    if generator == Generator::Counterpart {
-                        ours = Some(figures);
+                    if generator.is_ours() {
+                        ours.push((generator, figures));
                     } else {
                         best_peer =
                             Some(best_peer.map_or(figures, |best| best.combine(figures, f64::min)));
                     }
                 }
-                Err(fault) if generator == Generator::Counterpart => return Err(fault),
+                Err(fault) if generator.is_ours() => return Err(fault),
                 // A peer may be missing, or generate code that does not compile.
                 Err(fault) => println!(
                     "{name} is skipped: {}",
@@ -107,9 +127,14 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
                 ),
             }
         }
-        if let (Some(ours), Some(best_peer)) = (ours, best_peer) {
-            print_row("ratio to the best peer", ours.combine(best_peer, |ours, peer| ours / peer));
-            print_row("aim", AIMS);
+        let Some(best_peer) = best_peer else { continue };
+        for (generator, figures) in ours {
+            let ratios = figures.combine(best_peer, |ours, peer| ours / peer);
+            print_row(&format!("{} / best peer", generator.name()), ratios);
+            print_row(
+                "aim",
+                if generator == Generator::Counterpart { AIMS } else { AIMS_FOR_ONE_TAG },
+            );
         }
     }
     Ok(())
@@ -117,7 +142,7 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 
 fn print_row(name: &str, figures: Figures) {
     println!(
-        "{name:<36} {:>10.2} {:>10.2} {:>10.2}",
+        "{name:<36} {:>10.3} {:>10.3} {:>10.3}",
         figures.check, figures.release, figures.megabytes
     );
 }
@@ -136,9 +161,14 @@ impl Generator {
     fn name(self) -> &'static str {
         match self {
             Self::Counterpart => "counterpart",
+            Self::Sdk(tag) => tag.feature,
             Self::Progenitor => "progenitor",
             Self::OpenapiToRust => "openapi-to-rust",
         }
+    }
+
+    fn is_ours(self) -> bool {
+        matches!(self, Self::Counterpart | Self::Sdk(_))
     }
 }
 
@@ -160,18 +190,21 @@ impl<'a> Project<'a> {
 
     fn generate(&self, counterpart: &Path, document: &Path) -> Outcome {
         let _ = std::fs::remove_dir_all(&self.folder);
-        // All three programs use reqwest with rustls.
-        let features =
-            if self.generator == Generator::Counterpart { r#"["reqwest"]"# } else { "[]" };
-        self.write(
-            "Cargo.toml",
-            &format!("{MANIFEST}api = {{ path = \"api\", features = {features} }}\n"),
-        )?;
+        // All programs use reqwest with rustls.
+        let features = match self.generator {
+            Generator::Counterpart => r#"features = ["reqwest"]"#.to_owned(),
+            Generator::Sdk(Tag { feature, .. }) => {
+                format!(r#"default-features = false, features = ["reqwest", "{feature}"]"#)
+            }
+            Generator::Progenitor | Generator::OpenapiToRust => "features = []".to_owned(),
+        };
+        self.write("Cargo.toml", &format!("{MANIFEST}api = {{ path = \"api\", {features} }}\n"))?;
         self.write("Cargo.lock", &read(&root().join("Cargo.lock"))?)?;
         self.write("src/main.rs", &self.main())?;
 
         let choice = match self.generator {
             Generator::Counterpart => ["--only", "client", "--interface", "v4"].as_slice(),
+            Generator::Sdk(_) => &["--sdk", "--interface", "v4"],
             Generator::Progenitor => &["--client", "progenitor"],
             Generator::OpenapiToRust => return self.generate_with_openapi_to_rust(document),
         };
@@ -202,6 +235,7 @@ impl<'a> Project<'a> {
     fn main(&self) -> String {
         let (client, call) = match self.generator {
             Generator::Counterpart => ("api::client::Client::new(url)", self.api.ours),
+            Generator::Sdk(tag) => ("api::client::Client::new(url)", tag.call),
             Generator::Progenitor => ("api::Client::new(&url).unwrap()", self.api.progenitor),
             Generator::OpenapiToRust => {
                 ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust)
@@ -220,9 +254,7 @@ async fn main() {{
     fn measure(&self) -> Outcome<Figures> {
         let check = self.seconds(&["check"])?;
         let release = match self.seconds(&["build", "--release"]) {
-            Err(fault)
-                if fault.contains(OUT_OF_TIME) && self.generator != Generator::Counterpart =>
-            {
+            Err(fault) if fault.contains(OUT_OF_TIME) && !self.generator.is_ours() => {
                 println!(
                     "the release build with {} is stopped after {CPU_SECONDS} CPU seconds",
                     self.generator.name()

@@ -34,7 +34,7 @@ const VARIANTS: [Variant; 5] = [
     Variant { name: "client", change: None, features: "client" },
     Variant { name: "server", change: None, features: "server" },
     Variant { name: BOTH, change: None, features: "client,server" },
-    Variant { name: "sdk", change: Some(Build::sdk), features: "client" },
+    Variant { name: "sdk", change: Some(Build::sdk), features: "client,full" },
     Variant {
         name: "v1",
         change: Some(|build| build.interface(Interface::V1)),

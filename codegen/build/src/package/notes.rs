@@ -5,10 +5,18 @@ use toml::Value;
 /// crates.io allows this many keywords, and as many categories.
 const MAX_TERMS: usize = 5;
 const MAX_KEYWORD_LENGTH: usize = 20;
+const MAX_FEATURES: usize = 300;
 
 pub(super) fn publishing_notes(manifest: &toml::Table) -> Vec<String> {
     let package = manifest.get("package").filter(|package| allows_crates_io(package));
     let mut notes = package.map(crates_io_notes).unwrap_or_default();
+    let features = manifest.get("features").and_then(Value::as_table).map_or(0, toml::Table::len);
+    if package.is_some() && features > MAX_FEATURES {
+        notes.push(format!(
+            "crates.io allows {MAX_FEATURES} features, and this crate has {features}; ask for an \
+             exception, or merge tags with an overlay"
+        ));
+    }
     let dependencies = manifest.get("dependencies").and_then(Value::as_table).into_iter().flatten();
     notes.extend(dependencies.filter_map(|(name, dependency)| dependency_note(name, dependency)));
     notes

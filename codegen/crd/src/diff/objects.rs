@@ -105,6 +105,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
         servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
+        tags: Vec::new(),
         parameters: Vec::new(),
         body: Some(body),
         responses: Vec::new(),

@@ -25,6 +25,7 @@ fn check(fill: impl FnOnce(&mut Contract)) -> String {
         interface: Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        features: None,
     };
     crate::types::type_files(&super::arrange_for(&contract, Interface::V1, around.sides), around)
         .into_iter()

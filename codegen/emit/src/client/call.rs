@@ -31,7 +31,6 @@ pub(super) fn print_operations(
 ) {
     let all_inputs: Vec<_> = operations.iter().map(|operation| inputs(operation, scope)).collect();
 
-    sheet.blank();
     sheet.open(format!("impl {client} {{"));
     for (operation, inputs) in operations.iter().zip(&all_inputs) {
         print_method(operation, inputs, scope, sheet);

@@ -7,12 +7,14 @@
 //! | `list.rs`, `wait.rs` | further methods of a call: `items`, `pages` and `wait` |
 //! | `credential.rs`, `servers.rs` | setters for security schemes, and for servers of operations |
 //! | `idempotent.rs`, `secrets.rs` | names that the constructor passes to the runtime |
+//! | `disabled.rs` | the methods of operations whose feature is off |
 //! | `legacy/` | the client and the sender of the interfaces before `v4` |
 //!
 //! `names.rs` keeps the names of the document apart from those that every client or call has.
 
 mod call;
 mod credential;
+mod disabled;
 mod idempotent;
 mod legacy;
 mod list;
@@ -49,13 +51,19 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     let mut files = Vec::new();
     if modules.is_split() {
         if has_calls {
-            modules.print_parts(&mut sheet);
+            modules.print_parts(|_| Vec::new(), &mut sheet);
         } else {
             modules.print_modules(&mut sheet);
         }
         files = modules.part_files("client", &docs, |part, root| {
             part_text(part, root, scope.for_another_file())
         });
+    }
+
+    if modules.features.is_some() {
+        sheet.blank();
+        sheet.line("mod disabled;");
+        files.push(disabled::disabled_file(modules));
     }
 
     if has_calls {
@@ -106,6 +114,10 @@ fn part_text(part: &Part<'_, '_>, root: &str, mut scope: Scope<'_>) -> String {
 
 fn print_part(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     scope.glob(&format!("{root}::operations"));
+    sheet.blank();
+    if let Some(condition) = part.condition {
+        sheet.docs(&Paragraphs::sentence(format!("With the feature {}:", condition.in_words())));
+    }
     call::print_operations("Client", part.operations, scope, sheet);
     if scope.names().next().is_some() {
         scope.module(root, "types");
@@ -166,6 +178,7 @@ fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     print_credential_methods(contract, scope, sheet);
     sheet.close("}");
 
+    sheet.blank();
     call::print_operations("Sender", &Vec::from_iter(&contract.operations), scope, sheet);
     if scope.names().next().is_some() {
         scope.module("super", "types");

@@ -28,6 +28,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, ErrorKind, Operation};
 
+use crate::features::Features;
 use crate::layout::Modules;
 use crate::options::File;
 use crate::print::Sheet;
@@ -42,11 +43,10 @@ const MOST_CONVERTED: usize = 50;
 /// `operations.rs`, and a file for each part if there are many operations.
 pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let lead = "Requests, responses and errors of the operations of contract `{}`.";
-    let others = Others::new(contract);
-    modules.files("operations", lead, |part, root| {
-        let names = part.operations.iter().map(|operation| &operation.names);
-        let names = names.flat_map(|names| [&names.request, &names.response, &names.error]);
-        let declared: BTreeSet<&str> = names.map(String::as_str).collect();
+    let others = Others::new(contract, modules.features);
+    modules.files("operations", lead, main_types, |part, root| {
+        let declared: BTreeSet<&str> =
+            part.operations.iter().flat_map(|operation| main_types(operation)).collect();
         let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
         scope.sides = modules.sides;
         scope.is_sdk = modules.is_sdk;
@@ -63,6 +63,11 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         import_modules(part.operations, root, &mut scope);
         scope.file_text(&part.docs, sheet)
     })
+}
+
+fn main_types(operation: &Operation) -> Vec<&str> {
+    let names = &operation.names;
+    vec![&names.request, &names.response, &names.error]
 }
 
 fn import_modules(operations: &[&Operation], root: &str, scope: &mut Scope<'_>) {
@@ -127,15 +132,16 @@ struct Others<'c> {
     converted: Vec<&'c Operation>,
     /// True if at most [`MOST_CONVERTED`] operations have errors.
     is_small: bool,
+    features: Option<&'c Features>,
 }
 
 impl<'c> Others<'c> {
-    fn new(contract: &'c Contract) -> Self {
+    fn new(contract: &'c Contract, features: Option<&'c Features>) -> Self {
         let mut converted: Vec<_> =
             contract.operations.iter().filter(|one| !one.errors.is_empty()).collect();
         let is_small = converted.len() <= MOST_CONVERTED;
         converted.retain(|operation| is_small || has_coded_errors(operation));
-        Self { rivals: Rivals::new(contract), converted, is_small }
+        Self { rivals: Rivals::new(contract), converted, is_small, features }
     }
 
     /// Operations whose errors can convert into those of `operation`. Errors without codes mostly
@@ -145,6 +151,10 @@ impl<'c> Others<'c> {
         let is_candidate = |other: &&Operation| {
             (self.is_small && has_coded_errors(other)) || other.service == operation.service
         };
-        self.converted.iter().copied().filter(is_candidate).collect()
+        let is_compiled = |other: &&Operation| {
+            self.features
+                .is_none_or(|all| all.of_operation(operation).implies(all.of_operation(other)))
+        };
+        self.converted.iter().copied().filter(is_candidate).filter(is_compiled).collect()
     }
 }

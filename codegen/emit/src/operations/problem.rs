@@ -2,65 +2,86 @@
 
 use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, Retry,
-    RetryWhen, Type,
+    Contract, Effect, HeaderField, Literal, Member, MemberSource, Presence, Problem, ProblemId,
+    Retry, RetryWhen, Type,
 };
 
 use super::parameter;
+use crate::features::{Grouping, print_groups};
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
-use crate::types::Serde;
 use crate::types::named_arguments::{Kind, fields_struct};
+use crate::types::{Around, Serde};
 use crate::{legacy, types};
 
-/// The file, if there are coded problems.
-pub(crate) fn problem_file(
-    contract: &Contract,
-    root: &str,
-    around: types::Around<'_>,
-) -> Option<File> {
+/// `problem.rs`, and the files below it if features select among the problems. There are none
+/// without coded problems.
+pub(crate) fn problem_files(contract: &Contract, root: &str, around: Around<'_>) -> Vec<File> {
     if contract.problems.is_empty() {
-        return None;
+        return Vec::new();
     }
+    let path = "problem.rs".to_owned();
+    let Some(features) = around.features else {
+        let problems = Vec::from_iter(&contract.problems);
+        return vec![File { path, text: file_text(contract, &problems, root, around) }];
+    };
+
+    let grouping: Grouping<&Problem> =
+        Grouping { most: usize::MAX, size: |_| 1, name: |one| &one.rust };
+    let conditions = (0..).map(|index| features.of_problem(ProblemId(index)));
+    let groups = grouping.groups(conditions.zip(&contract.problems));
+    let mut sheet = Sheet::default();
+    sheet.file_docs(&file_docs(contract, around));
+    print_groups(&groups, |problem| vec![&problem.rust], &mut sheet);
+
+    // Only a crate has features, so `root` is the same at every depth.
+    let files = groups.iter().map(|group| File {
+        path: format!("problem/{}.rs", group.module),
+        text: file_text(contract, &group.items, root, around),
+    });
+    files.chain([File { path, text: sheet.finish() }]).collect()
+}
+
+fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
+    let lead =
+        format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
+    Paragraphs::sentence(lead).and_line(around.header)
+}
+
+fn file_text(contract: &Contract, problems: &[&Problem], root: &str, around: Around<'_>) -> String {
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
     let mut scope = Scope::beside_types(contract, declared).with_interface(around.interface);
     scope.is_sdk = around.is_sdk;
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
-    for problem in &contract.problems {
+    for problem in problems {
         scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
         print_constructor(problem, &mut scope, &mut sheet);
     }
     if around.serde == Serde::Feature {
-        print_serde(&contract.problems, &mut sheet);
+        print_serde(problems, &mut sheet);
     }
     if scope.names().next().is_some() {
         scope.module(root, "types");
     }
-    let lead =
-        format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
-    Some(File {
-        path: "problem.rs".to_owned(),
-        text: scope.file_text(&Paragraphs::sentence(lead).and_line(around.header), sheet),
-    })
+    scope.file_text(&file_docs(contract, around), sheet)
 }
 
 /// The traits of serde cover the body. A problem with a required header field cannot be made from
 /// that.
-fn print_serde(problems: &[Problem], sheet: &mut Sheet) {
+fn print_serde(problems: &[&Problem], sheet: &mut Sheet) {
     let is_needed = |header: &HeaderField| {
         header.presence == Presence::Required && !matches!(header.ty, Type::Literal(_))
     };
-    let readable = problems.iter().filter(|problem| !problem.headers.iter().any(is_needed));
-    let lists: [(&str, Vec<&Problem>); 2] = [
-        ("serialize_problems", problems.iter().collect()),
-        ("deserialize_problems", readable.collect()),
-    ];
+    let readable =
+        problems.iter().copied().filter(|problem| !problem.headers.iter().any(is_needed));
+    let lists: [(&str, Vec<&Problem>); 2] =
+        [("serialize_problems", problems.to_vec()), ("deserialize_problems", readable.collect())];
     for (name, problems) in lists.into_iter().filter(|(_, problems)| !problems.is_empty()) {
         let names: Vec<&str> = problems.iter().map(|problem| problem.rust.as_str()).collect();
         sheet.blank();

@@ -166,9 +166,10 @@ fn problem_types() {
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        features: None,
     };
     insta::assert_snapshot!(
-        super::problem::problem_file(&bundles(), "crate", around).unwrap().text
+        super::problem::problem_files(&bundles(), "crate", around).remove(0).text
     );
 }
 

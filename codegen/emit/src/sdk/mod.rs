@@ -6,6 +6,8 @@ mod readme;
 pub(crate) use program::{call_or_outline, example_operation, library_name};
 pub(crate) use readme::readme_file;
 
+use crate::features::Features;
+use crate::layout::Modules;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -19,17 +21,26 @@ pub const HANDWRITTEN_MODULE: &str = r"//! Handwritten additions to the generate
 // List the crates that you need below `[dependencies]` in `counterpart.toml`.
 ";
 
-pub(crate) fn handwritten_file() -> File {
-    File { path: "extra.rs".to_owned(), text: HANDWRITTEN_MODULE.to_owned() }
+const ABOUT_FEATURES: &str =
+    "// Code that uses an operation needs its feature: `#[cfg(feature = \"tag-…\")]`.\n";
+
+pub(crate) fn handwritten_file(features: Option<&Features>) -> File {
+    let more = features.map_or("", |_| ABOUT_FEATURES);
+    File { path: "extra.rs".to_owned(), text: format!("{HANDWRITTEN_MODULE}{more}") }
 }
 
 /// Begins `lib.rs`. The README is the documentation of the crate, so `cargo test` compiles its
 /// example.
-pub(crate) fn print_crate_docs(header: &str, sheet: &mut Sheet) {
-    sheet.line(format!("// {header}"));
+pub(crate) fn print_crate_docs(modules: &Modules<'_>, sheet: &mut Sheet) {
+    sheet.line(format!("// {}", modules.header));
     sheet.blank();
-    // The example needs the transport, so it is no test without one of its features.
-    let condition = r#"any(feature = "reqwest", feature = "reqwest-no-tls", not(doctest))"#;
+
+    // The example is no test without a transport, or without its operation.
+    let mut needs = r#"feature = "reqwest", feature = "reqwest-no-tls""#.to_owned();
+    if let Some((features, operation)) = modules.features.zip(example_operation(modules.contract)) {
+        needs = format!("all(any({needs}), {})", features.of_operation(operation).predicate());
+    }
+    let condition = format!("any({needs}, not(doctest))");
     sheet.line(format!(r#"#![cfg_attr({condition}, doc = include_str!("../README.md"))]"#));
     sheet.file_docs(&Paragraphs::default());
 }

@@ -3,8 +3,9 @@
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
-use super::program::example_program;
-use crate::interface::Interface;
+use super::program::{example_operation, example_program};
+use crate::features::{FULL, Features, OTHER_TYPES, WEBHOOKS};
+use crate::layout::Modules;
 use crate::options::{File, Options, Package};
 use crate::print::docs::one_line;
 
@@ -37,12 +38,8 @@ const FEATURES: &str = "\
 | `serde` | no | `Serialize` and `Deserialize` for the types of schemas |
 ";
 
-pub(crate) fn readme_file(
-    contract: &Contract,
-    package: &Package,
-    options: &Options,
-    interface: Interface,
-) -> File {
+pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Options) -> File {
+    let Modules { contract, interface, features, .. } = *modules;
     // The name of the document must not end the comment.
     let header = options.header().replace('>', "&gt;");
     let mut sections = vec![
@@ -66,7 +63,35 @@ pub(crate) fn readme_file(
         ]);
     }
     sections.push(FEATURES.to_owned());
+    sections.extend(features.map(|features| parts_section(features, contract, &package.name)));
     File { path: "README.md".to_owned(), text: sections.join("\n") }
+}
+
+/// The section about the features that select operations.
+fn parts_section(features: &Features, contract: &Contract, package: &str) -> String {
+    let example = example_operation(contract).and_then(|one| features.of_operation(one).first());
+    let example = example.unwrap_or(OTHER_TYPES);
+    let package = one_line(package);
+    let mut lines = vec![
+        "## Compile only what you use\n".to_owned(),
+        format!("The default feature `{FULL}` enables all parts of the API."),
+        "A program compiles faster if it names only those that it needs:\n".to_owned(),
+        format!(
+            "```sh\ncargo add {package} --no-default-features --features reqwest,{example}\n```\n"
+        ),
+        "If one is missing, the compiler names it.\n".to_owned(),
+        "| feature | adds |\n|---|---|".to_owned(),
+    ];
+
+    lines.extend(features.tags().into_iter().map(|(feature, count)| match count {
+        1 => format!("| `{feature}` | 1 operation, with its types |"),
+        count => format!("| `{feature}` | {count} operations, with their types |"),
+    }));
+    if features.has_webhooks() {
+        lines.push(format!("| `{WEBHOOKS}` | the receiver of webhooks, with their types |"));
+    }
+    lines.push(format!("| `{OTHER_TYPES}` | types that no other feature needs |\n"));
+    lines.join("\n")
 }
 
 /// Escapes text for the middle of a line, so that Markdown shows it as it is.

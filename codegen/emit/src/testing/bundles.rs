@@ -198,6 +198,7 @@ pub(crate) fn operation(method: Method, path: &str, stem: &str, rust: &str) -> O
         servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
+        tags: Vec::new(),
         parameters: Vec::new(),
         body: None,
         responses: Vec::new(),

@@ -22,6 +22,7 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Definition, Docs, Literal, Name, Presence, Shape, Type};
 
 use crate::arrange::lists_strings;
+use crate::features::{Features, Grouping, print_groups};
 use crate::interface::Interface;
 use crate::options::{Enums, File, Sides};
 use crate::print::Sheet;
@@ -58,6 +59,8 @@ pub(crate) struct Around<'a> {
     pub interface: Interface,
     pub sides: Sides,
     pub is_sdk: bool,
+    /// Set if the crate has a feature for each tag.
+    pub features: Option<&'a Features>,
 }
 
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names
@@ -67,6 +70,9 @@ pub(crate) fn type_files(contract: &Contract, around: Around<'_>) -> Vec<File> {
         contract.types.iter().map(|(_, definition)| definition).collect();
     if definitions.is_empty() {
         return Vec::new();
+    }
+    if let Some(features) = around.features {
+        return grouped_files(contract, around, features);
     }
     if definitions.iter().map(|definition| entries(definition)).sum::<usize>() > MOST_ENTRIES {
         return split_files(contract, around, &definitions);
@@ -153,6 +159,25 @@ fn split_files(contract: &Contract, around: Around<'_>, definitions: &[&Definiti
     let files = modules.iter().map(|(module, definitions)| File {
         path: format!("types/{module}.rs"),
         text: file_text(contract, around, definitions),
+    });
+    std::iter::once(root).chain(files).collect()
+}
+
+/// A file for the types that the same features enable, or several if there are many.
+fn grouped_files(contract: &Contract, around: Around<'_>, features: &Features) -> Vec<File> {
+    let grouping: Grouping<&Definition> =
+        Grouping { most: MOST_ENTRIES, size: |one| entries(one), name: |one| &one.name.rust };
+    let groups =
+        grouping.groups(contract.types.iter().map(|(id, one)| (features.of_type(id), one)));
+
+    let mut sheet = Sheet::default();
+    sheet.file_docs(&file_docs(contract, around));
+    print_groups(&groups, |definition| vec![&definition.name.rust], &mut sheet);
+    let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
+
+    let files = groups.iter().map(|group| File {
+        path: format!("types/{}.rs", group.module),
+        text: file_text(contract, around, &group.items),
     });
     std::iter::once(root).chain(files).collect()
 }

@@ -27,6 +27,7 @@ fn check_with(enums: Enums, fill: impl FnOnce(&mut Contract)) -> String {
         interface: crate::Interface::V1,
         sides: crate::Sides::Both,
         is_sdk: false,
+        features: None,
     };
     let files = super::type_files(&contract, around);
     files.into_iter().map(|file| file.text).collect()

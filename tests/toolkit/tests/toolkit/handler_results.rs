@@ -206,6 +206,21 @@ async fn a_function_returns_a_status_of_any_operation_that_declares_it() {
         .await;
 }
 
+#[test]
+fn a_failure_is_passed_on_with_its_problem_or_its_cause() {
+    fn outer(inner: ConvertResult) -> Result<(), Failure<BareError>> {
+        let not_found = |ConvertError::NotFound| BareError::NotFound;
+        inner.map_err(|failure| failure.map_problem(not_found)).map_err(Failure::widen)?;
+        Ok(())
+    }
+
+    let passed = outer(Err(ConvertError::NotFound.into()));
+    assert!(matches!(passed, Err(Failure::Problem(BareError::NotFound))));
+
+    let passed = outer(Err(StoreError::Busy.into()));
+    assert!(matches!(passed, Err(Failure::Internal(cause)) if cause.cause().is::<StoreError>()));
+}
+
 #[tokio::test]
 async fn a_mapped_problem_gets_the_form_that_the_operation_declares() {
     expect(&[

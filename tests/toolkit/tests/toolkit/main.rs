@@ -45,6 +45,8 @@ mod seeded;
 mod shared_types;
 mod studio;
 mod swagger;
+#[cfg(feature = "compile-tests")]
+mod tag_features;
 mod taxonomy;
 mod tolerance;
 mod validators;

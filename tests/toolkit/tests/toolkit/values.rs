@@ -44,11 +44,12 @@ fn generated(choose: impl FnOnce(Build) -> Build) -> String {
 
 #[test]
 fn a_minimum_is_only_a_check() {
-    let integers = Integers::new(i64::MAX, u64::MAX, u64::MAX, i32::MAX);
+    let integers =
+        Integers { bare: i64::MAX, formatted: u64::MAX, large: u64::MAX, narrow: i32::MAX };
     let json = encode_to_string(&integers);
     assert_eq!(decode::<Integers>(json.as_bytes()).unwrap(), integers);
 
-    for negative in [Integers::new(-1, 0, 0, 0), Integers::new(0, 0, 0, -1)] {
+    for negative in [Integers { bare: -1, ..integers }, Integers { narrow: -1, ..integers }] {
         assert!(decode::<Integers>(encode_to_string(&negative).as_bytes()).is_err());
     }
 }
@@ -106,6 +107,32 @@ fn a_multipart_body_has_a_constructor_and_setters() {
     assert_eq!(body.note.as_deref(), Some("new"));
     assert!(body.cover.is_some());
     assert!(body.with_tags(None).tags.is_empty());
+}
+
+#[tokio::test]
+async fn arguments_that_could_be_swapped_have_names() {
+    use client::operations::{
+        CompareBodyMultipart, CompareBodyMultipartFields, CompareRequest, CompareRequestFields,
+    };
+    use client::types::{Login, LoginFields, LoginFields_};
+
+    // One of the two is an alias of `String`, and the document has a schema `LoginFields`.
+    let login = Login::new(LoginFields_ { user: "ada".into(), password: "secret".into() });
+    assert_eq!(encode_to_string(&login), r#"{"user":"ada","password":"secret"}"#);
+    assert_eq!(encode_to_string(&LoginFields::new(2, "a")), r#"{"name":"a","count":2}"#);
+
+    let moved = client::problem::MovedFields { from: "a".into(), to: "b".into() };
+    assert_eq!(client::problem::Moved::new(moved).to, "b");
+
+    let files = CompareBodyMultipartFields { old: Body::from("1"), new: Body::from("2") };
+    let body = CompareBodyMultipart::new(files);
+    let double = counterpart::client::TestDouble::default();
+    double.succeed::<CompareRequest>(login);
+    let fields = CompareRequestFields { name: "paint".into(), since: 1, before: 2, body };
+    client::client::Client::new(double.clone()).compare(fields).await.unwrap();
+
+    let sent = double.requests::<CompareRequest>();
+    assert_eq!(sent[0].uri(), "/tasks/paint/comparison?since=1&before=2");
 }
 
 #[test]

@@ -30,6 +30,7 @@ impl<'c> Builder<'c, '_> {
             servers: _,
             // A new trait is reported separately.
             service: _,
+            tags: _,
             docs: _,
         } = operation;
         let mut node = Node::default();

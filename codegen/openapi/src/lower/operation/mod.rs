@@ -83,7 +83,8 @@ pub(super) fn lower<'a>(
             .at(node.place(), "every call fails"),
         );
     }
-    let tag = lowering.list(node, "tags").first().copied().and_then(Node::as_str);
+    let tags = lowering.list(node, "tags");
+    let tag = tags.first().copied().and_then(Node::as_str);
     let mut operation = Operation {
         names: site.names.clone(),
         docs: site
@@ -97,6 +98,7 @@ pub(super) fn lower<'a>(
         servers,
         served: site.served.clone(),
         service: ServiceId(0),
+        tags: tags.into_iter().filter_map(Node::as_str).map(str::to_owned).collect(),
         parameters,
         body,
         responses: answers.responses,

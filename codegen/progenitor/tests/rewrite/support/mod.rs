@@ -75,6 +75,7 @@ pub(crate) fn operation(method: Method, path: &str, wire: &str) -> Operation {
         servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
+        tags: Vec::new(),
         parameters: Vec::new(),
         body: None,
         responses: vec![response(204, Vec::new())],

@@ -173,3 +173,37 @@ macro_rules! call {
         }
     };
 }
+
+/// Declares methods for operations whose cargo feature is off. No call of them compiles, and the
+/// error has the given message.
+///
+/// ```text
+/// disabled_operations! {
+///     Client, "this operation needs the feature `tag-pets`";
+///     get_pet(_)
+///     list_pets()
+/// }
+/// ```
+///
+/// Without the `for`, the compiler would refuse the bound at once. The type of the result is left
+/// open, so that setters and `.await` cause no further errors.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! disabled_operations {
+    ($client:ty, $message:literal; $($method:ident($($argument:tt),*))*) => {
+        const _: () = {
+            #[diagnostic::on_unimplemented(
+                message = $message,
+                label = "its feature is not enabled",
+                note = "add it to the `features` of this client's crate in your `Cargo.toml`"
+            )]
+            pub trait Enabled {}
+
+            #[doc(hidden)]
+            #[allow(clippy::all, reason = "the real methods decide")]
+            impl $client {$(
+                pub fn $method<T>(&self $(, $argument: impl Sized)*) -> T where for<'a> &'a Self: Enabled { loop {} }
+            )*}
+        };
+    };
+}

@@ -11,7 +11,7 @@ object! {
         pub email: String = required "email" string,
         pub password: String = secret "password" string,
     }
-    new(email: impl Into<String>, password: impl Into<String>) into(email, password);
+    new(email: String, password: String) into LoginFields;
 }
 
 object! {
@@ -20,11 +20,7 @@ object! {
         pub email: String = required "email" string,
         pub password: String = secret "password" string,
     }
-    new(
-        email: impl Into<String>,
-        password: impl Into<String>,
-        username: impl Into<String>,
-    ) into(email, password, username);
+    new(email: String, password: String, username: String) into NewUserFields;
 }
 
 object! {
@@ -54,13 +50,7 @@ object! {
         pub image: String = required "image" string,
         pub token: String = required "token" string,
     }
-    new(
-        bio: impl Into<String>,
-        email: impl Into<String>,
-        image: impl Into<String>,
-        token: impl Into<String>,
-        username: impl Into<String>,
-    ) into(bio, email, image, token, username);
+    new(bio: String, email: String, image: String, token: String, username: String) into UserFields;
 }
 
 object! {
@@ -79,12 +69,7 @@ object! {
         /// Whether the caller follows this user.
         pub following: bool = required "following" boolean,
     }
-    new(
-        bio: impl Into<String>,
-        following: bool,
-        image: impl Into<String>,
-        username: impl Into<String>,
-    ) into(bio, image, username);
+    new(bio: String, following: bool, image: String, username: String) into ProfileFields;
 }
 
 object! {
@@ -101,11 +86,7 @@ object! {
         pub body: String = required "body" string,
         pub tag_list: Option<Vec<String>> = optional "tagList" items_if(0, usize::MAX),
     }
-    new(
-        body: impl Into<String>,
-        description: impl Into<String>,
-        title: impl Into<String>,
-    ) into(body, description, title);
+    new(body: String, description: String, title: String) into NewArticleFields;
     setters {
         with_tag_list(tag_list: Vec<String>),
     }
@@ -146,16 +127,16 @@ object! {
     }
     new(
         author: Profile,
-        body: impl Into<String>,
+        body: String,
         created_at: DateTime,
-        description: impl Into<String>,
+        description: String,
         favorited: bool,
         favorites_count: i64,
-        slug: impl Into<String>,
+        slug: String,
         tag_list: Vec<String>,
-        title: impl Into<String>,
+        title: String,
         updated_at: DateTime,
-    ) into(body, description, slug, title);
+    ) into ArticleFields;
 }
 
 object! {
@@ -187,14 +168,14 @@ object! {
     new(
         author: Profile,
         created_at: DateTime,
-        description: impl Into<String>,
+        description: String,
         favorited: bool,
         favorites_count: i64,
-        slug: impl Into<String>,
+        slug: String,
         tag_list: Vec<String>,
-        title: impl Into<String>,
+        title: String,
         updated_at: DateTime,
-    ) into(description, slug, title);
+    ) into ArticlePreviewFields;
 }
 
 object! {
@@ -225,11 +206,11 @@ object! {
     }
     new(
         author: Profile,
-        body: impl Into<String>,
+        body: String,
         created_at: DateTime,
         id: i64,
         updated_at: DateTime,
-    ) into(body);
+    ) into CommentFields;
 }
 
 object! {

@@ -18,7 +18,7 @@ object! {
         pub name: String = required "name" string,
         pub clone_url: String = required "clone_url" string,
     }
-    new(clone_url: impl Into<String>, name: impl Into<String>) into(clone_url, name);
+    new(clone_url: String, name: String) into RepositoryFields;
 }
 
 object! {

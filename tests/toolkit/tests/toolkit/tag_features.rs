@@ -136,7 +136,7 @@ fn the_files_of_a_removed_tag_are_removed() {
 
     let document = folder.with_extension("yaml");
     let changed = fs::read_to_string(zoo()).unwrap().replace("[pets]", "[animals]");
-    fs::write(&document, changed.replace("webhooks:", "x-webhooks:")).unwrap();
+    fs::write(&document, changed.replace("webhooks:", "x-unused:")).unwrap();
     let files = files(&sdk(&document, "zoo"));
     assert!(!write::compare(&folder, &files).unwrap().is_empty());
 

@@ -20,8 +20,8 @@ pub(super) fn features_of(operation: &Operation) -> BTreeSet<String> {
     names.into_iter().map(|name| format!("{PREFIX}{name}")).collect()
 }
 
-/// `pull-requests` for `Pull Requests` or `pullRequests`. Returns `None` unless there are letters or
-/// digits and all are in ASCII, as crates.io requires.
+/// `pull-requests` for `Pull Requests` or `pullRequests`. Returns `None` unless there are letters
+/// or digits and all are in ASCII, as crates.io requires.
 pub(super) fn words(text: &str) -> Option<String> {
     Some(text.to_kebab_case()).filter(|words| !words.is_empty() && words.is_ascii())
 }

@@ -289,6 +289,19 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`pip install chromadb==1.5.9`",
     },
     Component {
+        name: "Django REST framework",
+        variable: "COUNTERPART_DJANGO",
+        program: None,
+        needs: "a Python with `pip install django==5.2.20 djangorestframework==3.18.3 \
+                drf-spectacular==0.30.0`",
+    },
+    Component {
+        name: "Alertmanager",
+        variable: "COUNTERPART_ALERTMANAGER",
+        program: Some("prometheus-alertmanager"),
+        needs: "Debian's package `prometheus-alertmanager`, version 0.25",
+    },
+    Component {
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,

@@ -28,7 +28,7 @@ each, such as a missing property. Ids come from earlier responses. The report li
   - invalid requests that are accepted, valid ones that are refused, and server errors
   - requests that succeed without the declared credentials
   - new resources that cannot be read, and deleted ones that can
-  - the statuses and error codes that no request has reached
+  - the statuses and error codes that no request has reached, and trials that did not take place
 
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
 invented data, so use it on a server for tests. It sends changes and deletions only for resources
@@ -36,7 +36,7 @@ that it has created, or that you name, and lists those that it leaves behind. A 
 still refer to an existing one, if it cannot be created without that or the reference is not
 recognised, and the server may then delete both together. At its end, the run warns if existing data
 that it has seen is gone, has changed, or could not be checked. Each failure shows its request as a
-`curl` command, without credentials.
+`curl` command and the start of the response, both without credentials.
 
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml
@@ -48,7 +48,7 @@ Examples:
 
 Exit codes:
   0  no difference was found, or all are accepted
-  1  the server differs from the document, or no request succeeded
+  1  the server differs from the document, no request succeeded, or `--fail-on-untested` applies
   2  wrong usage, an unreadable document, or no connection to the server";
 
 const ORDER: &str = "the URL of the server comes first: `counterpart conform URL DOCUMENT`";
@@ -97,9 +97,12 @@ pub(crate) struct Conform {
     /// Maximum number of requests to each operation.
     #[arg(long, value_name = "NUMBER", default_value_t = Options::default().requests)]
     pub(crate) requests: usize,
-    /// Maximum duration of the whole run, in seconds.
+    /// Maximum duration of the whole run, in seconds. The operations share it.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) time: u64,
+    /// Fail if an operation has not succeeded, or if some of its trials did not take place.
+    #[arg(long)]
+    pub(crate) fail_on_untested: bool,
     /// Maximum time to wait for a response, in seconds.
     #[arg(long, value_name = "SECONDS", default_value_t = 10)]
     pub(crate) timeout: u64,
@@ -174,7 +177,10 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
 
 fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, Hints), String> {
     let Conform { document, include: includes, overlay: overlays, .. } = arguments;
-    let credentials = Some(remote::Credentials { server: &arguments.url, headers });
+    // The client that fetches a document decompresses nothing.
+    let mut headers = headers.to_vec();
+    headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
+    let credentials = Some(remote::Credentials { server: &arguments.url, headers: &headers });
     if let Some(loaded) =
         remote::load(&remote::Input { document, includes, overlays, credentials })?
     {
@@ -339,6 +345,9 @@ fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
         .iter()
         .filter_map(|name| name.parse().ok())
         .fold(Plan::new(options), Plan::skip);
+    if arguments.fail_on_untested {
+        plan = plan.fail_on_untested();
+    }
     for name in &arguments.overwrite {
         let operation = document.contract.operations.iter().find(|operation| {
             let has_route = name.split_once(' ').is_some_and(|(method, path)| {

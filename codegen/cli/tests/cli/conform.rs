@@ -7,6 +7,7 @@ mod overlay;
 mod planted;
 mod real;
 mod report;
+mod seeds;
 
 use std::io::{BufRead, BufReader};
 use std::net::{TcpListener, TcpStream};

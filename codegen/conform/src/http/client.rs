@@ -12,10 +12,11 @@ use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
 use serde_json::Value;
 
+use super::content_coding;
 use super::shell::{self, quoted};
 
 /// Maximum size of a response body, in bytes.
-const MAX_BODY: u64 = 32 << 20;
+pub(super) const MAX_BODY: u64 = 32 << 20;
 
 /// A longer timeout could overflow the clock.
 const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);
@@ -189,6 +190,16 @@ impl Client {
         Self { base: format!("{}{path}", self.base), ..self.clone() }
     }
 
+    /// A client whose `Accept-Encoding` only has the codings that it can decode.
+    pub(super) fn accepting_only_decodable(mut self) -> Self {
+        for (name, value) in &mut self.headers {
+            if name.eq_ignore_ascii_case("accept-encoding") {
+                *value = content_coding::only_decodable(value);
+            }
+        }
+        self
+    }
+
     /// The value of a header field that is added to each request.
     pub(super) fn header(&self, name: &str) -> Option<&str> {
         self.headers
@@ -230,12 +241,19 @@ impl Client {
         self.send_without(request, &[]).map_err(|failure| failure.error)
     }
 
-    /// Sends a request without some of the client's header fields.
-    pub(super) fn send_without(
+    /// Like [`send_without`](Self::send_without), but decompresses the body.
+    pub(super) fn send_decoding(
         &self,
         request: &Request,
         without: &[String],
     ) -> Result<Response, Failure> {
+        let mut response = self.send_without(request, without)?;
+        content_coding::decode(&mut response);
+        within_limit(response)
+    }
+
+    /// Sends a request without some of the client's header fields.
+    fn send_without(&self, request: &Request, without: &[String]) -> Result<Response, Failure> {
         let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| {
             Failure::new(Breakdown::Unsendable, format!("the request cannot be sent: {error}"))
         })?;
@@ -265,11 +283,7 @@ impl Client {
             let message = format!("the response with status {status} is incomplete: {error}");
             Failure::new(Breakdown::Incomplete { status }, message)
         })?;
-        if body.len() as u64 > MAX_BODY {
-            let message = format!("the response with status {status} is larger than 32 MiB");
-            return Err(Failure::new(Breakdown::TooLarge { status }, message));
-        }
-        Ok(Response { status, headers, body })
+        within_limit(Response { status, headers, body })
     }
 
     /// A stream need not end. Events are not checked, so none are read, and lines only until the
@@ -333,6 +347,9 @@ impl Client {
             ("HEAD", None) => line += " --head",
             (method, _) if shell::is_plain(method) => line += &format!(" -X {method}"),
             (method, _) => line += &format!(" -X {}", quoted(method)),
+        }
+        if self.header("accept-encoding").is_some_and(|codings| codings != "identity") {
+            line += " --compressed";
         }
         // The request was sent to the parsed URL, in which spaces and the like are percent-encoded.
         let url = self.redact(&format!("{}{}", self.base, request.path));
@@ -403,6 +420,15 @@ impl Client {
             .flat_map(|chunk| [self.redact(chunk.valid()).as_bytes(), chunk.invalid()].concat())
             .collect()
     }
+}
+
+fn within_limit(response: Response) -> Result<Response, Failure> {
+    if response.body.len() as u64 <= MAX_BODY {
+        return Ok(response);
+    }
+    let status = response.status;
+    let message = format!("the response with status {status} is larger than 32 MiB");
+    Err(Failure::new(Breakdown::TooLarge { status }, message))
 }
 
 /// Writes a body to a new file in the folder for temporary files.

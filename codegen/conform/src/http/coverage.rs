@@ -8,6 +8,7 @@ use counterpart_values::resources::title;
 use serde_json::{Value, json};
 
 use super::response::status_name;
+use super::trial_count::TrialCount;
 
 /// Maximum number of operations that the text lists.
 const LISTED: usize = 12;
@@ -25,6 +26,7 @@ pub(super) struct Reach {
     pub(super) has_succeeded: bool,
     /// The number of responses by status.
     pub(super) responses: BTreeMap<u16, usize>,
+    pub(super) trials: TrialCount,
     statuses: Tally,
     codes: Tally,
 }
@@ -64,6 +66,7 @@ impl Reach {
             id: title(operation),
             has_succeeded: false,
             responses: BTreeMap::new(),
+            trials: TrialCount::default(),
             statuses,
             codes,
         }
@@ -114,6 +117,12 @@ impl Coverage {
             "reached {}\n",
             if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") }
         );
+        let made: usize = self.operations.iter().map(|reach| reach.trials.made).sum();
+        let missing: usize = self.operations.iter().map(|reach| reach.trials.missing()).sum();
+        if missing > 0 {
+            text += &format!("        {missing} of {} trials did not take place\n", made + missing);
+        }
+
         // The checks already name the operations that were not called.
         let mut gaps: Vec<&Reach> =
             self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
@@ -138,6 +147,7 @@ impl Coverage {
                 "id": reach.id,
                 "succeeded": reach.has_succeeded,
                 "responses": reach.responses,
+                "trials": reach.trials.json(),
                 "statuses": reach.statuses.json(),
                 "codes": reach.codes.json(),
             })

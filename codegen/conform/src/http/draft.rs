@@ -13,6 +13,7 @@ use counterpart_values::resources::{fits_in_path, item_paths};
 pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
+use super::hints::Hints;
 use super::wire::{is_valid_text, typed};
 use crate::Validator;
 
@@ -47,11 +48,13 @@ pub(super) enum Carrier<'c> {
 impl<'c> Layout<'c> {
     /// A layout for each media type that can be written, JSON first. Empty if there is none for a
     /// required body.
-    pub(super) fn all(operation: &'c Operation) -> Vec<Rc<Self>> {
+    pub(super) fn all(operation: &'c Operation, hints: &Hints) -> Vec<Rc<Self>> {
         let mut media: Vec<&Media> = operation.body.iter().flat_map(|body| &body.media).collect();
         media.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
-        let mut layouts: Vec<Self> =
-            media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();
+        let mut layouts: Vec<Self> = media
+            .into_iter()
+            .filter_map(|media| Self::with_body(operation, media, hints))
+            .collect();
         if layouts.is_empty() && !operation.body.as_ref().is_some_and(|body| body.required) {
             layouts.push(Self::without_body(operation));
         }
@@ -85,7 +88,7 @@ impl<'c> Layout<'c> {
         Self { operation, media: None, inputs, path }
     }
 
-    fn with_body(operation: &'c Operation, media: &'c Media) -> Option<Self> {
+    fn with_body(operation: &'c Operation, media: &'c Media, hints: &Hints) -> Option<Self> {
         let body = operation.body.as_ref()?;
         let mut layout = Self::without_body(operation);
         layout.media = Some(media);
@@ -101,7 +104,8 @@ impl<'c> Layout<'c> {
             });
             return Some(layout);
         };
-        for part in parts {
+        for part in parts.iter().filter(|part| !hints.is_read_only_part(&body.origin, media, part))
+        {
             let is_required = part.presence == Presence::Required;
             let ty = match content_type(&part.content) {
                 Some(ty) if part.repeated => array_of(ty),

@@ -5,10 +5,12 @@ use std::collections::{HashMap, HashSet};
 use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_model::{Contract, Operation, Origin, Shape};
+use counterpart_model::{Contract, Media, Operation, Origin, Part, Shape};
 use counterpart_values::json::constant;
 use counterpart_values::resources::percent_decoded;
 use serde_json::Value;
+
+use super::response::essence;
 
 /// The examples, links and `readOnly` properties of a document, from
 /// [`Document::open`](super::Document::open).
@@ -17,6 +19,9 @@ pub struct Hints {
     /// By the position of a parameter, a request body or a property.
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
+    /// The position of a request body, one of its media types, and a property of that. The parts of
+    /// a multipart body have no position in the model.
+    read_only_parts: HashSet<(Span, String, String)>,
     pub(super) links: Vec<Link>,
     /// By the index of an operation. The model only has the first tag.
     pub(super) tags: Vec<Vec<String>>,
@@ -55,6 +60,7 @@ impl Hints {
                     [node].into_iter().chain(media).flat_map(|holder| reader.examples(holder));
                 hints.examples.insert(origin.span, examples.collect());
             }
+            hints.read_only_parts.extend(reader.read_only_parts(operation));
             hints.links.extend(reader.links(source, operation));
             let tags = reader.node(&operation.origin).and_then(|node| node.get("tags"));
             hints.tags.push(
@@ -70,14 +76,11 @@ impl Hints {
         {
             let Shape::Object(object) = &definition.shape else { continue };
             for origin in object.members.iter().map(|member| &member.origin) {
-                let schemas =
-                    reader.node(origin).map(|node| reader.schemas(node)).unwrap_or_default();
-                if schemas
-                    .iter()
-                    .any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true))
-                {
+                let node = reader.node(origin);
+                if node.is_some_and(|node| reader.is_read_only(node)) {
                     hints.read_only.insert(origin.span);
                 }
+                let schemas = node.map(|node| reader.schemas(node)).unwrap_or_default();
                 hints
                     .examples
                     .insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
@@ -97,6 +100,11 @@ impl Hints {
 
     pub(super) fn is_read_only(&self, property: &Origin) -> bool {
         self.read_only.contains(&property.span)
+    }
+
+    pub(super) fn is_read_only_part(&self, body: &Origin, media: &Media, part: &Part) -> bool {
+        let key = (body.span, essence(&media.media_type), part.name.wire.clone());
+        self.read_only_parts.contains(&key)
     }
 }
 
@@ -122,6 +130,46 @@ impl<'w> Reader<'_, 'w> {
             .into_iter()
             .chain(target.map(|target| target.node).filter(|target| *target != node))
             .collect()
+    }
+
+    /// A schema, and all that apply with it through `$ref` and `allOf`.
+    fn conjuncts(&self, schema: Node<'w>) -> Vec<Node<'w>> {
+        let mut all = Vec::new();
+        let mut waiting = vec![schema];
+        while let Some(next) = waiting.pop() {
+            for schema in self.schemas(next) {
+                if !all.contains(&schema) {
+                    all.push(schema);
+                    waiting.extend(schema.get("allOf").into_iter().flat_map(Node::items));
+                }
+            }
+        }
+        all
+    }
+
+    fn is_read_only(&self, schema: Node<'w>) -> bool {
+        let mut conjuncts = self.conjuncts(schema).into_iter();
+        conjuncts.any(|one| one.get("readOnly").and_then(Node::as_bool) == Some(true))
+    }
+
+    fn read_only_parts(&self, operation: &Operation) -> Vec<(Span, String, String)> {
+        let Some(body) = &operation.body else { return Vec::new() };
+        let content = self.node(&body.origin).and_then(|node| self.follow(node)?.get("content"));
+
+        let mut parts = Vec::new();
+        for media in content.into_iter().flat_map(Node::members) {
+            let media_type = essence(media.name);
+            let schema = media.value.get("schema").filter(|_| media_type.starts_with("multipart/"));
+            let conjuncts = schema.into_iter().flat_map(|schema| self.conjuncts(schema));
+            let properties = conjuncts.filter_map(|one| one.get("properties"));
+
+            for property in properties.flat_map(Node::members) {
+                if self.is_read_only(property.value) {
+                    parts.push((body.origin.span, media_type.clone(), property.name.to_owned()));
+                }
+            }
+        }
+        parts
     }
 
     /// The examples of a parameter or a media type, and then those of its schema.

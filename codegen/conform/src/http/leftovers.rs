@@ -8,34 +8,43 @@ use serde_json::{Value, json};
 /// Maximum number of resources that the text lists for one reason.
 const LISTED: usize = 20;
 
-/// Paths or descriptions of resources, by the reason for which they were not removed.
+/// Resources by the reason for which they were not removed.
 #[derive(Debug, Default)]
-pub(super) struct Leftovers(BTreeMap<String, Vec<String>>);
+pub(super) struct Leftovers {
+    paths: BTreeMap<String, Vec<String>>,
+    /// For resources without a path. The text only counts them.
+    descriptions: BTreeMap<String, Vec<String>>,
+}
 
 impl Leftovers {
-    pub(super) fn add(&mut self, reason: String, resource: String) {
-        self.0.entry(reason).or_default().push(resource);
+    pub(super) fn add(&mut self, reason: String, path: String) {
+        self.paths.entry(reason).or_default().push(path);
+    }
+
+    pub(super) fn add_pathless(&mut self, reason: String, description: String) {
+        self.descriptions.entry(reason).or_default().push(description);
     }
 
     /// Empty if nothing is left.
     pub(super) fn text(&self) -> String {
-        let mut text = match self.0.values().map(Vec::len).sum::<usize>() {
+        let mut text = match self.entries().count() {
             0 => return String::new(),
-            1 => "\nleft behind 1 resource\n".to_owned(),
-            count => format!("\nleft behind {count} resources\n"),
+            count => format!("\nleft behind {}\n", counted(count)),
         };
-        for (reason, resources) in &self.0 {
+        for (reason, paths) in &self.paths {
             text += &format!("        {}:\n", escape(reason));
-            resources
-                .iter()
-                .take(LISTED)
-                .for_each(|resource| text += &format!("        - {}\n", escape(resource)));
-            if resources.len() > LISTED {
-                text += &format!(
-                    "        and {} more, which `--format json` lists\n",
-                    resources.len() - LISTED
-                );
+            for path in paths.iter().take(LISTED) {
+                text += &format!("        - {}\n", escape(path));
             }
+            if paths.len() > LISTED {
+                let count = paths.len() - LISTED;
+                text += &format!("        and {count} more, which `--format json` lists\n");
+            }
+        }
+        for (reason, descriptions) in &self.descriptions {
+            text += &format!("        {}:\n", escape(reason));
+            let count = counted(descriptions.len());
+            text += &format!("        - {count}, which `--format json` describes\n");
         }
         text
     }
@@ -52,8 +61,12 @@ impl Leftovers {
     }
 
     fn entries(&self) -> impl Iterator<Item = (&String, &String)> {
-        self.0.iter().flat_map(|(reason, resources)| {
+        self.paths.iter().chain(&self.descriptions).flat_map(|(reason, resources)| {
             resources.iter().map(move |resource| (resource, reason))
         })
     }
+}
+
+fn counted(resources: usize) -> String {
+    format!("{resources} resource{}", if resources == 1 { "" } else { "s" })
 }

@@ -1,5 +1,6 @@
 //! Results of checks, as text for people, as JSON and as JUnit.
 
+use std::collections::HashMap;
 use std::io::{IsTerminal, Write};
 use std::str::FromStr;
 
@@ -8,6 +9,7 @@ use serde_json::json;
 
 use super::changes::Changes;
 use super::coverage::Coverage;
+use super::excerpt::Excerpt;
 use super::leftovers::Leftovers;
 use super::results::{Difference, Results};
 
@@ -95,7 +97,7 @@ pub enum Format {
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
     /// [`Plan::check_server`](super::Plan::check_server) adds the properties `causes`, `accepted`,
-    /// `coverage`, `leftovers` and `changes`.
+    /// `coverage`, `leftovers` and `changes`, and gives a check the start of its `response`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -119,6 +121,8 @@ impl FromStr for Format {
 pub struct Report {
     format: Format,
     checks: Vec<Check>,
+    /// By the index of a check, whose public type has no field for it.
+    responses: HashMap<usize, Excerpt>,
     results: Option<Results>,
     coverage: Option<Coverage>,
     leftovers: Option<Leftovers>,
@@ -133,6 +137,7 @@ impl Report {
         Self {
             format,
             checks: Vec::new(),
+            responses: HashMap::new(),
             results: None,
             coverage: None,
             leftovers: None,
@@ -174,8 +179,8 @@ impl Report {
     }
 
     /// Returns true if an id that was passed to [`Plan::accept`](super::Plan::accept) matches no
-    /// difference. The ids of operations that got no request, and of trials that were withheld, are
-    /// not stale.
+    /// difference. The ids of operations that were not tested completely, and of trials that were
+    /// withheld, are not stale.
     pub fn is_stale(&self, id: &str) -> bool {
         self.results.as_ref().is_some_and(|results| results.is_stale(id))
     }
@@ -193,9 +198,12 @@ impl Report {
     pub(super) fn add_results(&mut self, results: Results) {
         self.progress("");
         if self.format == Format::Text {
-            results.causes().iter().for_each(|(check, operations)| print(&text(check, operations)));
+            results.causes().iter().for_each(|(check, lines)| print(&text(check, lines)));
         }
-        self.checks.extend(results.checks());
+        for (check, response) in results.checks() {
+            self.responses.extend(response.map(|response| (self.checks.len(), response)));
+            self.checks.push(check);
+        }
         self.results = Some(results);
     }
 
@@ -270,17 +278,21 @@ impl Report {
 
     /// The report as JSON.
     pub fn json(&self) -> String {
-        let check = |check: &Check| {
-            json!({
+        let check = |(index, check): (usize, &Check)| {
+            let mut json = json!({
                 "id": check.id,
                 "level": check.level.as_str(),
                 "result": check.outcome.as_str(),
                 "message": if check.message.is_empty() { &check.rule } else { &check.message },
                 "curl": check.curl,
-            })
+            });
+            if let Some(response) = self.responses.get(&index) {
+                json["response"] = response.json();
+            }
+            json
         };
         let mut report = serde_json::Map::new();
-        report.insert("checks".to_owned(), self.checks.iter().map(check).collect());
+        report.insert("checks".to_owned(), self.checks.iter().enumerate().map(check).collect());
         report.extend(self.results.iter().flat_map(Results::json));
         report.extend(
             self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())),
@@ -318,7 +330,7 @@ impl Report {
             }
             xml += "</properties>\n";
         }
-        for check in &self.checks {
+        for (index, check) in self.checks.iter().enumerate() {
             let title = format!("{} {}", check.id, check.rule);
             xml += &format!(
                 "<testcase classname=\"{}\" name=\"{}\">",
@@ -326,7 +338,10 @@ impl Report {
                 xml_text(title.trim_end())
             );
             let message = xml_text(&check.message);
-            let curl = xml_text(check.curl.as_deref().unwrap_or_default());
+            let mut curl = xml_text(check.curl.as_deref().unwrap_or_default());
+            if let Some(response) = self.responses.get(&index) {
+                curl += &format!("\n{}", xml_text(&response.line()));
+            }
             xml += &match check.outcome {
                 Outcome::Pass => String::new(),
                 Outcome::Fail => format!("<failure message=\"{message}\">{curl}</failure>"),

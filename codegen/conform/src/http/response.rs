@@ -8,6 +8,7 @@ use counterpart_values::fault::{Fault, Rule};
 use serde_json::Value;
 
 use super::client::Response;
+use super::content_coding::is_undecodable;
 use super::id::Key;
 use super::symptom;
 use super::wire::is_valid_text;
@@ -267,9 +268,8 @@ fn check_text(
     declared: &Declared<'_>,
     response: &Response,
 ) -> Result<(), KindedMismatch> {
-    let (Body::Media(media), true) = (&declared.body, has_body(operation, response)) else {
-        return Ok(());
-    };
+    let is_readable = has_body(operation, response) && !is_undecodable(response);
+    let (Body::Media(media), true) = (&declared.body, is_readable) else { return Ok(()) };
     let media_type = response.header("content-type").unwrap_or_default();
     let found = media.iter().find(|media| is_in_range(media_type, &media.media_type));
     let Some(Media { content: Content::Text(ty), .. }) = found else { return Ok(()) };
@@ -300,7 +300,7 @@ fn check_body(
     response: &Response,
 ) -> Result<(), KindedMismatch> {
     let status = response.status;
-    if !has_body(operation, response) {
+    if !has_body(operation, response) || is_undecodable(response) {
         return Ok(());
     }
     let media_type = response.header("content-type").unwrap_or_default();

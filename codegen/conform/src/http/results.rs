@@ -6,9 +6,10 @@ use std::hash::Hash;
 
 use serde_json::{Value, json};
 
+use super::excerpt::Excerpt;
 use super::id::is_of_operation;
 use super::report::{Check, Outcome};
-use super::symptom::Symptom;
+use super::symptom::{Kind, Symptom};
 
 /// Maximum number of cases that are listed below a heading.
 const LISTED_CASES: usize = 12;
@@ -37,8 +38,8 @@ pub(super) struct Results {
     /// In the order of the operations.
     pub(super) open: Vec<Symptom>,
     pub(super) accepted: Vec<Symptom>,
-    /// The titles of the operations that got no request.
-    pub(super) uncalled: Vec<String>,
+    /// The titles of the operations that got no request, or lack some of their trials.
+    pub(super) incomplete: Vec<String>,
     /// The ids of the differences that trials without a result could have shown.
     pub(super) untested: HashSet<String>,
 }
@@ -50,34 +51,15 @@ struct Entry<'r> {
 }
 
 impl Results {
-    /// A check for each operation and message.
-    pub(super) fn checks(&self) -> Vec<Check> {
+    /// A check for each operation and message, with the response to its command line.
+    pub(super) fn checks(&self) -> Vec<(Check, Option<Excerpt>)> {
         let entries = entries(&self.open, |one| (&one.check.id, &one.check.message));
-        entries.iter().map(Entry::check).collect()
+        entries.iter().map(|entry| (entry.check(), entry.first.response.clone())).collect()
     }
 
-    /// A check for each cause, the worst first, with the lines that name its other operations.
+    /// A check for each cause, the worst first, with the lines that follow its command line.
     pub(super) fn causes(&self) -> Vec<(Check, Vec<String>)> {
-        let shown = |entry: &Entry<'_>| {
-            let mut check = entry.check();
-            let others = entry.operations().split_off(1);
-            if !others.is_empty() {
-                check.id += &format!(" and {} more", others.len());
-                if entry.first.id.is_none() {
-                    check.message.clone_from(&entry.first.cause);
-                }
-            }
-            let mut lines: Vec<String> =
-                others.iter().take(LISTED_OPERATIONS).map(|id| format!("also {id}")).collect();
-            if others.len() > LISTED_OPERATIONS {
-                lines.push(format!(
-                    "and {} more, which `--format json` lists",
-                    others.len() - LISTED_OPERATIONS
-                ));
-            }
-            (check, lines)
-        };
-        self.by_cause().iter().map(shown).collect()
+        self.by_cause().iter().map(Entry::for_people).collect()
     }
 
     pub(super) fn differences(&self) -> Vec<Difference> {
@@ -87,7 +69,7 @@ impl Results {
     pub(super) fn is_stale(&self, id: &str) -> bool {
         self.accepted.iter().all(|one| one.id.as_deref() != Some(id))
             && !self.untested.contains(id)
-            && !self.uncalled.iter().any(|title| is_of_operation(id, title))
+            && !self.incomplete.iter().any(|title| is_of_operation(id, title))
     }
 
     /// `; 3 causes; 2 accepted`, to follow the numbers of checks.
@@ -105,10 +87,6 @@ impl Results {
 
     /// The properties `causes` and `accepted` of the report.
     pub(super) fn json(&self) -> [(String, Value); 2] {
-        let listed = |differences: Vec<Difference>| -> Value {
-            let json = |one: Difference| json!({ "id": one.id, "operation": one.operation, "message": one.message });
-            differences.into_iter().map(json).collect()
-        };
         let cause = |entry: &Entry<'_>| {
             let check = entry.check();
             json!({
@@ -116,15 +94,16 @@ impl Results {
                 "result": check.outcome.as_str(),
                 "message": check.message,
                 "curl": check.curl,
+                "response": entry.first.response.as_ref().map(Excerpt::json),
                 "operations": entry.operations(),
-                "differences": listed(differences(entry.all.iter().copied())),
+                "differences": differences_as_json(entry.all.iter().copied()),
             })
         };
         let causes: Value =
             self.by_cause().iter().filter(|entry| entry.is_complaint()).map(cause).collect();
         [
             ("causes".to_owned(), causes),
-            ("accepted".to_owned(), listed(differences(&self.accepted))),
+            ("accepted".to_owned(), differences_as_json(&self.accepted)),
         ]
     }
 
@@ -171,15 +150,89 @@ impl<'r> Entry<'r> {
 
     /// The check of the example, with the cases of its operation.
     fn check(&self) -> Check {
+        self.check_with(|_| None)
+    }
+
+    /// `detail` returns a further line for a case.
+    fn check_with(&self, mut detail: impl FnMut(&'r Symptom) -> Option<String>) -> Check {
         let mut check = self.first.check.clone();
-        let own = self.all.iter().filter(|one| one.check.id == self.first.check.id);
-        let cases: Vec<&String> = own.filter_map(|one| one.case.as_ref()).collect();
-        cases.iter().take(LISTED_CASES).for_each(|case| check.message += &format!("\n- {case}"));
+        let cases = self.cases_of(&check.id);
+        for (symptom, case) in cases.iter().take(LISTED_CASES) {
+            check.message += &format!("\n- {case}");
+            if let Some(line) = detail(symptom) {
+                check.message += &format!("\n  {line}");
+            }
+        }
         if cases.len() > LISTED_CASES {
             check.message += &format!("\nand {} more", cases.len() - LISTED_CASES);
         }
         check
     }
+
+    fn cases_of(&self, operation: &str) -> Vec<(&'r Symptom, &'r String)> {
+        let own = self.all.iter().copied().filter(|one| one.check.id == operation);
+        own.filter_map(|one| Some((one, one.case.as_ref()?))).collect()
+    }
+
+    /// The check for the text of a report, and the lines that follow its command line.
+    fn for_people(&self) -> (Check, Vec<String>) {
+        // Each refusal and each crash may have a reason of its own.
+        let has_reasons = matches!(self.first.kind, Kind::ValidRefused | Kind::ServerError)
+            && self.cases_of(&self.first.check.id).len() > 1;
+        let mut shown = Vec::new();
+        let mut check = self.check_with(|symptom| {
+            let response =
+                symptom.response.as_ref().filter(|one| has_reasons && !shown.contains(one))?;
+            shown.push(response);
+            Some(response.line())
+        });
+        let response = self.first.response.as_ref().filter(|_| !has_reasons);
+        let mut lines = Vec::from_iter(response.map(Excerpt::line));
+
+        let others = self.operations().split_off(1);
+        if !others.is_empty() {
+            check.id += &format!(" and {} more", others.len());
+            if self.first.kind == Kind::Note {
+                check.message.clone_from(&self.first.cause);
+            }
+        }
+        if check.outcome != Outcome::Pass {
+            lines.extend(others.iter().take(LISTED_OPERATIONS).map(|id| self.line_for(id)));
+            if others.len() > LISTED_OPERATIONS {
+                let count = others.len() - LISTED_OPERATIONS;
+                lines.push(format!("and {count} more, which `--format json` lists"));
+            }
+        }
+        (check, lines)
+    }
+
+    /// Names a further operation, and what is different about it.
+    fn line_for(&self, operation: &str) -> String {
+        let symptom = self.all.iter().find(|one| one.check.id == operation);
+        let remark = symptom.and_then(|one| one.remark.as_ref());
+
+        let listed = self.cases_of(&self.first.check.id);
+        let mut cases = self.cases_of(operation).into_iter().map(|(_, case)| case);
+        let is_new = |case: &&String| listed.iter().all(|(_, known)| known != case);
+        let new_case = cases.find(is_new).filter(|_| self.first.kind == Kind::InvalidAccepted);
+
+        match remark.or(new_case) {
+            Some(text) => format!("also {operation}: {text}"),
+            None => format!("also {operation}"),
+        }
+    }
+}
+
+fn differences_as_json<'r>(symptoms: impl IntoIterator<Item = &'r Symptom>) -> Value {
+    let difference = |Entry { first, .. }: Entry<'r>| {
+        Some(json!({
+            "id": first.id.as_ref()?,
+            "operation": first.check.id,
+            "message": first.sentence(),
+            "response": first.response.as_ref().map(Excerpt::json),
+        }))
+    };
+    entries(symptoms, |one| &one.id).into_iter().filter_map(difference).collect()
 }
 
 /// One for each id.

@@ -2,8 +2,10 @@
 
 use counterpart_model::{Operation, Place};
 use counterpart_values::json::scalar;
-use counterpart_values::names::stem;
-use counterpart_values::resources::{Address, ENVELOPES, ItemPath, item_paths, lists_in};
+use counterpart_values::names::{is_id, is_secret, stem};
+use counterpart_values::resources::{
+    Address, ENVELOPES, ItemPath, item_paths, last_segment, lists_in,
+};
 use serde_json::Value;
 
 use super::client::Response;
@@ -36,11 +38,30 @@ impl Success<'_, '_> {
         let wrapped = members
             .iter()
             .filter(|(name, _)| members.len() == 1 || ENVELOPES.contains(&name.as_str()));
-        let mut all =
-            members.iter().chain(wrapped.filter_map(|(_, inner)| inner.as_object()).flatten());
-        all.find(|(name, id)| {
-            ["id", "uuid"].contains(&stem(name).as_str()) && (id.is_string() || id.is_number())
-        })
+        let inner = wrapped.filter_map(|(_, inner)| inner.as_object()).flatten();
+        let mut ids: Vec<_> = members.iter().chain(inner).collect();
+        ids.retain(|(name, id)| {
+            is_id(name) && !is_secret(name) && (id.is_string() || id.is_number())
+        });
+        if let Some(plain) =
+            ids.iter().find(|(name, _)| ["id", "uuid"].contains(&stem(name).as_str()))
+        {
+            return Some(*plain);
+        }
+
+        // `{"silenceID": …}` is all that some servers respond. Next to the properties of a
+        // resource, such a name is more likely a reference.
+        let is_alone = members.len() == 1 && ids.len() == 1;
+        let is_new = |id: &Value| scalar(id).is_some_and(|id| !self.has_sent(&id));
+        let noun = stem(last_segment(self.draft.layout.operation));
+        ids.into_iter()
+            .find(|(name, id)| (is_alone && is_new(id)) || stem(name) == format!("{noun}id"))
+    }
+
+    /// Whether a parameter or a property of the request has this value.
+    pub(super) fn has_sent(&self, text: &str) -> bool {
+        let fields = self.draft.fields().into_iter().filter_map(|(_, value)| scalar(value));
+        fields.chain(self.draft.ids()).any(|sent| sent == text)
     }
 
     /// The named values of the request outside its path, as an object.

@@ -1,5 +1,6 @@
 //! The results of a run before they are grouped.
 
+use super::excerpt::Excerpt;
 use super::id::Gist;
 use super::report::Check;
 
@@ -9,6 +10,8 @@ pub(super) enum Kind {
     /// The run, or one operation, has not succeeded or was not made. This qualifies all other
     /// results.
     Note,
+    /// Some trials of an operation did not take place.
+    Untested,
     ServerError,
     NoResponse,
     Body,
@@ -27,6 +30,7 @@ impl Kind {
     pub(super) fn as_str(self) -> &'static str {
         match self {
             Self::Note => "no-success",
+            Self::Untested => "untested",
             Self::ServerError => "server-error",
             Self::NoResponse => "no-response",
             Self::Body => "response-body",
@@ -81,12 +85,23 @@ pub(super) struct Symptom {
     pub(super) cause: String,
     /// Notes have none, since they cannot be accepted.
     pub(super) id: Option<String>,
+    pub(super) response: Option<Excerpt>,
+    /// Follows the operation in the list of those that share a cause.
+    pub(super) remark: Option<String>,
 }
 
 impl Symptom {
     /// `cause` is the message for several operations.
     pub(super) fn note(check: Check, cause: &str) -> Self {
-        Self { kind: Kind::Note, check, case: None, cause: cause.to_owned(), id: None }
+        Self {
+            kind: Kind::Note,
+            check,
+            case: None,
+            cause: cause.to_owned(),
+            id: None,
+            response: None,
+            remark: None,
+        }
     }
 
     /// `has_succeeded` is true if any request to the operation has.
@@ -98,7 +113,7 @@ impl Symptom {
         has_succeeded: bool,
     ) -> Self {
         let id = gist.id(kind, &check, has_succeeded);
-        Self { kind, check, case, cause: gist.cause(kind), id: Some(id) }
+        Self { kind, case, id: Some(id), ..Self::note(check, &gist.cause(kind)) }
     }
 
     /// The message with the case.

@@ -129,7 +129,7 @@ fn a_failed_read_does_not_show_that_a_project_is_still_there() {
             (["projects"], false) => Some(Reply::json(200, &json!([{ "id": 1 }, { "id": 2 }]))),
             (["projects"], true) => Some(Reply::json(200, &json!([{ "id": 1 }, { "id": 3 }]))),
             (["projects", "1"], _) => Some(Reply::json(200, &json!({ "id": 1 }))),
-            (["projects", "2"], _) => Some(Reply::empty(429)),
+            (["projects", "2"], _) => Some(Reply::empty(503)),
             _ => None,
         });
     let expected = json!([{ "resource": "/projects/2", "state": "unknown", "properties": [] }]);

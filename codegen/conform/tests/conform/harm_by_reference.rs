@@ -11,7 +11,9 @@ use counterpart_conform::http::{Difference, Document, Options, Outcome, Plan, Re
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen, run};
+use crate::support::{
+    Received, Reply, all, body, complaints, has_succeeded, json_of, listen, object, operation, run,
+};
 
 /// The lists only show the positive ones, and the last of those is on the next page.
 const OLD_NOTES: [i64; 8] = [-1, 0, 1, 2, 3, 4, 7, 1_000];
@@ -214,19 +216,6 @@ impl Model {
     }
 }
 
-fn object(properties: &Value, required: &[&str]) -> Value {
-    json!({ "type": "object", "required": required, "properties": properties })
-}
-
-fn body(media_type: &str, schema: &Value) -> Value {
-    json!({ "required": true, "content": { media_type: { "schema": schema } } })
-}
-
-fn operation(status: u16) -> Value {
-    let any = json!({ "description": "Any.", "content": { "application/json": { "schema": {} } } });
-    json!({ "responses": { status.to_string(): any, "4XX": any } })
-}
-
 #[derive(Debug)]
 struct Server {
     model: Model,
@@ -394,16 +383,6 @@ fn visit_with(model: Model, plan: Plan, interfere: fn(&mut Server, &Received)) -
     let report = run(&url, &model.document(), &[], plan);
     let server = std::mem::replace(&mut *server.lock().unwrap(), Server::new(model));
     (report, server)
-}
-
-fn json_of(report: &Report) -> Value {
-    report.json().parse().unwrap()
-}
-
-fn has_succeeded(report: &Report, operation: &str) -> bool {
-    let report = json_of(report);
-    let mut operations = report["coverage"]["operations"].as_array().unwrap().iter();
-    operations.any(|one| one["id"] == operation && one["succeeded"] == true)
 }
 
 fn check(model: Model, seed: u64) -> Server {

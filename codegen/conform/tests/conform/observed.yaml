@@ -5,12 +5,13 @@ actions:
     description: "The bodies of errors have these shapes."
     update:
       definitions:
-        ObservedError:
+        ObservedNotFound:
           type: object
           properties: { errors: { type: array, items: { type: string } }, message: { type: string } }
+        ObservedConflict: { type: object, properties: { message: { type: string } } }
   - target: "$.responses.Missing"
     description: "GET /cats responds with 404 and application/json, as do others that use this response."
-    update: { schema: { $ref: "#/definitions/ObservedError" } }
+    update: { schema: { $ref: "#/definitions/ObservedNotFound" } }
   - target: "$.paths['/mice'].get.responses['404']['$ref']"
     description: "The next action replaces this shared response."
     remove: true
@@ -25,7 +26,7 @@ actions:
     update: { description: Missing, content: { text/plain: { schema: { type: string } } } }
   - target: "$.paths['/orders'].get"
     description: "GET /orders responds with 409 and application/json."
-    update: { responses: { "409": { description: Conflict, schema: { $ref: "#/definitions/ObservedError" } } } }
+    update: { responses: { "409": { description: Conflict, schema: { $ref: "#/definitions/ObservedConflict" } } } }
   - target: "$.paths['/adoptions'].get"
     description: "GET /adoptions responds with 201 and application/json."
     update: { responses: { "201": { $ref: "#/responses/Pets" } } }

@@ -10,7 +10,7 @@ use counterpart_build::{Build, Interface, Sides};
 use counterpart_conform::http::{Client, Document, Format, Overlay, Plan, Report, WrittenOverlay};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen};
+use crate::support::{Received, Reply, all, complaints, document, listen};
 
 const TOKEN: &str = "sesame";
 const OUTPUT: &str = "observed.yaml";
@@ -193,7 +193,7 @@ fn a_document_of_each_version_is_corrected_and_gives_a_client_with_typed_errors(
             .unwrap()
             .into_product();
         let code: String = product.files.iter().map(|file| file.text.as_str()).collect();
-        for expected in ["409 Conflict(types::ObservedError)", "pub message: Option<String>"] {
+        for expected in ["409 Conflict(types::ObservedConflict)", "pub message: Option<String>"] {
             assert!(code.contains(expected), "{name}: {code}");
         }
     }
@@ -247,7 +247,7 @@ fn data_does_not_become_values_of_an_enum() {
         document_with(&json!({ "type": "array", "items": { "enum": ["a", "b"] } }), &json!({}));
     let many: Value = (0..1000).map(|number| format!("user{number}")).collect();
     for (name, body, omissions) in
-        [("private", json!([TOKEN, "x".repeat(65)]), 0), ("many", many, 1)]
+        [("private", json!([TOKEN, "x".repeat(65)]), 1), ("many", many, 1)]
     {
         let written = Project::new(name, &document, constant(200, body)).run(&[], OUTPUT).written;
         assert_eq!((written.actions, written.omissions.len()), (0, omissions), "{name}");
@@ -340,4 +340,71 @@ fn no_file_is_replaced() {
     assert!(error(&[OUTPUT, "later.yaml"], OUTPUT).contains("has to be the last overlay"));
     assert!(error(&[], "new.json").contains("is written as YAML"));
     assert_eq!([project.read(OUTPUT), project.read(DOCUMENT)], [first, swagger()]);
+}
+
+#[test]
+fn an_error_body_of_another_type_makes_a_union() {
+    let text = json!({ "type": "string" });
+    let swagger = json!({ "description": "Bad.", "schema": text });
+    let openapi =
+        json!({ "description": "Bad.", "content": { "application/json": { "schema": text } } });
+
+    for (key, version, error) in [
+        ("swagger", "2.0", swagger),
+        ("openapi", "3.0.3", openapi.clone()),
+        ("openapi", "3.1.0", openapi),
+    ] {
+        let responses = json!({ "204": { "description": "Done." }, "400": error });
+        let paths = json!({ "/value": { "get": { "responses": responses } } });
+        let info = json!({ "title": "Values", "version": "1.0.0" });
+        let document = json!({ key: version, "info": info, "paths": paths }).to_string();
+
+        let name = format!("union-{version}");
+        let project = Project::new(&name, &document, constant(400, json!({ "code": 400 })));
+        project.round_trip();
+        assert!(project.read(OUTPUT).contains("ObservedBadRequest"), "{}", project.read(OUTPUT));
+
+        // The declared type is still valid.
+        let project = Project { url: listen(constant(400, json!("Wrong."))), ..project };
+        project.assert_is_corrected(&[OUTPUT]);
+    }
+}
+
+#[test]
+fn a_difference_without_an_action_is_listed() {
+    let name = json!({ "type": "string", "maxLength": 3 });
+    let schema = json!({ "type": "object", "properties": { "age": name, "name": name } });
+    let cases = [
+        (json!("text"), "responds with the type string, but `openapi.yaml#/paths/"),
+        (json!({ "age": null, "name": 7 }), "responds with the type integer"),
+        (json!({ "name": "Alexander" }), "responds with 200 and a body that its schema refuses"),
+    ];
+    for (body, expected) in cases {
+        let project =
+            Project::new("omitted", &document_with(&schema, &json!({})), constant(200, body));
+        let omissions = project.run(&[], OUTPUT).written.omissions;
+        assert!(matches!(&omissions[..], [only] if only.contains(expected)), "{omissions:?}");
+    }
+}
+
+#[test]
+fn the_schema_of_an_error_is_named_after_its_status_or_operation() {
+    let responses = json!({ "204": { "description": "Done." } });
+    let get = |name: &str| json!({ "get": { "operationId": name, "responses": responses } });
+    let paths = json!({ "/a": get("getAuthor"), "/b": get("addBook"), "/c": get("addTag") });
+    let project = Project::new("names", &document(&paths), |request| match &*request.target {
+        "/a" => Reply::json(404, &json!({ "detail": "No." })),
+        "/b" => Reply::json(400, &json!({ "detail": "No.", "price": ["Too low."] })),
+        "/c" => Reply::json(400, &json!({ "detail": "No." })),
+        _ => Reply::empty(404),
+    });
+    project.round_trip();
+
+    let overlay = project.read(OUTPUT);
+    for name in ["ObservedNotFound", "ObservedAddTagBadRequest"] {
+        let schema =
+            format!("{name}: {{ type: object, properties: {{ detail: {{ type: string }} }} }}");
+        assert!(overlay.contains(&schema), "{overlay}");
+    }
+    assert!(overlay.contains("ObservedAddBookBadRequest:"), "{overlay}");
 }

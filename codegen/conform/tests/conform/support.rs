@@ -7,7 +7,7 @@ use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
 
 use counterpart_conform::http::{Calls, Client, Document, Format, Options, Outcome, Plan, Report};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Received {
@@ -42,21 +42,25 @@ impl Received {
 pub(crate) struct Reply {
     status: u16,
     header: String,
-    body: String,
+    body: Vec<u8>,
 }
 
 impl Reply {
     pub(crate) fn empty(status: u16) -> Self {
-        Self { status, header: String::new(), body: String::new() }
+        Self { status, header: String::new(), body: Vec::new() }
     }
 
     pub(crate) fn json(status: u16, body: &Value) -> Self {
-        Self { body: body.to_string(), ..Self::empty(status) }
+        Self { body: body.to_string().into(), ..Self::empty(status) }
             .with("Content-Type", "application/json")
     }
 
     pub(crate) fn text(status: u16, body: &str) -> Self {
-        Self { body: body.to_owned(), ..Self::empty(status) }.with("Content-Type", "text/plain")
+        Self { body: body.into(), ..Self::empty(status) }.with("Content-Type", "text/plain")
+    }
+
+    pub(crate) fn map_body(self, map: impl FnOnce(&[u8]) -> Vec<u8>) -> Self {
+        Self { body: map(&self.body), ..self }
     }
 
     pub(crate) fn with(self, name: &str, value: &str) -> Self {
@@ -74,10 +78,11 @@ pub(crate) fn listen(mut respond: impl FnMut(&Received) -> Reply + Send + 'stati
             let Reply { status, header, body } = respond(&request);
             let length = body.len();
             let text = format!(
-                "HTTP/1.1 {status} X\r\nConnection: close\r\n{header}Content-Length: {length}\r\n\r\n{body}"
+                "HTTP/1.1 {status} X\r\nConnection: close\r\n{header}\
+                 Content-Length: {length}\r\n\r\n"
             );
             // The client ends a connection when it needs no more.
-            let _ = stream.write_all(text.as_bytes());
+            let _ = stream.write_all(&[text.into_bytes(), body].concat());
         }
     });
     format!("http://{address}")
@@ -127,4 +132,51 @@ pub(crate) fn complaints(report: &Report) -> String {
         .map(|check| format!("{} {}: {}", check.outcome.as_str(), check.id, check.message))
         .collect::<Vec<_>>()
         .join("\n")
+}
+
+pub(crate) fn json_of(report: &Report) -> Value {
+    report.json().parse().unwrap()
+}
+
+/// The coverage of the operation with this title.
+pub(crate) fn reach(report: &Report, operation: &str) -> Value {
+    let report = json_of(report);
+    let mut operations = report["coverage"]["operations"].as_array().unwrap().iter();
+    operations.find(|one| one["id"] == operation).unwrap().clone()
+}
+
+pub(crate) fn has_succeeded(report: &Report, operation: &str) -> bool {
+    reach(report, operation)["succeeded"] == true
+}
+
+pub(crate) fn document(paths: &Value) -> String {
+    let info = json!({ "title": "Test", "version": "1.0.0" });
+    json!({ "openapi": "3.1.0", "info": info, "paths": paths }).to_string()
+}
+
+pub(crate) fn object(properties: &Value, required: &[&str]) -> Value {
+    json!({ "type": "object", "required": required, "properties": properties })
+}
+
+pub(crate) fn body(media_type: &str, schema: &Value) -> Value {
+    json!({ "required": true, "content": { media_type: { "schema": schema } } })
+}
+
+/// An operation that responds with any JSON, with this status or one for an error.
+pub(crate) fn operation(status: u16) -> Value {
+    let any = json!({ "description": "Any.", "content": { "application/json": { "schema": {} } } });
+    json!({ "responses": { status.to_string(): any, "4XX": any } })
+}
+
+/// The same with a JSON body.
+pub(crate) fn writing_operation(status: u16, schema: &Value) -> Value {
+    let mut operation = operation(status);
+    operation["requestBody"] = body("application/json", schema);
+    operation
+}
+
+/// A path that can be read and deleted.
+pub(crate) fn item(parameter: &str, ty: &str) -> Value {
+    let id = json!({ "name": parameter, "in": "path", "required": true, "schema": { "type": ty } });
+    json!({ "parameters": [id], "get": operation(200), "delete": operation(200) })
 }

@@ -42,6 +42,21 @@ pub struct Identifier {
     pub text: String,
 }
 
+impl Identifier {
+    /// A creation may respond with the `jobId` that the job itself has as its `id`.
+    fn is_same(&self, other: &Self) -> bool {
+        let is_id = |place: &str| {
+            place.ends_with("id") && !place.ends_with("iid") && !place.ends_with("uuid")
+        };
+        let is_plain_and_qualified =
+            |plain: &Self, qualified: &Self| plain.place == "id" && is_id(&qualified.place);
+        self.text == other.text
+            && (self.place == other.place
+                || is_plain_and_qualified(self, other)
+                || is_plain_and_qualified(other, self))
+    }
+}
+
 impl Identity {
     /// `leading` has the names of the parameters that the resource supplies before the last one.
     /// `sent` has the properties of the request that has created the resource, for those that the
@@ -121,8 +136,10 @@ impl Identity {
     pub fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
         let holders: Vec<&Identifier> =
             read.aliases().iter().filter(|identifier| identifier.text == id).collect();
-        let shared: Vec<&&Identifier> =
-            holders.iter().filter(|identifier| self.aliases().contains(identifier)).collect();
+        let shared: Vec<&&Identifier> = holders
+            .iter()
+            .filter(|theirs| self.aliases().iter().any(|ours| ours.is_same(theirs)))
+            .collect();
         let has_same_id = shared.iter().any(|identifier| identifier.place.ends_with("id"));
         !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
     }

@@ -65,7 +65,18 @@ impl Kinds {
             |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
         let is_named =
             |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
-        let below = self.paths.iter().find(is_below);
+        // `/silences` is the collection of `/silence/{}`, unless `/silence` creates those.
+        let is_singular = |path: &&ItemPath| {
+            let parent =
+                |template: &str| template.rsplit_once('/').map(|(start, _)| start.to_owned());
+            own.ends_with('s')
+                && !noun.is_empty()
+                && path.noun == noun
+                && parent(path.collection()) == parent(&own)
+                && !contract.operations.iter().any(|other| path.is_created_by(other))
+        };
+        let below =
+            self.paths.iter().find(is_below).or_else(|| self.paths.iter().find(is_singular));
         let is_direct = below.is_some();
         // `/org/{}/repos` may be an old spelling that has no operations on the resource itself.
         let is_addressed = |path: &&ItemPath| {

@@ -17,7 +17,7 @@ use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
 /// The operations that would make Gitea contact other addresses.
-const OUTGOING: [&str; 6] = [
+pub(super) const OUTGOING: [&str; 6] = [
     "/activitypub/*",
     "*/hooks*",
     "*mirror*",
@@ -60,7 +60,7 @@ fn most_operations_of_gitea_succeed_and_its_data_stays() {
     assert!(run.leftovers.iter().all(|reason| reason.contains("/registration-token")), "{run:?}");
 }
 
-fn add_to_gitea(server: &Server) {
+pub(super) fn add_to_gitea(server: &Server) {
     let add = |path: &str, body: Value| server.post(&format!("/api/v1{path}"), &body);
     add("/orgs", json!({ "username": "acme" }));
     add("/user/repos", json!({ "name": "notes", "auto_init": sample_or_all(false, true) }));
@@ -81,22 +81,19 @@ fn add_to_gitea(server: &Server) {
 }
 
 fn data_of_gitea(server: &Server) -> Vec<Value> {
-    let all = [
-        "/admin/users",
-        "/admin/orgs",
-        "/repos/search",
-        "/user/settings",
-        "/user/emails",
-        "/orgs/acme/members",
-    ];
+    read_from_gitea(server, &["/admin/users", "/admin/orgs", "/repos/search"])
+}
+
+/// The responses for some paths, and for the parts of the existing user, organisation and
+/// repository.
+pub(super) fn read_from_gitea(server: &Server, paths: &[&str]) -> Vec<Value> {
+    let all = paths.iter().chain(&["/user/settings", "/user/emails", "/orgs/acme/members"]);
     let parts =
         ["branches", "tags", "issues", "issues/comments", "labels", "releases", "collaborators"];
     // A repository without a commit has no list of pull requests.
     let parts = parts.into_iter().chain(sample_or_all(None, Some("pulls")));
-    let paths = all
-        .map(String::from)
-        .into_iter()
-        .chain(parts.map(|part| format!("/repos/ada/notes/{part}")));
+    let paths =
+        all.copied().map(String::from).chain(parts.map(|part| format!("/repos/ada/notes/{part}")));
     let mut data: Vec<Value> =
         paths.map(|path| server.send(&Request::new("GET", format!("/api/v1{path}")))).collect();
     data.iter_mut().for_each(remove_derived);
@@ -179,29 +176,29 @@ fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
     (format!("http://{address}"), process)
 }
 
-fn empty_folder(name: &str) -> PathBuf {
+pub(super) fn empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("conform").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
     folder
 }
 
-struct Server {
+pub(super) struct Server {
     client: Client,
     /// The credentials, as the value of `--header`.
     header: String,
 }
 
 #[derive(Debug)]
-struct Run {
-    selected: usize,
-    reached: usize,
+pub(super) struct Run {
+    pub(super) selected: usize,
+    pub(super) reached: usize,
     /// The reason for each.
-    leftovers: Vec<String>,
+    pub(super) leftovers: Vec<String>,
 }
 
 impl Server {
-    fn new(url: &str, (name, value): (&str, String)) -> Self {
+    pub(super) fn new(url: &str, (name, value): (&str, String)) -> Self {
         // Another test may have installed it.
         #[expect(
             deprecated,
@@ -214,7 +211,7 @@ impl Server {
         Self { client, header }
     }
 
-    fn send(&self, request: &Request) -> Value {
+    pub(super) fn send(&self, request: &Request) -> Value {
         let response = self.client.send(request).unwrap();
         assert!(
             response.status < 300,
@@ -225,26 +222,30 @@ impl Server {
         response.json().unwrap_or_default()
     }
 
-    fn post(&self, path: &str, body: &Value) -> Value {
+    pub(super) fn post(&self, path: &str, body: &Value) -> Value {
         self.send(&Request::new("POST", path).with_json(body.to_string()))
     }
 
     /// Checks the server against the document that it serves at a path. The report stays in the
     /// folder.
-    fn conform(&self, path: &str, folder: &Path, flags: &[&str]) -> Run {
+    pub(super) fn conform(&self, path: &str, folder: &Path, flags: &[&str]) -> Run {
         let document = folder.join("document.json");
         fs::write(&document, self.client.send(&Request::new("GET", path)).unwrap().body).unwrap();
+        self.conform_with(&document, folder, flags)
+    }
+
+    pub(super) fn conform_with(&self, document: &Path, folder: &Path, flags: &[&str]) -> Run {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
         command
             .args(["conform", self.client.base()])
             .arg(document)
             .args(["--header", &self.header]);
         // A test program must print something within 20 minutes.
-        let output = command
-            .args(["--all", "--format=json", "--timeout=120", "--time=900"])
-            .args(flags)
-            .output()
-            .unwrap();
+        if !flags.iter().any(|flag| flag.starts_with("--time=")) {
+            command.arg("--time=900");
+        }
+        let output =
+            command.args(["--all", "--format=json", "--timeout=120"]).args(flags).output().unwrap();
         fs::write(folder.join("report.json"), &output.stdout).unwrap();
         assert!(!output.stdout.is_empty(), "{output:?}");
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();

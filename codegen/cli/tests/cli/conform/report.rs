@@ -122,3 +122,36 @@ fn a_mistake_in_the_arguments_gets_advice() {
     assert!(printed.contains("pass `--value project=VALUE`"), "{printed}");
     assert!(!text(&scene.conform(&[])).contains("--value project="));
 }
+
+#[test]
+fn the_text_has_the_response_and_lists_no_passed_operations() {
+    let scene = Scene::new("conform-response");
+    let printed = text(&scene.conform(&[]));
+    assert!(printed.contains("/a'\n        response 200: {"), "{printed}");
+
+    fs::write(scene.folder.join("openapi.yaml"), SERVED).unwrap();
+    let printed = text(&scene.conform(&[]));
+    assert!(
+        printed.contains("pass  GET /a and 1 more\n") && !printed.contains("also"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn missing_trials_are_counted_and_fail_the_command_on_request() {
+    let scene = Scene::new("conform-untested");
+    let parameter = "parameters: [{ name: page, in: query, schema: { type: integer } }]";
+    let document = SERVED.replace("    get:", &format!("    {parameter}\n    get:"));
+    fs::write(scene.folder.join("openapi.yaml"), document).unwrap();
+
+    for (flag, code) in [("--seed=1", 0), ("--fail-on-untested", 1)] {
+        let output = scene.conform(&["--requests=1", flag]);
+        let printed = text(&output);
+        assert_eq!(output.status.code(), Some(code), "{printed}");
+        assert!(
+            printed.contains("did not take place, because they exceed `--requests`"),
+            "{printed}"
+        );
+        assert!(printed.contains("\n        also GET /b: "), "{printed}");
+    }
+}

@@ -14,6 +14,7 @@ use super::Campaign;
 use super::exchange::{Exchange, Probe};
 use super::fields::WRAPPERS;
 use super::renewal::Renewal;
+use super::sender::is_postponement;
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::resources::State;
 use crate::http::values::{Fill, Recipe};
@@ -88,8 +89,8 @@ impl<'c> Campaign<'c> {
                 self.progress[at].baseline = Some(Baseline::new(draft.clone(), recipe));
             }
             let Some(exchange) = exchange else { continue };
-            // Other values do not make up for missing credentials.
-            if exchange.response.status == 401 {
+            // Other values do not make up for missing credentials, nor for a limit of the rate.
+            if exchange.response.status == 401 || is_postponement(&exchange.response) {
                 return;
             }
             last_failure = Some((draft, exchange));
@@ -188,12 +189,13 @@ impl<'c> Campaign<'c> {
     /// Whether the client sends a parameter with each request.
     pub(super) fn is_supplied(&self, input: &Input<'_>) -> bool {
         let mut cookies = self
+            .sender
             .client
             .header("cookie")
             .unwrap_or_default()
             .split(';')
             .filter_map(|pair| pair.split_once('='));
-        (input.is_in(Place::Header) && self.client.header(input.name).is_some())
+        (input.is_in(Place::Header) && self.sender.client.header(input.name).is_some())
             || (input.is_in(Place::Cookie) && cookies.any(|(name, _)| name.trim() == input.name))
     }
 

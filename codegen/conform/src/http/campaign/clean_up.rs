@@ -39,7 +39,7 @@ impl Campaign<'_> {
 
             if self.is_still_own(address) {
                 let reason = self.reason_for_staying(address, statuses.get(address).copied());
-                leftovers.add(reason, self.client.redact(&address.path()));
+                leftovers.add(reason, self.sender.client.redact(&address.path()));
             }
         }
         (0..self.progress.len()).for_each(|at| self.list_untouched(at, &mut leftovers));
@@ -90,29 +90,19 @@ impl Campaign<'_> {
     }
 
     /// Adds what an operation may have created, and the run could not take for its own.
-    fn list_untouched(&self, at: usize, leftovers: &mut Leftovers) {
+    fn list_untouched(&mut self, at: usize, leftovers: &mut Leftovers) {
         let creator = title(self.operation(at));
         let creations = &self.progress[at].creations;
         let is_gone = |address: &Address| self.known.resources.state(address) == Some(State::Gone);
 
         for one in creations.unconfirmed.iter().filter(|one| !is_gone(&one.address)) {
             let reason = format!("{creator} has not shown whether it responds with a new resource");
-            leftovers.add(reason, self.client.redact(&one.address.path()));
+            leftovers.add(reason, self.sender.client.redact(&one.address.path()));
         }
 
-        let pathless = creations
-            .pathless
-            .iter()
-            .filter(|resource| !resource.parent.as_ref().is_some_and(is_gone));
-        for resource in pathless {
-            let parent = resource.parent.as_ref().map(|parent| format!(" below {}", parent.path()));
-            let mark = resource.mark.as_ref().map(|mark| format!(" in which {mark}"));
-            let resource =
-                format!("a resource{}{}", parent.unwrap_or_default(), mark.unwrap_or_default());
-            leftovers.add(
-                format!("the responses of {creator} lead to no path"),
-                self.client.redact(&resource),
-            );
+        for description in self.remaining_pathless(at) {
+            let reason = format!("the responses of {creator} lead to no path");
+            leftovers.add_pathless(reason, self.sender.client.redact(&description));
         }
     }
 }

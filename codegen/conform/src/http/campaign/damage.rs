@@ -79,29 +79,23 @@ impl Campaign<'_> {
             }
 
             for (seen, change) in found {
-                let change = change.map_names(|name| self.client.redact(name));
-                changes.add(self.client.redact(&seen.label), change);
+                let change = change.map_names(|name| self.sender.client.redact(name));
+                changes.add(self.sender.client.redact(&seen.label), change);
             }
         }
 
         let unrecorded = self.existing.unrecorded.iter().filter(|seen| self.is_existing(seen));
-        changes.add_unrecorded(unrecorded.map(|seen| self.client.redact(&seen.label)));
+        changes.add_unrecorded(unrecorded.map(|seen| self.sender.client.redact(&seen.label)));
         changes
     }
 
     fn repeat(&mut self, read: &Read) -> Repetition {
-        if !self.may_send_uncounted(read.at) {
-            return Repetition::Failed;
-        }
-        let response = self.client.send(&read.request);
-        self.progress[read.at].unanswered += usize::from(response.is_err());
-
-        match response {
-            Ok(response) if response.status == 200 => {
+        match self.sender.read(read.at, &read.request) {
+            Some(response) if response.status == 200 => {
                 // A maintenance page would otherwise look like a list without any item.
                 response.json().map_or(Repetition::Failed, Repetition::Body)
             }
-            Ok(response) if matches!(response.status, 404 | 410) => Repetition::Absent,
+            Some(response) if matches!(response.status, 404 | 410) => Repetition::Absent,
             _ => Repetition::Failed,
         }
     }
@@ -200,7 +194,7 @@ impl Campaign<'_> {
 
     /// Waits, unless that would leave no time to read again.
     fn wait_for_clocks(&self) {
-        if self.started.elapsed() + 2 * TICK <= self.plan.options.time {
+        if self.sender.now() + 2 * TICK <= self.plan.options.time {
             std::thread::sleep(TICK);
         }
     }

@@ -1,5 +1,7 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
+use std::collections::HashSet;
+
 use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use counterpart_values::resources::{Address, is_reading};
 use serde_json::Value;
@@ -7,7 +9,8 @@ use serde_json::Value;
 use super::Campaign;
 use super::findings::Cause;
 use super::guard::Risk;
-use crate::http::client::{Failure, Request, Response, SendError};
+use super::sender::{Delivery, is_postponement};
+use crate::http::client::{Failure, Request, Response};
 use crate::http::draft::Draft;
 use crate::http::id::{Case, Key};
 use crate::http::overlay::Observation;
@@ -15,11 +18,8 @@ use crate::http::report::Outcome;
 use crate::http::response::{Comparison, KindedMismatch, compare};
 use crate::http::success::Success;
 use crate::http::symptom::Heading;
+use crate::http::trial_count::Hindrance;
 use crate::http::wire;
-
-/// An operation is given up after this many requests without a response, since each may take until
-/// the timeout.
-const MAX_UNANSWERED: usize = 3;
 
 /// From this size on, a server or a proxy may refuse a request as too large without declaring it.
 const LARGE: usize = 1_000;
@@ -120,6 +120,8 @@ pub(super) struct Exchange {
     /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil
     /// now.
     pub(super) is_refused: bool,
+    /// Whether the server was too busy to look at the request.
+    pub(super) is_inconclusive: bool,
     /// The resource with which a `POST` has responded, whether it is new or not.
     pub(super) addressed: Option<Address>,
     pub(super) created: Option<Address>,
@@ -135,14 +137,22 @@ impl Exchange {
 
 impl<'c> Campaign<'c> {
     pub(super) fn has_ended(&self) -> bool {
-        self.is_unreachable || self.is_out_of_time()
+        self.sender.have_tests_ended()
+    }
+
+    /// The reason for which an operation can get no further trial.
+    pub(super) fn hindrance(&self, at: usize) -> Option<Hindrance> {
+        match self.sender.hindrance(Some(at)) {
+            None if self.has_ended() => Some(Hindrance::Time),
+            None if self.requests_left(at) == 0 => Some(Hindrance::Requests),
+            other => other,
+        }
     }
 
     /// Returns true if an operation may get a request that does not count towards its limit: one
     /// that finds or removes test data, or reads existing data again.
     pub(super) fn may_send_uncounted(&self, at: usize) -> bool {
-        let has_time = self.started.elapsed() <= self.plan.options.time;
-        has_time && !self.is_unreachable && self.progress[at].unanswered < MAX_UNANSWERED
+        self.sender.hindrance(Some(at)).is_none()
     }
 
     /// The number of requests that an operation may still get.
@@ -155,9 +165,9 @@ impl<'c> Campaign<'c> {
     pub(super) fn send_unchanged(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let is_over_limit = match probe.purpose {
             Purpose::CleanUp => !self.may_send_uncounted(at),
-            _ => self.has_ended() || self.requests_left(at) == 0,
+            _ => self.hindrance(at).is_some(),
         };
-        if is_over_limit || self.progress[at].unanswered >= MAX_UNANSWERED {
+        if is_over_limit {
             return None;
         }
 
@@ -181,17 +191,18 @@ impl<'c> Campaign<'c> {
             probe.draft.present().for_each(|(_, value)| self.known.provenance.note_written(value));
         }
 
-        match self.client.send_without(&sent.request, &sent.without) {
-            Ok(response) => {
+        match self.sender.send(Some(at), &sent.request, &sent.without) {
+            Ok(Delivery { response, postponement }) => {
+                // The document has to declare a status such as 429, too.
+                if let Some(response) = postponement {
+                    self.receive(at, probe, sent.clone(), response);
+                }
                 let exchange = self.receive(at, probe, sent, response);
                 self.follow_up(at, probe, &exchange);
                 Some(exchange)
             }
             Err(Failure { error, .. }) => {
-                self.is_unreachable = matches!(error, SendError::Unreachable(_));
-                self.progress[at].unanswered += 1;
-                let cause = (Cause::NoResponse, Key::NoResponse);
-                self.report(at, cause, (Outcome::Fail, &error.to_string()), &sent);
+                self.report_no_response(at, &error.to_string(), &sent);
                 None
             }
         }
@@ -213,12 +224,15 @@ impl<'c> Campaign<'c> {
         let is_rule =
             comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
         let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
+        let is_unavailable = matches!(status, 502..=504)
+            && self.is_expected_server_error(at, probe, &response, &comparison);
+        let is_inconclusive = is_postponement(&response) || status == 408 || is_unavailable;
 
         // The command line for a failure of a duplicate has to send the request twice.
         let last_posted = &mut self.progress[at].last_posted;
         if is_success && operation.method == Method::Post {
             *last_posted = Some(sent.request.clone());
-        } else if probe.purpose == Purpose::Valid {
+        } else if probe.purpose == Purpose::Valid && !is_inconclusive {
             sent.is_duplicate = last_posted.as_ref() == Some(&sent.request);
         }
 
@@ -227,6 +241,7 @@ impl<'c> Campaign<'c> {
             response,
             is_success,
             is_refused,
+            is_inconclusive,
             addressed: None,
             created: None,
             rewritten: None,
@@ -267,6 +282,11 @@ impl<'c> Campaign<'c> {
         self.known.provenance.note_response(&success.body);
         if probe.purpose == Purpose::Valid && probe.edits.is_empty() {
             self.note_existing(at, &exchange.sent.request, &success);
+            self.note_whole_list(at, &exchange.sent.request, &success.body);
+        }
+
+        if self.operation(at).method == Method::Delete {
+            self.survivors = Some(HashSet::new());
         }
 
         exchange.addressed = written.addressed;
@@ -285,19 +305,16 @@ impl<'c> Campaign<'c> {
     ) {
         let status = exchange.response.status;
         let sent = &exchange.sent;
-        // A declared 503 may be the response to all requests, such as for a feature that is turned
-        // off.
-        let is_expected = status != 500
-            && comparison.status == Some(Status::Exact(status))
-            && (probe.purpose == Purpose::Valid || !self.progress[at].is_established());
-        if status >= 500 && !is_expected {
+        if status >= 500
+            && !self.is_expected_server_error(at, probe, &exchange.response, &comparison)
+        {
             let description = format!("{} (status {status})", probe.description);
             let key = Key::ServerError { case: Case::without_id(&probe.description), status };
             return self.report_case(
                 at,
                 (Outcome::Fail, Heading::ServerError),
                 (&description, key),
-                sent,
+                exchange,
             );
         }
 
@@ -320,7 +337,7 @@ impl<'c> Campaign<'c> {
                 response: &exchange.response,
                 comparison: &comparison,
                 needs_declaration: !needs_no_declaration,
-                is_private: &|text: &str| self.client.redact(text) != text || is_sent(text),
+                is_private: &|text: &str| self.sender.client.redact(text) != text || is_sent(text),
                 was_written: &|text: &str| self.known.provenance.was_written(text),
             });
         }
@@ -332,8 +349,25 @@ impl<'c> Campaign<'c> {
         for KindedMismatch { kind, key, mismatch } in comparison.mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
             let cause = Cause::Response(kind, mismatch.cause);
-            self.report(at, (cause, key), (outcome, &mismatch.message), sent);
+            self.report(at, (cause, key), (outcome, &mismatch.message), exchange);
         }
+    }
+
+    /// A declared 503 may be the response to all requests, such as for a feature that is turned
+    /// off.
+    fn is_expected_server_error(
+        &self,
+        at: usize,
+        probe: &Probe<'c>,
+        response: &Response,
+        comparison: &Comparison<'_>,
+    ) -> bool {
+        let is_due_to_fault = probe.purpose != Purpose::Valid
+            && self.progress[at].is_established()
+            && !is_postponement(response);
+        response.status != 500
+            && comparison.status == Some(Status::Exact(response.status))
+            && !is_due_to_fault
     }
 
     /// Whether an error code is for a rule beyond the schema, such as `out-of-stock`. That is known

@@ -6,8 +6,9 @@ use std::ops::Range;
 
 use counterpart_values::resources::title;
 
-use super::exchange::Sent;
+use super::exchange::{Exchange, Sent};
 use super::{Calls, Campaign, Progress};
+use crate::http::excerpt::Excerpt;
 use crate::http::id::{Case, Gist, Key};
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::results::Results;
@@ -26,6 +27,7 @@ struct Finding {
     /// The description of the request, if the message introduces a list.
     case: Option<String>,
     sent: Sent,
+    response: Option<Excerpt>,
 }
 
 /// The rule that the server has broken.
@@ -81,13 +83,10 @@ impl Findings {
         self.0.extract_if(positions, is_server_error).for_each(drop);
     }
 
-    fn add(&mut self, finding: Finding) {
-        let is_same = |other: &Finding| {
+    fn has_same(&self, finding: &Finding) -> bool {
+        self.0.iter().any(|other| {
             other.cause == finding.cause && other.case == finding.case && other.gist == finding.gist
-        };
-        if !self.0.iter().any(is_same) {
-            self.0.push(finding);
-        }
+        })
     }
 }
 
@@ -103,12 +102,10 @@ impl Campaign<'_> {
         at: usize,
         (cause, key): (Cause, Key),
         (outcome, message): (Outcome, &str),
-        sent: &Sent,
+        exchange: &Exchange,
     ) {
-        let gist = self.gist(&key);
-        let message = self.one_line(message);
-        let finding = Finding { cause, gist, outcome, message, case: None, sent: sent.clone() };
-        self.progress[at].findings.add(finding);
+        let finding = self.finding((cause, key), (outcome, message), &exchange.sent);
+        self.add_finding(at, finding, Some(exchange));
     }
 
     /// Adds a request with this description to the list below a heading.
@@ -117,17 +114,37 @@ impl Campaign<'_> {
         at: usize,
         (outcome, heading): (Outcome, Heading),
         (description, key): (&str, Key),
-        sent: &Sent,
+        exchange: &Exchange,
     ) {
-        let finding = Finding {
-            cause: Cause::List(heading),
-            gist: self.gist(&key),
-            outcome,
-            message: heading.text().to_owned(),
-            case: Some(self.one_line(description)),
-            sent: sent.clone(),
-        };
-        self.progress[at].findings.add(finding);
+        let mut finding = self.finding((Cause::List(heading), key), (outcome, ""), &exchange.sent);
+        heading.text().clone_into(&mut finding.message);
+        finding.case = Some(self.one_line(description));
+        self.add_finding(at, finding, Some(exchange));
+    }
+
+    pub(super) fn report_no_response(&mut self, at: usize, message: &str, sent: &Sent) {
+        let cause = (Cause::NoResponse, Key::NoResponse);
+        let finding = self.finding(cause, (Outcome::Fail, message), sent);
+        self.add_finding(at, finding, None);
+    }
+
+    fn finding(
+        &self,
+        (cause, key): (Cause, Key),
+        (outcome, message): (Outcome, &str),
+        sent: &Sent,
+    ) -> Finding {
+        let gist = self.gist(&key);
+        let message = self.one_line(message);
+        Finding { cause, gist, outcome, message, case: None, sent: sent.clone(), response: None }
+    }
+
+    fn add_finding(&mut self, at: usize, finding: Finding, exchange: Option<&Exchange>) {
+        let findings = &mut self.progress[at].findings;
+        if !findings.has_same(&finding) {
+            let response = exchange.map(|one| Excerpt::new(&one.response, &self.sender.client));
+            findings.0.push(Finding { response, ..finding });
+        }
     }
 
     /// Keeps the id that [`Self::report_case`] would give a case from being called stale.
@@ -149,15 +166,16 @@ impl Campaign<'_> {
 
     /// A line break in a name from the document or the server must not begin a line of the report.
     fn one_line(&self, text: &str) -> String {
-        self.client.redact(text).replace('\n', r"\u{a}")
+        self.sender.client.redact(text).replace('\n', r"\u{a}")
     }
 
     /// The results for these operations, and those for the whole run.
     pub(super) fn results(&mut self, selected: &[usize]) -> Results {
-        let uncalled = self.progress.iter().filter(|progress| progress.sent == 0);
-        let uncalled = uncalled.map(|progress| title(progress.operation)).collect();
+        let is_incomplete = |one: &&Progress<'_>| one.sent == 0 || one.reach.trials.missing() > 0;
+        let incomplete = self.progress.iter().filter(is_incomplete);
+        let incomplete = incomplete.map(|progress| title(progress.operation)).collect();
         let untested = std::mem::take(&mut self.untested);
-        let mut results = Results { uncalled, untested, ..Results::default() };
+        let mut results = Results { incomplete, untested, ..Results::default() };
 
         for at in selected {
             self.add_results(*at, &mut results);
@@ -170,7 +188,10 @@ impl Campaign<'_> {
             }
         }
 
-        let failure = self.without_success().or_else(|| self.refused_credentials());
+        let failure = self
+            .without_success()
+            .or_else(|| self.refused_credentials())
+            .or_else(|| self.untested_operations(selected));
         results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
         results
     }
@@ -181,7 +202,8 @@ impl Campaign<'_> {
 
         // A command line may write a file, so there is only one for each cause.
         let mut lines: HashMap<String, String> = HashMap::new();
-        for Finding { cause, gist, outcome, message, case, sent } in &progress.findings.0 {
+        for Finding { cause, gist, outcome, message, case, sent, response } in &progress.findings.0
+        {
             let check = check(&title(progress.operation), *outcome, message.clone());
             let mut symptom =
                 Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
@@ -193,22 +215,41 @@ impl Campaign<'_> {
             let key = if case.is_some() { symptom.cause.clone() } else { message.clone() };
             let line = lines.entry(key).or_insert_with(|| self.command_line(sent));
             symptom.check.curl = Some(line.clone());
+            symptom.response.clone_from(response);
             results.open.push(symptom);
         }
 
-        if lines.is_empty() || !has_succeeded {
+        if has_succeeded && progress.reach.trials.missing() > 0 {
+            results.open.push(progress.shortfall());
+        } else if lines.is_empty() || !has_succeeded {
             results.open.push(progress.summary(self.known.operations[at].skip.as_deref()));
         }
     }
 
     /// The run deletes its resources, so the line for a duplicate has to create the original first.
     fn command_line(&self, sent: &Sent) -> String {
-        let line = self.client.curl_without(&sent.request, &sent.without);
+        let line = self.sender.client.curl_without(&sent.request, &sent.without);
         if sent.is_duplicate { format!("{line}; {line}") } else { line }
     }
 
     fn is_accepted(&self, symptom: &Symptom) -> bool {
         symptom.id.as_ref().is_some_and(|id| self.plan.accepted.contains(id))
+    }
+
+    /// The failure that the user has asked for, if an operation is not tested completely.
+    fn untested_operations(&self, selected: &[usize]) -> Option<Check> {
+        let is_untested = |at: &&usize| {
+            let reach = &self.progress[**at].reach;
+            let was_to_be_called = self.known.operations[**at].skip.is_none();
+            was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
+        };
+        let subject = match selected.iter().filter(is_untested).count() {
+            count if count == 0 || !self.plan.fails_untested => return None,
+            1 => "1 operation was".to_owned(),
+            count => format!("{count} operations were"),
+        };
+        let message = format!("{subject} not tested completely; the warnings and skips say why");
+        Some(check("run", Outcome::Fail, message))
     }
 
     /// The failure of a run in which no request has succeeded, with its likely cause.
@@ -222,36 +263,38 @@ impl Campaign<'_> {
             *responses.entry(*status).or_default() += count;
         }
 
-        let hint =
-            match responses.iter().max_by_key(|(_, count)| **count).map(|(status, _)| *status) {
-                Some(401 | 403) => {
-                    "the server refuses the caller, so pass valid credentials with `--header`"
-                        .to_owned()
-                }
-                Some(404 | 405) => {
-                    format!(
-                        "check the base path: the paths of the document were added to {}",
-                        self.client.base()
-                    )
-                }
-                Some(300..=399) => {
-                    "the server redirects, so check the scheme and the base path of the URL"
-                        .to_owned()
-                }
-                Some(500..) => "the server fails, so read its log".to_owned(),
-                Some(_) => {
-                    "the server refuses the generated values, so pass better ones with `--value`"
-                        .to_owned()
-                }
-                None if self.progress.iter().any(|progress| progress.sent > 0) => {
-                    "the server did not respond".to_owned()
-                }
-                None if self.plan.options.calls == Calls::Reading => {
-                    "no operation was called; `--all` also calls those that may change data"
-                        .to_owned()
-                }
-                None => "no operation was called".to_owned(),
-            };
+        let hint = match responses
+            .iter()
+            .max_by_key(|(_, count)| **count)
+            .map(|(status, _)| *status)
+        {
+            Some(401 | 403) => {
+                "the server refuses the caller, so pass valid credentials with `--header`"
+                    .to_owned()
+            }
+            Some(404 | 405) => {
+                format!(
+                    "check the base path: the paths of the document were added to {}",
+                    self.sender.client.base()
+                )
+            }
+            Some(300..=399) => {
+                "the server redirects, so check the scheme and the base path of the URL".to_owned()
+            }
+            Some(429) => "the server limits the rate, so raise its limit or `--time`".to_owned(),
+            Some(500..) => "the server fails, so read its log".to_owned(),
+            Some(_) => {
+                "the server refuses the generated values, so pass better ones with `--value`"
+                    .to_owned()
+            }
+            None if self.progress.iter().any(|progress| progress.sent > 0) => {
+                "the server did not respond".to_owned()
+            }
+            None if self.plan.options.calls == Calls::Reading => {
+                "no operation was called; `--all` also calls those that may change data".to_owned()
+            }
+            None => "no operation was called".to_owned(),
+        };
         let counts = if responses.is_empty() {
             String::new()
         } else {
@@ -290,8 +333,11 @@ impl Progress<'_> {
         if let Some(reason) = reason_to_skip {
             skip(reason)
         } else if self.reach.has_succeeded {
-            let cause = if self.left_out > 0 { "further requests exceed `--requests`" } else { "" };
-            note(Outcome::Pass, format!("responses: {responses}{}", self.omissions()), cause)
+            let withheld = match self.reach.trials.withheld {
+                0 => String::new(),
+                count => format!("; {count} withheld to protect existing data"),
+            };
+            note(Outcome::Pass, format!("responses: {responses}{withheld}"), "")
         } else if let Some(flag) = flag.as_ref().filter(|_| self.withheld.is_some()) {
             skip(&format!(
                 "it would refer to data that this run has not created, and may change or delete \
@@ -309,6 +355,8 @@ impl Progress<'_> {
         } else if self.reach.responses.is_empty() {
             let message = "no request succeeded, because none got a response";
             note(Outcome::Warn, message.to_owned(), message)
+        } else if self.reach.responses.keys().all(|status| *status == 429) {
+            failure("the server limits the rate, so raise its limit or `--time`")
         } else if self.refuses_caller() {
             let advice = "pass credentials with `--header`, or with `--value` if they are in the \
                           query or the body";
@@ -320,14 +368,16 @@ impl Progress<'_> {
         }
     }
 
-    /// The clauses about the trials that were not sent.
-    fn omissions(&self) -> String {
-        let clauses = [
-            (self.left_out, "more requests exceed `--requests`"),
-            (self.withheld_trials, "withheld for a reference to existing data"),
-        ];
-        let clauses = clauses.iter().filter(|(count, _)| *count > 0);
-        clauses.map(|(count, text)| format!("; {count} {text}")).collect::<Vec<_>>().concat()
+    /// The warning for an operation that has succeeded, and lacks some of its trials.
+    fn shortfall(&self) -> Symptom {
+        let trials = &self.reach.trials;
+        let message = format!("{}, {}", trials.shortfall(), trials.reasons());
+        let check = check(&title(self.operation), Outcome::Warn, message);
+        Symptom {
+            kind: Kind::Untested,
+            remark: Some(trials.shortfall()),
+            ..Symptom::note(check, &trials.reasons())
+        }
     }
 }
 

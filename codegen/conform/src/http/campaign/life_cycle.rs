@@ -107,7 +107,7 @@ impl<'c> Campaign<'c> {
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
             let message = format!("{fault}: the status is {}", read.response.status);
-            self.report(at, (cause, key), (outcome, &message), &read.sent);
+            self.report(at, (cause, key), (outcome, &message), &read);
         }
     }
 
@@ -138,7 +138,7 @@ impl<'c> Campaign<'c> {
                 exchange.response.status
             );
             let cause = (Cause::NewIsNotFound, Key::NewIsNotFound);
-            self.report(at, cause, (Outcome::Fail, &message), &exchange.sent);
+            self.report(at, cause, (Outcome::Fail, &message), exchange);
         }
     }
 
@@ -146,35 +146,44 @@ impl<'c> Campaign<'c> {
     /// operations again.
     pub(super) fn check_life_cycles(&mut self) {
         for path in self.known.resources.kinds.paths.clone() {
-            if self.has_ended() || !self.known.creators.contains_key(&path.template) {
-                continue;
+            let Some(creator) = self.known.creators.get(&path.template).copied() else { continue };
+            if !self.has_ended() {
+                self.check_life_cycle(&path);
             }
 
-            let remover = self.known.find(Method::Delete, &path.template);
-            let is_on_path = |at: &usize| {
-                let progress = &self.progress[*at];
-                let last = item_paths(progress.operation).pop();
-                Some(*at) != remover
-                    && progress.baseline.is_some()
-                    && last.is_some_and(|last| last.template == path.template)
-            };
+            // The life cycle counts as one trial of the operation that begins it.
+            match self.hindrance(creator) {
+                Some(hindrance) => self.progress[creator].reach.trials.miss(1, hindrance),
+                None => self.progress[creator].reach.trials.made += 1,
+            }
+        }
+    }
 
-            let forward: Vec<usize> = (0..self.progress.len()).filter(is_on_path).collect();
-            let backward: Vec<usize> = forward.iter().rev().copied().collect();
-            for steps in [&[], forward.as_slice(), &backward] {
-                let Some(address) = self.create(&path) else { break };
-                if !steps.is_empty() {
-                    self.refer_to(&path, &address);
-                }
-                for at in steps {
-                    self.call(*at, &address, "the resource was used by other operations before");
-                }
-                if let Some(remover) =
-                    remover.filter(|_| self.known.resources.state(&address) == Some(State::Own))
-                {
-                    self.check_removal(remover, &path, &address, &forward);
-                    self.refer_to(&path, &address);
-                }
+    fn check_life_cycle(&mut self, path: &ItemPath) {
+        let remover = self.known.find(Method::Delete, &path.template);
+        let is_on_path = |at: &usize| {
+            let progress = &self.progress[*at];
+            let last = item_paths(progress.operation).pop();
+            Some(*at) != remover
+                && progress.baseline.is_some()
+                && last.is_some_and(|last| last.template == path.template)
+        };
+
+        let forward: Vec<usize> = (0..self.progress.len()).filter(is_on_path).collect();
+        let backward: Vec<usize> = forward.iter().rev().copied().collect();
+        for steps in [&[], forward.as_slice(), &backward] {
+            let Some(address) = self.create(path) else { break };
+            if !steps.is_empty() {
+                self.refer_to(path, &address);
+            }
+            for at in steps {
+                self.call(*at, &address, "the resource was used by other operations before");
+            }
+
+            let is_own = self.known.resources.state(&address) == Some(State::Own);
+            if let Some(remover) = remover.filter(|_| is_own) {
+                self.check_removal(remover, path, &address, &forward);
+                self.refer_to(path, &address);
             }
         }
     }
@@ -280,7 +289,7 @@ impl<'c> Campaign<'c> {
             let finder = title(self.operation(at));
             let message = format!("{finder} still succeeds for a deleted resource{remark}");
             let key = Key::DeletedIsFound(finder, survivor);
-            self.report(remover, (cause, key), (outcome, &message), &exchange.sent);
+            self.report(remover, (cause, key), (outcome, &message), &exchange);
             // The other operations would only repeat this finding.
             break;
         }

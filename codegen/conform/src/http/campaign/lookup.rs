@@ -121,8 +121,6 @@ impl<'c> Campaign<'c> {
             return None;
         }
 
-        let response = self.client.send(&sent.request);
-        self.progress[reader].unanswered += usize::from(response.is_err());
-        response.ok()
+        self.sender.read(reader, &sent.request)
     }
 }

@@ -21,26 +21,28 @@
 //!
 //! # The files
 //!
-//! [`Campaign`] has the client and the results. It is the only type that sends requests, and its
-//! files choose them, in this order:
+//! [`Campaign`] has the results, and its files choose the requests, in this order:
 //!
 //! - `outside` finds the base path, and tries undeclared paths and methods.
 //! - `baseline` searches for the first success, and creates the resources that it needs.
-//!   `renewal` gives it new names or resources if it cannot succeed twice.
+//!   `renewal` gives it new names or resources if it cannot succeed twice, and `cascades` if the
+//!   server has deleted its resources.
 //! - `security` repeats the baseline with missing and wrong credentials.
 //! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
-//!   `combination` combines those that were accepted.
+//!   `combination` combines those that were accepted. `agenda` shares the time among these tasks.
 //! - `life_cycle` takes new resources through their operations up to their removal.
 //! - `clean_up` removes the rest, and `damage` reads again what `existing_data` has recorded.
+//!   `pathless` counts what cannot be removed.
 //! - `findings` turns the differences into the report.
 //!
 //! Each request to an operation, a [`Probe`](exchange::Probe), then takes the same way:
 //!
 //! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names.
 //! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
-//! 3. `exchange` sends the request, and compares the response with the document.
-//! 4. `ownership`, `addressing`, `renaming` and `roles` learn from a success: whether it has
-//!    created a resource, at which path that is, and by which fields the server selects one.
+//! 3. `exchange` passes it to the [`Sender`], and compares the response with the document. Only the
+//!    sender has a client and a clock, and it knows nothing about resources.
+//! 4. `ownership`, `addressing`, `distant`, `renaming` and `roles` learn from a success: whether it
+//!    has created a resource, at which path that is, and by which fields the server selects one.
 //!
 //! What they learn is in [`Knowledge`], which has no client. Its files only answer questions:
 //!
@@ -52,10 +54,13 @@
 //! A parameter named `at` is the index of an operation in the contract.
 
 mod addressing;
+mod agenda;
 mod baseline;
+mod cascades;
 mod clean_up;
 mod combination;
 mod damage;
+mod distant;
 mod exchange;
 mod existing_data;
 mod fields;
@@ -69,23 +74,24 @@ mod outside;
 mod own_references;
 mod ownership;
 mod path_keys;
+mod pathless;
 mod references;
 mod referents;
 mod renaming;
 mod renewal;
 mod roles;
 mod security;
+mod sender;
 mod trials;
 mod unique;
 mod verdict;
 
 use std::collections::HashSet;
 use std::rc::Rc;
-use std::time::Instant;
 
 use counterpart_model::{Contract, Method, Operation, Presence};
 use counterpart_values::names::is_id;
-use counterpart_values::resources::{Address, is_reading, item_paths, title};
+use counterpart_values::resources::{Address, item_paths, title};
 
 use super::client::{Client, Request, SendError};
 use super::coverage::{Coverage, Reach};
@@ -95,22 +101,26 @@ use super::report::{Outcome, Report};
 use super::symptom::Symptom;
 use super::values::{Builder, Recipe};
 use crate::{Sampler, Side, Validator};
+use agenda::Agenda;
 use baseline::Baseline;
+use cascades::Survivors;
 use existing_data::ExistingData;
 use findings::{Findings, check};
 use guard::Risk;
 use knowledge::Knowledge;
 pub use options::{Calls, Options, Plan, Topic};
 use ownership::Creations;
+use pathless::WholeList;
+use sender::Sender;
 
 /// Maximum number of times that operations without a baseline are tried again with newly learned
 /// ids.
 const ROUNDS: usize = 8;
 
 impl Plan {
-    /// Calls the operations of a document with valid and invalid requests, and adds a check for each
-    /// difference between the server and the document. A run in which no request succeeds has a failed
-    /// check, too.
+    /// Calls the operations of a document with valid and invalid requests, and adds a check for
+    /// each difference between the server and the document. A run in which no request succeeds has
+    /// a failed check, too.
     ///
     /// Returns an error if the server accepts no connection.
     pub fn check_server(
@@ -123,29 +133,16 @@ impl Plan {
         campaign.find_base_path()?;
         campaign.undeclared_path()?;
 
-        // Each operation gets its first success before the time runs out in the details of others.
-        let (removals, others): (Vec<usize>, Vec<usize>) = campaign
-            .schedule()
-            .into_iter()
-            .partition(|at| campaign.operation(*at).method == Method::Delete);
-        let early = removals.iter().filter(|at| campaign.only_removes_own(**at));
-        let first: Vec<usize> = others.iter().chain(early).copied().collect();
-        campaign.establish_all(&first, report);
-        campaign.check_operations(&others, report);
-        campaign.undeclared_methods();
+        let unfinished = campaign.check_operations(report);
+        let has_finished = !campaign.sender.is_out_of_time();
 
-        // Resources that the user has named are needed until here.
-        campaign.establish_all(&removals, report);
-        campaign.check_operations(&removals, report);
-        report.progress("checking the life cycle of resources …");
-        campaign.check_life_cycles();
-
-        let has_finished = !campaign.is_out_of_time();
+        campaign.sender.begin_clean_up();
         report.set_leftovers(campaign.clean_up());
-        let is_late = !has_finished || campaign.started.elapsed() > self.options.time;
+        let is_late = !has_finished || campaign.sender.now() > self.options.time;
         report.progress("reading the existing data again …");
         let changes = campaign.find_changes();
 
+        campaign.count_unfinished(unfinished);
         campaign.conclude(report);
         // Other people may use the server too, so a change is no failure.
         for message in changes.warnings() {
@@ -171,11 +168,11 @@ impl Plan {
 /// The state of a run.
 struct Campaign<'c> {
     plan: &'c Plan,
-    /// With the base path, and with all secrets.
-    client: Client,
+    sender: Sender,
     contract: &'c Contract,
     known: Knowledge<'c>,
     existing: ExistingData,
+    survivors: Survivors,
     sampler: Sampler<'c>,
     /// Makes values unique. It has its own random numbers, so that the server's data does not
     /// affect the other values.
@@ -189,8 +186,6 @@ struct Campaign<'c> {
     outside: Vec<Symptom>,
     /// The ids of the differences that trials without a result could have shown.
     untested: HashSet<String>,
-    is_unreachable: bool,
-    started: Instant,
 }
 
 /// The requests that an operation has got so far, and their results.
@@ -201,17 +196,15 @@ struct Progress<'c> {
     /// The number of attempts to build a baseline.
     attempts: usize,
     sent: usize,
-    unanswered: usize,
+
     /// Set if a request was not sent, because it could have changed the data of others.
     withheld: Option<Risk>,
     /// The name of a reference to existing data without which the baseline has failed.
     missing_reference: Option<String>,
-    /// The number of trials that were not sent, because their value may refer to existing data.
-    withheld_trials: usize,
+
     /// Whether the last search for a baseline needed a resource that the run has yet to create.
     lacks_own_reference: bool,
-    /// The number of requests that exceeded the limit.
-    left_out: usize,
+
     /// Whether a valid request got the status 404 or 410.
     has_reported_absence: bool,
     /// The number of resources in its responses that were searched in vain.
@@ -222,30 +215,32 @@ struct Progress<'c> {
     reserved: Option<Address>,
     /// The places of the fields in which the server has refused unique values.
     verbatim: HashSet<String>,
+    whole_list: Option<WholeList>,
     creations: Creations,
     findings: Findings,
     reach: Reach,
 }
 
 impl<'c> Progress<'c> {
-    fn new(contract: &Contract, operation: &'c Operation) -> Self {
+    fn new(plan: &Plan, contract: &Contract, operation: &'c Operation) -> Self {
         Self {
             operation,
-            layouts: Layout::all(operation),
+            layouts: Layout::all(operation, &plan.hints),
             baseline: None,
             attempts: 0,
             sent: 0,
-            unanswered: 0,
+
             withheld: None,
             missing_reference: None,
-            withheld_trials: 0,
+
             lacks_own_reference: false,
-            left_out: 0,
+
             has_reported_absence: false,
             misses: 0,
             last_posted: None,
             reserved: None,
             verbatim: HashSet::new(),
+            whole_list: None,
             creations: Creations::default(),
             findings: Findings::default(),
             reach: Reach::new(contract, operation),
@@ -273,13 +268,16 @@ impl<'c> Progress<'c> {
 
 impl<'c> Campaign<'c> {
     fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
-        let progress = contract.operations.iter().map(|one| Progress::new(contract, one)).collect();
+        let progress =
+            contract.operations.iter().map(|one| Progress::new(plan, contract, one)).collect();
+        let client = security::hiding_keys(client, contract, &plan.options.values);
         Self {
             plan,
-            client: security::hiding_keys(client, contract, &plan.options.values),
+            sender: Sender::new(client, &plan.options),
             contract,
             known: Knowledge::new(plan, contract),
             existing: ExistingData::default(),
+            survivors: None,
             sampler: Sampler::new(&contract.types, plan.options.seed),
             unique_sampler: Sampler::new(&contract.types, !plan.options.seed),
             responses: Validator::new(&contract.types, Side::Response),
@@ -287,13 +285,54 @@ impl<'c> Campaign<'c> {
             nesting: 0,
             outside: Vec::new(),
             untested: HashSet::new(),
-            is_unreachable: false,
-            started: Instant::now(),
         }
     }
 
     fn operation(&self, at: usize) -> &'c Operation {
         self.progress[at].operation
+    }
+
+    /// Sends all requests before the clean-up. Returns the work for which there was no time.
+    fn check_operations(&mut self, report: &mut Report) -> Vec<Agenda<'c>> {
+        let is_removal = |at: &usize| self.operation(*at).method == Method::Delete;
+        let (removals, others): (Vec<_>, Vec<_>) =
+            self.schedule().into_iter().partition(is_removal);
+
+        // Each operation gets its first success before the time runs out in the details of others.
+        let early = removals.iter().filter(|at| self.only_removes_own(**at));
+        let first: Vec<usize> = others.iter().chain(early).copied().collect();
+        self.establish_all(&first, report);
+        let life_cycles = self.known.creators.len();
+
+        let mut unfinished = self.vary(&others, removals.len() + life_cycles, report);
+        // Undeclared methods only get the time that the declared ones leave.
+        let is_on_time = unfinished.is_empty();
+        if is_on_time {
+            self.undeclared_methods();
+        }
+
+        // Resources that the user has named are needed until here.
+        self.establish_all(&removals, report);
+        unfinished.extend(self.vary(&removals, life_cycles, report));
+        report.progress("checking the life cycle of resources …");
+        self.check_life_cycles();
+
+        self.take_turns(&mut unfinished, 0, report);
+        if !is_on_time {
+            self.undeclared_methods();
+        }
+        unfinished
+    }
+
+    /// Sends the variants of some baselines, and leaves `later` shares of the time for other work.
+    fn vary(&mut self, operations: &[usize], later: usize, report: &mut Report) -> Vec<Agenda<'c>> {
+        for at in operations {
+            self.check_security(*at);
+        }
+
+        let mut agendas = self.agendas(operations);
+        self.take_turns(&mut agendas, later, report);
+        agendas
     }
 
     /// The operations to call. Lists come first, since they show the existing resources; parents
@@ -388,22 +427,6 @@ impl<'c> Campaign<'c> {
         has_given_up
     }
 
-    fn check_operations(&mut self, operations: &[usize], report: &mut Report) {
-        for at in operations {
-            if !self.has_ended() {
-                self.check_security(*at);
-            }
-        }
-
-        // Reading comes last, so that lists contain the resources with unusual values.
-        let (reading, writing): (Vec<usize>, Vec<usize>) =
-            operations.iter().partition(|at| is_reading(self.operation(**at)));
-        for at in writing.into_iter().chain(reading) {
-            report.progress(&format!("checking {} …", title(self.operation(at))));
-            self.vary(at);
-        }
-    }
-
     fn conclude(&mut self, report: &mut Report) {
         let mut selected: Vec<usize> = (0..self.progress.len()).collect();
         selected.retain(|at| {
@@ -415,13 +438,6 @@ impl<'c> Campaign<'c> {
         let operations = selected.iter().map(|at| self.progress[*at].reach.clone()).collect();
         report.set_coverage(Coverage { operations });
         report.add_results(self.results(&selected));
-    }
-
-    /// The last fifth of the time is reserved for removing the test data, and for reading the
-    /// existing data again.
-    fn is_out_of_time(&self) -> bool {
-        let Options { calls, time, .. } = self.plan.options;
-        self.started.elapsed() > if calls == Calls::All { time / 5 * 4 } else { time }
     }
 
     fn builder(&mut self, at: usize, recipe: Recipe) -> Builder<'_, 'c> {

@@ -28,7 +28,7 @@ pub enum Calls {
 pub struct Options {
     /// The operations that are called.
     pub calls: Calls,
-    /// The same seed yields the same requests.
+    /// The same seed yields the same requests, if there is enough time for all of them.
     pub seed: u64,
     /// Maximum number of requests to each operation. Those that locate or remove test data do not
     /// count.
@@ -76,13 +76,11 @@ impl FromStr for Topic {
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Plan, Report, Topic};
-/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
-/// let (document, hints) = Document::open("openapi.yaml")?;
-/// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security);
-/// let mut report = Report::new(Format::Text);
-/// plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
-/// # Ok::<(), String>(())
-/// ```
+/// # let client = Client::new("http://localhost:8080", Vec::new(),
+/// std::time::Duration::from_secs(10))?; let (document, hints) = Document::open("openapi.yaml")?;
+/// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security); let mut report =
+/// Report::new(Format::Text); plan.check_server(&client, &document, &mut report).map_err(|error|
+/// error.to_string())?; # Ok::<(), String>(()) ```
 #[derive(Debug, Clone)]
 pub struct Plan {
     pub(super) options: Options,
@@ -90,6 +88,7 @@ pub struct Plan {
     pub(super) selection: Selection,
     pub(super) accepted: HashSet<String>,
     pub(super) overlay: Option<Overlay>,
+    pub(super) fails_untested: bool,
     overwritten: Vec<String>,
     skipped: Vec<Topic>,
 }
@@ -103,6 +102,7 @@ impl Plan {
             selection: Selection::default(),
             accepted: HashSet::new(),
             overlay: None,
+            fails_untested: false,
             overwritten: Vec::new(),
             skipped: Vec::new(),
         }
@@ -142,6 +142,13 @@ impl Plan {
         Self { overlay: Some(overlay.clone()), ..self }
     }
 
+    /// Adds a failed check if an operation that the run was to call has not succeeded, or if some
+    /// of its trials did not take place. Otherwise these are warnings.
+    #[must_use]
+    pub fn fail_on_untested(self) -> Self {
+        Self { fails_untested: true, ..self }
+    }
+
     /// Turns checks off.
     #[must_use]
     pub fn skip(mut self, topic: Topic) -> Self {
@@ -159,7 +166,7 @@ impl Plan {
             "not called, because a pass-through operation may return any response"
         } else if self.options.calls == Calls::Reading && !is_reading(operation) {
             "not called, because it may change data"
-        } else if Layout::all(operation).is_empty() {
+        } else if Layout::all(operation, &self.hints).is_empty() {
             let media_type = &operation.body.as_ref()?.media.first()?.media_type;
             return Some(format!("requests with a body of `{media_type}` cannot be generated"));
         } else {

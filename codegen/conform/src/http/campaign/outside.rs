@@ -8,14 +8,17 @@ use counterpart_model::{Method, Operation, Outside, PathPart, Server};
 use counterpart_values::resources::{Address, item_paths, last_segment, match_path, template};
 
 use super::findings::check;
+use super::sender::is_postponement;
 use super::{Calls, Campaign};
-use crate::http::client::{Client, Failure, Request, Response, SendError};
+use crate::http::client::{Failure, Request, Response, SendError};
+use crate::http::excerpt::Excerpt;
 use crate::http::id::Key;
 use crate::http::names::is_removal;
 use crate::http::report::{Check, Outcome};
 use crate::http::resources::State;
 use crate::http::response::compare;
 use crate::http::symptom::{Kind, Symptom};
+use crate::http::trial_count::Hindrance;
 use crate::http::values::Recipe;
 use crate::http::wire;
 
@@ -37,7 +40,7 @@ impl Campaign<'_> {
         let mut prefixes: Vec<String> =
             self.contract.servers.iter().filter_map(base_path).collect();
         prefixes.dedup();
-        if prefixes.is_empty() || self.client.base().matches('/').count() > 2 {
+        if prefixes.is_empty() || self.sender.client.base().matches('/').count() > 2 {
             return Ok(());
         }
 
@@ -59,33 +62,34 @@ impl Campaign<'_> {
         }
 
         samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
-        let given = self.client.clone();
-        let mut best = self.count_found(&given, &samples)?;
+        let given = self.sender.client.clone();
+        let mut best = self.count_found(&samples)?;
+        let mut chosen = given.clone();
 
         for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
-            let count = self.count_found(&client, &samples)?;
+            self.sender.client = client;
+            let count = self.count_found(&samples)?;
             // If no path is found anywhere, the first entry of `servers` is used.
-            if count > best || (count == 0 && best == 0 && self.client.base() == given.base()) {
+            if count > best || (count == 0 && best == 0 && chosen.base() == given.base()) {
                 best = count;
-                self.client = client;
+                chosen = self.sender.client.clone();
             }
         }
+        self.sender.client = chosen;
         Ok(())
     }
 
     /// A score for the responses that come from the operations, rather than from a router or a page
     /// for all paths.
-    fn count_found(
-        &self,
-        client: &Client,
-        samples: &[(usize, Request)],
-    ) -> Result<usize, SendError> {
+    fn count_found(&mut self, samples: &[(usize, Request)]) -> Result<usize, SendError> {
         let mut count = 0;
         for (at, request) in samples {
-            let response = match client.send(request) {
-                Ok(response) => response,
-                Err(SendError::Broken(_)) => continue,
-                Err(error) => return Err(error),
+            let response = match self.send_outside(request) {
+                Some(Ok(response)) => response,
+                Some(Err(Failure { error: error @ SendError::Unreachable(_), .. })) => {
+                    return Err(error);
+                }
+                Some(Err(_)) | None => continue,
             };
             let is_declared =
                 compare(self.contract, &self.responses, self.operation(*at), &response)
@@ -110,14 +114,17 @@ impl Campaign<'_> {
             return Ok(());
         }
 
-        let response = match self.client.send_without(&request, &[]) {
-            Err(Failure { error: error @ SendError::Unreachable(_), .. }) => return Err(error),
-            response => response,
+        let response = match self.send_outside(&request) {
+            Some(Err(Failure { error: error @ SendError::Unreachable(_), .. })) => {
+                return Err(error);
+            }
+            Some(response) => response,
+            None => return Ok(()),
         };
         if !self.is_passed_through(&request) && !self.is_declared(&request) {
             let judgement = self.judge_outside(Outside::NoPath, &response);
             let rule = "A path that the document does not declare is not found.";
-            self.report_outside(("undeclared path", rule), judgement, &request);
+            self.report_outside(("undeclared path", rule), judgement, &request, &response);
         }
         Ok(())
     }
@@ -156,14 +163,30 @@ impl Campaign<'_> {
                     continue;
                 }
 
-                let response = self.client.send_without(&request, &[]);
+                let Some(response) = self.send_outside(&request) else { continue };
                 let judgement = self.judge_outside(Outside::NoMethod, &response);
                 if judgement.is_some() {
                     let rule = "A method that the document does not declare is refused.";
-                    self.report_outside((&format!("{method} {text}"), rule), judgement, &request);
+                    self.report_outside(
+                        (&format!("{method} {text}"), rule),
+                        judgement,
+                        &request,
+                        &response,
+                    );
                     break;
                 }
             }
+        }
+    }
+
+    /// Returns `None` if the server is too busy to look at the request.
+    fn send_outside(&mut self, request: &Request) -> Option<Result<Response, Failure>> {
+        if self.sender.hindrance(None) == Some(Hindrance::Busy) {
+            return None;
+        }
+        match self.sender.send(None, request, &[]) {
+            Ok(delivery) if is_postponement(&delivery.response) => None,
+            result => Some(result.map(|delivery| delivery.response)),
         }
     }
 
@@ -267,14 +290,20 @@ impl Campaign<'_> {
         (id, rule): (&str, &str),
         judgement: Option<Judgement>,
         request: &Request,
+        response: &Result<Response, Failure>,
     ) {
         let check =
             |outcome, message| Check { rule: rule.to_owned(), ..check(id, outcome, message) };
         let symptom = match judgement {
             Some(Judgement { outcome, kind, key, message }) => {
-                let check =
-                    Check { curl: Some(self.client.curl(request)), ..check(outcome, message) };
-                Symptom::difference(kind, check, None, &key.gist(&str::to_owned), true)
+                let check = Check {
+                    curl: Some(self.sender.client.curl(request)),
+                    ..check(outcome, message)
+                };
+                let response =
+                    response.as_ref().ok().map(|one| Excerpt::new(one, &self.sender.client));
+                let gist = key.gist(&str::to_owned);
+                Symptom { response, ..Symptom::difference(kind, check, None, &gist, true) }
             }
             None => Symptom::note(
                 check(Outcome::Pass, String::new()),

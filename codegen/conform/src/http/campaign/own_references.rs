@@ -272,7 +272,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// The values by which a reference can name a resource, first those of the form that it has.
-    fn values_for(&self, reference: &Reference, address: &Address) -> Vec<Value> {
+    pub(super) fn values_for(&self, reference: &Reference, address: &Address) -> Vec<Value> {
         let old = scalar(&reference.value).unwrap_or_default();
         if let Referent::Url(_, former) = &reference.referent {
             return vec![with_ids(&old, &former.ids, &address.ids).into()];
@@ -295,7 +295,7 @@ impl<'c> Campaign<'c> {
         texts.into_iter().filter_map(value).collect()
     }
 
-    fn with_value(
+    pub(super) fn with_value(
         &mut self,
         at: usize,
         draft: &Draft<'c>,

@@ -15,6 +15,7 @@ use serde_json::Value;
 use super::Campaign;
 use super::addressing::Unlocated;
 use super::fields::{Kind, Role};
+use super::pathless::Pathless;
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
 use crate::http::resources::State;
@@ -34,6 +35,8 @@ pub(super) struct Creations {
     below_own: Vec<Vec<Option<Value>>>,
     /// Creations whose responses lead to no path.
     pub(super) pathless: Vec<Pathless>,
+    /// The number of responses in a row whose ids were tried at other paths in vain.
+    pub(super) distant_misses: usize,
 }
 
 /// A resource in a response that may be new, or may have existed before.
@@ -42,14 +45,6 @@ pub(super) struct Unconfirmed {
     pub(super) address: Address,
     /// The values of the request, without those that cannot select an existing resource.
     request: Vec<Option<Value>>,
-}
-
-/// A new resource whose path is not known, so that it cannot be deleted.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct Pathless {
-    pub(super) parent: Option<Address>,
-    /// A field by which the user can find the resource: `` `name` is "text123" ``.
-    pub(super) mark: Option<String>,
 }
 
 #[derive(Debug, Default)]
@@ -95,18 +90,41 @@ impl<'c> Campaign<'c> {
         let linked = self.known.resources.linked_by(success, links);
         let addressed =
             if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
-        let is_listed = || self.known.find(Method::Get, &template(operation)).is_some();
-        if addressed.is_none()
-            && (is_created || (!declares_created(operation) && (is_creator || is_listed())))
-        {
-            let Some(address) = self.related_in(at, success) else {
-                self.note_pathless(at, success);
-                return Written::default();
-            };
-            self.claim_related(at, success, &address);
+        if let Some(address) = addressed {
+            let is_own = self.claim(at, success, &address);
+            return Written { created: is_own.then(|| address.clone()), addressed: Some(address) };
         }
-        let created = addressed.clone().filter(|address| self.claim(at, success, address));
-        Written { addressed, created }
+
+        let related =
+            if self.looks_like_creation(success) { self.related_in(at, success) } else { None };
+        if let Some(address) = related {
+            self.claim_related(at, success, &address);
+            return Written::default();
+        }
+
+        let Some(address) = self.distant_resource(at, success) else {
+            self.note_pathless(at, success);
+            return Written::default();
+        };
+        let is_own = self.claim_distant(at, success, &address);
+        Written { created: is_own.then(|| address.clone()), addressed: Some(address) }
+    }
+
+    /// Like [`claim`](Self::claim), but status 201 is no proof: it may be about another resource
+    /// than the one whose id the response has.
+    fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+        let is_own = match self.known.resources.state(address) {
+            Some(state) => state == State::Own,
+            None if success.may_have_replaced || self.was_known(at, success, address) => false,
+            None => self.is_new_despite_status(at, success.draft, address),
+        };
+
+        if is_own {
+            self.adopt(address);
+        } else {
+            self.known.resources.add_found(address.clone());
+        }
+        is_own
     }
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
@@ -346,29 +364,9 @@ impl<'c> Campaign<'c> {
         }
         rest.values
     }
-
-    /// Takes note of a successful `POST` that has probably created something, at an unknown path.
-    fn note_pathless(&mut self, at: usize, success: &Success<'_, 'c>) {
-        let mut fields = self.known.fields(at, success.draft);
-        fields.retain(|field| {
-            field.kind != Kind::Other || self.known.provenance.is_unique_name(&field.text())
-        });
-        let field = fields.iter().min_by_key(|field| field.kind == Kind::Other);
-        let id = success.id().map(|(name, id)| format!("`{name}` is {id}"));
-
-        // Without an id, each status 201 counts, since several resources may have the same text.
-        let may_repeat = id.is_some() || (field.is_some() && success.response.status != 201);
-        let mark =
-            id.or_else(|| field.map(|field| format!("`{}` is {}", field.place, field.value)));
-        let resource = Pathless { parent: parent(success.draft), mark };
-        let pathless = &mut self.progress[at].creations.pathless;
-        if !may_repeat || !pathless.contains(&resource) {
-            pathless.push(resource);
-        }
-    }
 }
 
-/// The resource below which a request writes.
-fn parent(draft: &Draft<'_>) -> Option<Address> {
+/// The resource at or below which a request writes.
+pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
     item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
 }

@@ -82,6 +82,7 @@ impl<'c> Campaign<'c> {
     ) -> Draft<'c> {
         // A request with another path would not use the new resources.
         if changed.is_none_or(|spot| !draft.layout.path.contains(&spot.input)) {
+            self.check_target_of_baseline(at);
             self.renew_resources(at);
         }
 
@@ -98,6 +99,7 @@ impl<'c> Campaign<'c> {
             }
         }
 
+        let mut draft = self.replace_deleted_referents(at, draft, changed);
         self.renew_texts(at, &mut draft, changed);
         self.align(at, &mut draft, changed);
         draft
@@ -130,7 +132,7 @@ impl<'c> Campaign<'c> {
         let new = paths.last().filter(|_| is_used_up).and_then(|path| self.create(path));
         match new.filter(|new| baseline.draft.allows_ids(&self.known.validator, &new.ids)) {
             Some(new) => baseline.draft.aim(&self.known.validator, &new.ids),
-            None => self.aim(at, &mut baseline.draft, 0),
+            None => self.aim_at_survivor(at, &mut baseline.draft),
         }
         if creates_at_path {
             self.invent_target(at, &mut baseline.draft);

@@ -142,7 +142,7 @@ impl<'c> Campaign<'c> {
 
         let heading = Heading::AcceptedWithoutCredentials;
         let key = Key::List(heading, case);
-        self.report_case(at, (Outcome::Fail, heading), (description, key), &exchange.sent);
+        self.report_case(at, (Outcome::Fail, heading), (description, key), &exchange);
         true
     }
 
@@ -163,7 +163,7 @@ impl<'c> Campaign<'c> {
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
                 let heading = Heading::CredentialsRefused;
                 let key = Key::List(heading, Case::only_credentials(&names));
-                self.report_case(at, (Outcome::Fail, heading), (&description, key), &exchange.sent);
+                self.report_case(at, (Outcome::Fail, heading), (&description, key), &exchange);
             }
         }
     }
@@ -182,7 +182,7 @@ impl<'c> Campaign<'c> {
 
     fn is_given(&self, scheme: &Scheme) -> bool {
         match removal(scheme) {
-            Edit::RemoveHeader(name) => self.client.header(&name).is_some(),
+            Edit::RemoveHeader(name) => self.sender.client.header(&name).is_some(),
             Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
             _ => false,
         }
@@ -229,17 +229,17 @@ impl<'c> Campaign<'c> {
                 at,
                 (Cause::NeedsCredentials, Key::NeedsCredentials),
                 (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
-                &exchange.sent,
+                &exchange,
             );
         }
     }
 
     fn send_with(&mut self, at: usize, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
-        let draft = self.usual(at)?;
-        self.send(
-            at,
-            &Probe { purpose: Purpose::Unauthenticated, edits, ..Probe::valid(draft, description) },
-        )
+        self.progress[at].baseline.as_ref()?;
+        self.count_trial(at, |campaign| {
+            let valid = Probe::valid(campaign.usual(at)?, description);
+            campaign.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..valid })
+        })
     }
 
     /// The edits that remove all credentials but those for some schemes.
@@ -273,6 +273,7 @@ impl<'c> Campaign<'c> {
             SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
                 // Some keys follow a word, as in `Token 123`.
                 let word = self
+                    .sender
                     .client
                     .header(name)
                     .and_then(|value| value.split_once(' '))

@@ -161,7 +161,8 @@ impl<'c> Campaign<'c> {
         // A server may read an array in a repeated part as several items.
         let is_list_in_part = matches!(input.carrier, Carrier::Part(own) if own.takes_lists(validator.types()))
             && value.as_array().is_some_and(|items| items.iter().any(Value::is_array));
-        let shown = part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.client));
+        let shown =
+            part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.sender.client));
         let mut description = format!("{} is {shown}", input.subject(&pointer));
         let mut case = Case::valid(input, &pointer, part);
         let expectation = match (validator.find_fault(&input.ty, &value), intent) {

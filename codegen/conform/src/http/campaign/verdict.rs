@@ -7,6 +7,7 @@ use counterpart_model::Type;
 use counterpart_values::names::is_id;
 use serde_json::Value;
 
+use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe, Purpose};
 use super::findings::Cause;
 use super::trials::{Expectation, Trial};
@@ -15,6 +16,7 @@ use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::id::{Case, Key};
 use crate::http::report::Outcome;
 use crate::http::symptom::Heading;
+use crate::http::trial_count::Hindrance;
 use crate::http::values::{Fill, Recipe};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,152 +27,133 @@ enum Reply {
     Other,
 }
 
+/// Maximum number of the items of a refused array that are sent alone.
+const MAX_SINGLE_ITEMS: usize = 3;
+
 /// A valid request that was sent, and with which later ones are compared.
-#[derive(Clone, Copy)]
-struct Control<'d, 'c> {
-    draft: &'d Draft<'c>,
+#[derive(Clone)]
+pub(super) struct Control<'c> {
+    pub(super) draft: Draft<'c>,
     /// `None` for the request from which the trials are derived.
-    spot: Option<&'d Spot>,
+    spot: Option<Spot>,
     reply: Reply,
 }
 
-impl<'c> Campaign<'c> {
-    /// Sends the trials of an operation, in each media type.
-    pub(super) fn vary(&mut self, at: usize) {
-        let progress = &self.progress[at];
-        if progress.reach.responses.is_empty() || progress.refuses_caller() || self.has_ended() {
-            return;
-        }
-        let Some(baseline) = progress.baseline.clone() else { return };
+/// The results so far of an operation's trials in one media type.
+pub(super) struct Series<'c> {
+    /// The request from which the trials are derived comes first.
+    controls: Vec<Control<'c>>,
+    /// The request with all optional parts.
+    pub(super) full: Option<Draft<'c>>,
+    refused_parts: Vec<Spot>,
+    pub(super) accepted: Vec<Rc<Trial<'c>>>,
+    /// The statuses of the refusals since the last success. The reason may not be their trials, but
+    /// a token that has expired, or a resource that is gone.
+    unconfirmed: Vec<u16>,
+}
 
-        let mut others = progress.layouts.clone();
-        others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
-        let failure = if progress.findings.has(&Cause::List(Heading::ServerError)) {
+impl<'c> Series<'c> {
+    pub(super) fn new(base: Control<'c>, full: Option<Draft<'c>>) -> Self {
+        Self {
+            controls: vec![base],
+            full,
+            refused_parts: Vec::new(),
+            accepted: Vec::new(),
+            unconfirmed: Vec::new(),
+        }
+    }
+}
+
+impl<'c> Campaign<'c> {
+    pub(super) fn baseline_control(&self, at: usize) -> Option<Control<'c>> {
+        let progress = &self.progress[at];
+        let baseline = progress.baseline.as_ref()?;
+        let reply = if baseline.has_succeeded {
+            Reply::Success
+        } else if progress.findings.has(&Cause::List(Heading::ServerError)) {
             Reply::ServerError
         } else {
             Reply::Other
         };
-        let reply = if baseline.has_succeeded { Reply::Success } else { failure };
-        let control = Control { draft: &baseline.draft, spot: None, reply };
-        let trials = self.trials(at, &baseline.draft, 0);
-        self.run_trials(at, control, trials, others.len() + 1);
-
-        for (done, layout) in others.iter().enumerate() {
-            self.vary_media_type(at, control, layout, others.len() - done);
-        }
-
-        for probe in self.further_reads(at, &baseline.draft) {
-            self.send(at, &probe);
-        }
+        Some(Control { draft: baseline.draft.clone(), spot: None, reply })
     }
 
-    fn vary_media_type(
+    /// Sends the baseline in another media type. Returns that request, and its variants.
+    pub(super) fn change_media_type(
         &mut self,
         at: usize,
-        control: Control<'_, 'c>,
+        baseline: &Control<'c>,
         layout: &Rc<Layout<'c>>,
-        shares: usize,
-    ) {
-        let baseline = control.draft;
-        let recipe =
-            self.progress[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
-        let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else {
-            return;
-        };
+    ) -> Option<(Control<'c>, Vec<Trial<'c>>)> {
+        let recipe = self.progress[at].baseline.as_ref()?.recipe;
+        let mut draft = self.draft(at, layout, recipe)?;
         let parameters = layout.operation.parameters.len();
-        (0..parameters).for_each(|input| base.set(input, baseline.value(input).cloned()));
+        (0..parameters).for_each(|input| draft.set(input, baseline.draft.value(input).cloned()));
 
         // The content of a file may be the reason for a refusal.
         let is_same_type = layout.inputs.last().map(|input| &input.ty)
-            == baseline.layout.inputs.last().map(|input| &input.ty);
+            == baseline.draft.layout.inputs.last().map(|input| &input.ty);
         let outcome = if is_same_type { Outcome::Fail } else { Outcome::Warn };
-        let probe = Probe::valid(base.clone(), &format!("the body is `{}`", media.media_type));
-        let reply = self.run_trial(
-            at,
-            &Trial::new(probe, Expectation::Accepted(outcome), Case::other_media_type()),
-            None,
-            &[control],
-        );
-        let mut trials = self.trials(at, &base, parameters);
-        trials.retain(|trial| reply == Reply::Success || trial.probe.purpose != Purpose::Valid);
-        self.run_trials(at, Control { draft: &base, spot: None, reply }, trials, shares);
+        let description = format!("the body is `{}`", layout.media?.media_type);
+        let probe = Probe::valid(draft.clone(), &description);
+        let trial = Trial::new(probe, Expectation::Accepted(outcome), Case::other_media_type());
+        let reply = self.run_trial(at, &trial, &mut Series::new(baseline.clone(), None));
+
+        // Valid variants of a refused request prove nothing. If nothing can be sent, they are
+        // missing.
+        let mut trials = self.trials(at, &draft, parameters);
+        if reply != Reply::Success && self.hindrance(at).is_none() {
+            trials.retain(|trial| trial.probe.purpose != Purpose::Valid);
+        }
+        Some((Control { draft, spot: None, reply }, trials))
     }
 
-    /// Sends and judges trials. The requests that the operation has left are divided among `shares`
-    /// media types, of which this is one.
-    fn run_trials(
+    /// Sends and judges a trial, and keeps what later ones are compared with.
+    pub(super) fn run_in_series(
         &mut self,
         at: usize,
-        base: Control<'_, 'c>,
-        mut trials: Vec<Trial<'c>>,
-        shares: usize,
+        series: &mut Series<'c>,
+        mut trial: Trial<'c>,
     ) {
-        // A third is kept for confirming refusals, and for creating and reading the resources of
-        // other operations.
-        self.select(at, &mut trials, self.requests_left(at) * 2 / 3 / shares);
-        let full = self.full(at, base.draft);
-        let mut controls = vec![base];
-        let mut refused: Vec<Spot> = Vec::new();
-        let mut accepted: Vec<&Trial<'c>> = Vec::new();
-
-        for trial in &trials {
-            let is_in_refused_part = trial
-                .spot
-                .as_ref()
-                .is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
-            let reply = match trial.expectation {
-                Expectation::Accepted(_) if is_in_refused_part => self.run_trial(
-                    at,
-                    &Trial { expectation: Expectation::Declared, ..trial.clone() },
-                    None,
-                    &controls,
-                ),
-                _ => self.run_trial(at, trial, full.as_ref(), &controls),
-            };
-
-            if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
-                controls.push(Control {
-                    draft: &trial.probe.draft,
-                    spot: trial.spot.as_ref(),
-                    reply,
-                });
-            }
-
-            let is_success = reply == Reply::Success;
-            if is_success && matches!(trial.expectation, Expectation::Accepted(_)) {
-                accepted.push(trial);
-            } else if !is_success && trial.is_addition {
-                refused.extend(trial.spot.clone());
-            }
+        let is_in_refused_part =
+            |spot: &Spot| series.refused_parts.iter().any(|outer| outer.contains(spot));
+        let is_promised = matches!(trial.expectation, Expectation::Accepted(_));
+        if is_promised && trial.spot.as_ref().is_some_and(is_in_refused_part) {
+            trial.expectation = Expectation::Declared;
         }
 
-        if let Some(full) = full.filter(|_| !accepted.is_empty()) {
-            self.combine(at, &full, &accepted);
+        let reply = self.run_trial(at, &trial, series);
+        if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
+            let draft = trial.probe.draft.clone();
+            series.controls.push(Control { draft, spot: trial.spot.clone(), reply });
+        }
+
+        if reply == Reply::Success && is_promised {
+            series.accepted.push(Rc::new(trial));
+        } else if reply != Reply::Success && trial.is_addition {
+            series.refused_parts.extend(trial.spot);
         }
     }
 
-    /// Keeps at most `most` trials, in their order. Additions and trials with a definite
-    /// expectation are preferred.
-    fn select(&mut self, at: usize, trials: &mut Vec<Trial<'c>>, most: usize) {
-        let mut rank = |trial: &Trial<'_>| {
-            (
-                !trial.is_addition,
-                trial.expectation == Expectation::Declared,
-                self.sampler.random().number(),
-            )
-        };
-        let ranks: Vec<_> = trials.iter().map(&mut rank).collect();
-        let mut sorted = ranks.clone();
-        sorted.sort_unstable();
-        if let Some(limit) = sorted.get(most) {
-            self.progress[at].left_out += trials.len() - most;
-            let mut ranks = ranks.iter();
-            trials.retain(|_| ranks.next().is_some_and(|rank| rank < limit));
+    /// Sends the valid request again. If it now gets the status of the last refusals, these have
+    /// tested nothing.
+    pub(super) fn confirm_refusals(&mut self, at: usize, series: &Series<'c>) {
+        let base = series.controls.first().filter(|base| base.reply == Reply::Success);
+        let Some(base) = base.filter(|_| !series.unconfirmed.is_empty()) else { return };
+        if self.hindrance(at).is_some() {
+            return;
+        }
+
+        let probe = Probe::valid(base.draft.clone(), USUAL);
+        if let Some(exchange) = self.send_renewed(at, probe, None) {
+            let status = exchange.response.status;
+            let count = series.unconfirmed.iter().filter(|other| **other == status).count();
+            self.progress[at].reach.trials.retract(count, Hindrance::BaselineFails);
         }
     }
 
     /// The request with all optional parts.
-    fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
+    pub(super) fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
         let recipe = self.progress[at].baseline.as_ref()?.recipe;
         let mut full = self.draft(at, &base.layout, Recipe { fill: Fill::Most, ..recipe })?;
         full.aim(&self.known.validator, &base.ids());
@@ -178,23 +161,23 @@ impl<'c> Campaign<'c> {
     }
 
     /// Sends a trial, and reports it if the server's response is not the expected one.
-    fn run_trial(
-        &mut self,
-        at: usize,
-        trial: &Trial<'c>,
-        full: Option<&Draft<'c>>,
-        controls: &[Control<'_, 'c>],
-    ) -> Reply {
+    fn run_trial(&mut self, at: usize, trial: &Trial<'c>, series: &mut Series<'c>) -> Reply {
         let start = self.progress[at].findings.end();
-        let Some(exchange) = self.send_trial(at, trial) else {
+        let Some(exchange) = self.count_trial(at, |campaign| campaign.send_trial(at, trial)) else {
             self.note_untested(at, trial);
             return Reply::Other;
         };
+        if exchange.is_success {
+            series.unconfirmed.clear();
+        } else if exchange.response.status < 500 {
+            series.unconfirmed.push(exchange.response.status);
+        }
+
         // A server error is not blamed on the trial if the request fails without its change too. A
         // declared 503 adds no finding, and does not count.
         let end = self.progress[at].findings.end();
         if exchange.response.status >= 500 && end > start {
-            if reply_without_change(trial, controls) == Reply::ServerError {
+            if reply_without_change(trial, &series.controls) == Reply::ServerError {
                 self.progress[at].findings.retract_server_errors(start..end);
             }
             return Reply::ServerError;
@@ -204,28 +187,45 @@ impl<'c> Campaign<'c> {
             Expectation::Refused(outcome) if exchange.is_success => {
                 let heading = acceptance_heading(outcome);
                 let key = Key::List(heading, trial.case.clone());
-                self.report_case(at, (outcome, heading), (description, key), &exchange.sent);
+                self.report_case(at, (outcome, heading), (description, key), &exchange);
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
             Expectation::Accepted(outcome)
                 if exchange.is_refused
-                    && reply_without_change(trial, controls) == Reply::Success
-                    && self.is_refused_for_its_change(at, trial, full) =>
+                    && reply_without_change(trial, &series.controls) == Reply::Success =>
             {
-                let (outcome, heading) = match outcome {
-                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => {
-                        (outcome, Heading::ValidRefused)
-                    }
-                    _ => (Outcome::Warn, Heading::RefusedByHiddenRule),
-                };
-                let case = format!("{description} (status {})", exchange.response.status);
-                let key = Key::List(heading, trial.case.clone());
-                self.report_case(at, (outcome, heading), (&case, key), &exchange.sent);
+                if self.is_refused_for_its_change(at, trial, series.full.as_ref()) {
+                    self.report_refusal(at, trial, outcome, &exchange);
+                } else if let Some(hindrance) = self.hindrance(at) {
+                    // The requests that would have confirmed the refusal were not sent.
+                    self.progress[at].reach.trials.retract(1, hindrance);
+                }
             }
             _ => {}
         }
         if exchange.is_success { Reply::Success } else { Reply::Other }
+    }
+
+    fn report_refusal(
+        &mut self,
+        at: usize,
+        trial: &Trial<'c>,
+        outcome: Outcome,
+        exchange: &Exchange,
+    ) {
+        let is_failure = outcome == Outcome::Fail
+            && !self.may_break_hidden_rule(at, trial)
+            && !self.may_name_unknown_data(at, trial);
+        let (outcome, heading) = if is_failure {
+            (Outcome::Fail, Heading::ValidRefused)
+        } else {
+            (Outcome::Warn, Heading::RefusedByHiddenRule)
+        };
+
+        let case = format!("{} (status {})", trial.probe.description, exchange.response.status);
+        let key = Key::List(heading, trial.case.clone());
+        self.report_case(at, (outcome, heading), (&case, key), exchange);
     }
 
     /// Returns `None` if no response tells whether the server accepts the value of the trial.
@@ -243,13 +243,12 @@ impl<'c> Campaign<'c> {
             Expectation::Refused(_) => self.with_own_id_in_wrong_type(at, draft, &reference),
             _ => Vec::new(),
         };
-        self.progress[at].withheld_trials += usize::from(drafts.is_empty());
 
         // An id of the wrong kind is refused whatever its type is, so the others are tried too.
         let mut refusal = None;
         for draft in drafts {
             let exchange = self.send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)?;
-            if exchange.is_success || exchange.response.status >= 500 {
+            if exchange.is_success || exchange.is_inconclusive || exchange.response.status >= 500 {
                 return Some(exchange);
             }
             if exchange.is_refused {
@@ -336,6 +335,40 @@ impl<'c> Campaign<'c> {
             && leaves.any(|(spot, leaf)| changed.contains(&spot) && is_free(leaf.ty))
     }
 
+    /// Whether the server may have refused a trial because it has nothing with an id or a name in
+    /// it. No schema can list those.
+    fn may_name_unknown_data(&mut self, at: usize, trial: &Trial<'c>) -> bool {
+        let Some(changed) = &trial.spot else { return false };
+        let draft = &trial.probe.draft;
+
+        let singles = self.with_single_items(draft, changed);
+        if singles.is_empty() {
+            let references = self.known.references(at, draft);
+            return references
+                .iter()
+                .any(|one| one.default.is_none() && changed.contains(&one.spot));
+        }
+
+        // If each item is accepted alone, the reason is the length of the array.
+        singles.into_iter().any(|draft| {
+            let probe = Probe { draft, ..trial.probe.clone() };
+            let exchange = self.send_renewed(at, probe, Some(changed));
+            exchange.is_none_or(|exchange| !exchange.is_success || exchange.rewritten.is_some())
+        })
+    }
+
+    /// The valid requests in which a longer array has only one of its last items.
+    fn with_single_items(&self, draft: &Draft<'c>, spot: &Spot) -> Vec<Draft<'c>> {
+        let items = draft.at(spot).and_then(Value::as_array).filter(|items| items.len() > 1);
+        let mut drafts = Vec::new();
+        for item in items.into_iter().flatten().rev().take(MAX_SINGLE_ITEMS) {
+            let mut single = draft.clone();
+            single.insert(spot, Value::Array(vec![item.clone()]));
+            drafts.extend(self.with_value_from(&single, spot, draft));
+        }
+        drafts
+    }
+
     /// A request with the value that another one has at a spot, if that is valid.
     pub(super) fn with_value_from(
         &self,
@@ -371,11 +404,11 @@ fn acceptance_heading(outcome: Outcome) -> Heading {
 /// The reply to the same request without the change of a trial. Within an optional part or another
 /// variant of a union, that request is not the baseline, but the trial that has introduced the
 /// part.
-fn reply_without_change(trial: &Trial<'_>, controls: &[Control<'_, '_>]) -> Reply {
-    let is_control = |control: &&Control<'_, '_>| {
+fn reply_without_change(trial: &Trial<'_>, controls: &[Control<'_>]) -> Reply {
+    let is_control = |control: &&Control<'_>| {
         let Some(spot) = &trial.spot else { return true };
-        control.spot.is_none_or(|outer| outer != spot && outer.contains(spot))
-            && values_around(control.draft, spot) == values_around(&trial.probe.draft, spot)
+        control.spot.as_ref().is_none_or(|outer| outer != spot && outer.contains(spot))
+            && values_around(&control.draft, spot) == values_around(&trial.probe.draft, spot)
     };
     controls.iter().find(is_control).map_or(Reply::Other, |control| control.reply)
 }

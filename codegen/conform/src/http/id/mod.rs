@@ -14,6 +14,10 @@ use super::client::Breakdown;
 use super::report::{Check, Outcome};
 use super::symptom::{Heading, Kind};
 
+/// The ends of the rules about the type of a value.
+const TYPES: [&str; 6] =
+    ["an integer", "a number", "a string", "true or false", "an array", "an object"];
+
 /// The facts that tell a difference from the others of its operation. They do not depend on the
 /// seed, on the server's data, or on other responses.
 #[derive(Debug, Clone)]
@@ -172,6 +176,14 @@ impl Gist {
 
     /// The same for the differences that one change of the server or the document is likely to fix.
     pub(super) fn cause(&self, kind: Kind) -> String {
+        // A framework that takes 1.5 for an integer does so under every name.
+        let expected = self.rule.rsplit_once("` must be ").map(|(_, expected)| expected);
+        if let Some(ty) =
+            expected.filter(|text| kind == Kind::InvalidAccepted && TYPES.contains(text))
+        {
+            return format!("a value must be {ty}");
+        }
+
         // A schema is at different places in different responses, such as `/assignee` and
         // `/items/*/assignee`.
         match self.rule.split_once("`/") {

@@ -1,18 +1,30 @@
-//! Names the schemas of error bodies, so that bodies of one shape get one type.
+//! Names the schemas of error bodies, so that bodies with one status and one shape get one type.
+//!
+//! The first shape of a status is named after it, as `ObservedNotFound` is. Further ones are named
+//! after their operation too: `ObservedCreateBookBadRequest`.
 
 use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
 use counterpart_model::Literal;
 use counterpart_openapi::literal;
-use counterpart_values::json::property;
+use counterpart_values::names::words;
 
 use super::action::{Actions, object, text};
 use super::shape::Shape;
 use super::source::{Dialect, Source};
 
 /// The names of new schemas begin with this.
-const SCHEMA_NAME: &str = "ObservedError";
+const SCHEMA_NAME: &str = "Observed";
+
+/// The response in which a body was seen first.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Occurrence {
+    /// The start of the names of the operation's types, such as `CreateBook`.
+    pub(super) operation: String,
+    /// A key of `responses`.
+    pub(super) status: String,
+}
 
 pub(super) struct ErrorSchemas {
     dialect: Dialect,
@@ -34,28 +46,61 @@ impl ErrorSchemas {
         }
     }
 
+    /// Gives the most frequent shape of each status the short name. If none is used more often than
+    /// all others, each is named after its operation.
+    pub(super) fn name_common(&mut self, bodies: &[(&Shape, &Occurrence)]) {
+        let mut keys: Vec<(&String, Literal)> =
+            bodies.iter().map(|(shape, one)| (&one.status, shape.schema(self.dialect))).collect();
+        keys.retain(|(_, schema)| *schema != object([]));
+        let count = |key: &(&String, Literal)| keys.iter().filter(|other| *other == key).count();
+        let counts: Vec<usize> = keys.iter().map(count).collect();
+
+        for (key @ (status, schema), count) in keys.iter().zip(&counts) {
+            let mut rivals =
+                keys.iter().zip(&counts).filter(|(other, _)| other.0 == *status && *other != key);
+            let name = format!("{SCHEMA_NAME}{}", status_word(status));
+            if rivals.all(|(_, other)| other < count)
+                && self.is_free(&name)
+                && self.find(schema, status).is_none()
+            {
+                self.known.push((name, schema.clone()));
+            }
+        }
+    }
+
     /// A reference to a schema that describes a shape. It is added unless there is one.
-    pub(super) fn reference(&mut self, shape: &Shape) -> Literal {
+    pub(super) fn reference(&mut self, shape: &Shape, occurrence: &Occurrence) -> Literal {
         let schema = shape.schema(self.dialect);
         if schema == object([]) {
             return schema;
         }
-        let found = self
-            .known
-            .iter()
-            .find(|(_, known)| describes(known, &schema))
-            .map(|(name, _)| name.clone());
-        let name = found.unwrap_or_else(|| {
-            let mut name = SCHEMA_NAME.to_owned();
+
+        let name = self.find(&schema, &occurrence.status).unwrap_or_else(|| {
+            let Occurrence { operation, status } = occurrence;
+            let operation: String = operation.chars().filter(char::is_ascii_alphanumeric).collect();
+            let start = format!("{SCHEMA_NAME}{operation}");
+            let end = status_word(status);
+
+            let mut name = format!("{start}{end}");
             let mut number = 1;
-            while self.known.iter().any(|(known, _)| *known == name) {
+            while !self.is_free(&name) {
                 number += 1;
-                name = format!("{SCHEMA_NAME}{number}");
+                name = format!("{start}{number}{end}");
             }
             self.known.push((name.clone(), schema));
             name
         });
         object([("$ref", text(&format!("#{}/{name}", section(self.dialect))))])
+    }
+
+    fn find(&self, schema: &Literal, status: &str) -> Option<String> {
+        let end = status_word(status);
+        let found = self.known.iter().find(|(name, known)| known == schema && name.ends_with(&end));
+        found.map(|(name, _)| name.clone())
+    }
+
+    fn is_free(&self, name: &str) -> bool {
+        !self.taken.contains(name) && self.known.iter().all(|(known, _)| known != name)
     }
 
     pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
@@ -73,16 +118,15 @@ fn section(dialect: Dialect) -> &'static str {
     if dialect == Dialect::Swagger { "/definitions" } else { "/components/schemas" }
 }
 
-/// Returns true if a schema is an inferred one, apart from further properties.
-fn describes(known: &Literal, inferred: &Literal) -> bool {
-    let (Literal::Object(keywords), Literal::Object(known_keywords)) = (inferred, known) else {
-        return false;
+/// `NotFound` for 404, and `Error` for a range or an unregistered status.
+fn status_word(status: &str) -> String {
+    let capitalised = |word: &String| {
+        let (first, rest) = word.split_at_checked(1).unwrap_or_default();
+        first.to_uppercase() + rest
     };
-    let has = |(keyword, value): &(String, Literal)| match (value, property(known, keyword)) {
-        (Literal::Object(properties), Some(all)) if keyword == "properties" => {
-            properties.iter().all(|(name, schema)| property(all, name) == Some(schema))
-        }
-        (_, found) => found == Some(value),
-    };
-    keywords.len() == known_keywords.len() && keywords.iter().all(has)
+    words(reason_phrase(status).unwrap_or("Error")).iter().map(capitalised).collect()
+}
+
+pub(super) fn reason_phrase(status: &str) -> Option<&'static str> {
+    reqwest::StatusCode::from_bytes(status.as_bytes()).ok()?.canonical_reason()
 }

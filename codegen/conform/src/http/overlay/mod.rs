@@ -1,10 +1,11 @@
 //! Turns what a server has done into an OpenAPI Overlay that corrects its document.
 //!
 //! Each response is reduced to its differences from the document as it arrives, and no body is
-//! kept. `responses` handles statuses and error bodies, and `schemas` the values that a declared
-//! schema refuses.
+//! kept. `responses` handles statuses and undeclared error bodies, `unions` the error bodies that
+//! have another type than the declared one, and `schemas` the values that a declared schema
+//! refuses.
 //!
-//! Both read the document and not the model, because an action needs the place of a keyword as it
+//! All read the document and not the model, because an action needs the place of a keyword as it
 //! is written.
 
 mod action;
@@ -14,24 +15,31 @@ mod responses;
 mod schemas;
 mod shape;
 mod source;
+mod unions;
 mod yaml;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use counterpart_document::load::Node;
 use counterpart_model::{Contract, Operation};
+use counterpart_values::fault::Rule;
+use counterpart_values::resources::title;
 
 use super::client::Response;
 use super::hints::Hints;
+use super::id::Key;
 use super::response::{Comparison, status_name};
 use crate::Validator;
 use action::Actions;
+use error_schemas::ErrorSchemas;
 use file::OutputFile;
 use responses::Cases;
 use schemas::Deviations;
 pub(super) use source::Texts;
 use source::{Original, Source};
+use unions::Unions;
 
 /// An overlay that adds to a document what its server does: statuses, error bodies, `null`, values
 /// of enums, and required properties that are missing. Responses with a status from 500 on are
@@ -39,14 +47,12 @@ use source::{Original, Source};
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
-/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
-/// let (document, hints) = Document::open("openapi.yaml")?;
-/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?;
-/// let plan = Plan::new(Options::default()).hints(hints).record(&overlay);
-/// plan.check_server(&client, &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?;
-/// println!("{} actions", overlay.write()?.actions);
-/// # Ok::<(), String>(())
-/// ```
+/// # let client = Client::new("http://localhost:8080", Vec::new(),
+/// std::time::Duration::from_secs(10))?; let (document, hints) = Document::open("openapi.yaml")?;
+/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?; let plan =
+/// Plan::new(Options::default()).hints(hints).record(&overlay); plan.check_server(&client,
+/// &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?; println!("{}
+/// actions", overlay.write()?.actions); # Ok::<(), String>(()) ```
 ///
 /// Clones share their observations.
 #[derive(Debug, Clone)]
@@ -71,6 +77,9 @@ pub struct WrittenOverlay {
 struct Observations {
     cases: Cases,
     deviations: Deviations,
+    unions: Unions,
+    /// The differences for which there is no kind of action.
+    others: BTreeSet<String>,
 }
 
 /// A response, and what a run knows about it.
@@ -110,8 +119,19 @@ impl Overlay {
         let observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
         let source = self.original.source();
         let mut actions = Actions::default();
-        observations.cases.describe(&source, &mut actions);
+        let mut schemas = ErrorSchemas::new(&source);
+        observations.cases.describe(&source, &mut schemas, &mut actions);
         observations.deviations.describe(&source, &mut actions);
+        observations.unions.describe(&source, &observations.deviations, &mut schemas, &mut actions);
+        for difference in &observations.others {
+            actions.omit(difference, "no action is written for such a difference");
+        }
+
+        // The new schemas come before the actions that refer to them.
+        let users = std::mem::take(&mut actions.list);
+        schemas.describe(&source, &mut actions);
+        actions.list.extend(users);
+
         self.file.write(&actions.list)?;
         Ok(WrittenOverlay {
             actions: actions.list.len(),
@@ -128,13 +148,55 @@ impl Overlay {
         let Some(operation) = source.operation(observation.operation) else { return };
         let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
         observations.cases.observe(operation, observation);
-        if !observation.comparison.mismatches.is_empty()
-            && let Some(schema) = declared_schema(&source, operation, observation)
+        if observation.comparison.mismatches.is_empty() {
+            return;
+        }
+
+        let mut deviations = 0;
+        if let Some(schema) = declared_schema(&source, operation, observation)
             && let Some(body) = observation.response.json()
         {
-            observations.deviations.observe(&source, observation, schema, &body);
+            if observations.unions.observe(&source, observation, schema, &body) {
+                return;
+            }
+            deviations = observations.deviations.observe(&source, observation, schema, &body);
+        }
+
+        for mismatch in &observation.comparison.mismatches {
+            observations.others.extend(other_difference(observation, &mismatch.key, deviations));
         }
     }
+}
+
+/// A sentence about a mismatch that the other modules leave alone. `deviations` is the number of
+/// those that `schemas` has found in the body.
+fn other_difference(observation: &Observation<'_>, key: &Key, deviations: usize) -> Option<String> {
+    let status = observation.response.status;
+    let detail = match key {
+        Key::InvalidBody(_, fault) => {
+            let is_usual = matches!(
+                *fault.rule,
+                Rule::Enum(_)
+                    | Rule::Required(_)
+                    | Rule::Type { .. }
+                    | Rule::Boolean { .. }
+                    | Rule::Integer { .. }
+            );
+            if is_usual && deviations > 0 {
+                return None;
+            }
+            "a body that its schema refuses".to_owned()
+        }
+        Key::InvalidText(_) => "a text that its schema refuses".to_owned(),
+        Key::MissingHeader { name, .. } => format!("no header field `{name}`"),
+        Key::InvalidHeader { name, .. } => {
+            format!("a header field `{name}` that its schema refuses")
+        }
+        Key::MediaType { .. } if status < 400 => "another media type".to_owned(),
+        Key::MediaType { .. } if observation.response.body.is_empty() => "no body".to_owned(),
+        _ => return None,
+    };
+    Some(format!("{} responds with {status} and {detail}", title(observation.operation)))
 }
 
 fn declared_schema<'w>(

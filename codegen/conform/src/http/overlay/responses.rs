@@ -14,7 +14,7 @@ use counterpart_values::resources::title;
 
 use super::Observation;
 use super::action::{Actions, json_path, listed, object, text};
-use super::error_schemas::ErrorSchemas;
+use super::error_schemas::{ErrorSchemas, Occurrence, reason_phrase};
 use super::shape::Shape;
 use super::source::{Dialect, Source, items, response, swagger_schema};
 use crate::http::client::Response;
@@ -30,6 +30,7 @@ pub(super) struct Cases(BTreeMap<(Identity, String), Case>);
 #[derive(Debug, Default)]
 struct Case {
     operation: String,
+    occurrence: Occurrence,
     needs_declaration: bool,
     /// The media types that the document lacks. Only the JSON of an error has a shape.
     bodies: BTreeMap<String, Shape>,
@@ -55,7 +56,16 @@ impl Cases {
         }
         let like = similar_success(observation);
         let status = status_name(declared.unwrap_or(Status::Exact(response.status)));
-        let first = || Case { operation: title(observation.operation), like, ..Case::default() };
+        let occurrence = Occurrence {
+            operation: observation.operation.names.stem.clone(),
+            status: status.clone(),
+        };
+        let first = || Case {
+            operation: title(observation.operation),
+            occurrence,
+            like,
+            ..Case::default()
+        };
         let case = self.0.entry((operation.identity(), status)).or_insert_with(first);
         case.needs_declaration |= observation.needs_declaration;
         case.like = case.like.filter(|known| Some(*known) == like);
@@ -76,7 +86,12 @@ impl Cases {
         }
     }
 
-    pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
+    pub(super) fn describe(
+        &self,
+        source: &Source<'_>,
+        schemas: &mut ErrorSchemas,
+        actions: &mut Actions,
+    ) {
         let mut undeclared: BTreeMap<Identity, Vec<Site<'_, '_>>> = BTreeMap::new();
         let mut declared: BTreeMap<Identity, Vec<Site<'_, '_>>> = BTreeMap::new();
         for ((identity, status), case) in &self.0 {
@@ -97,15 +112,13 @@ impl Cases {
         }
         undeclared.values().flatten().for_each(|site| planner.declare(*site));
         let edits = planner.edits;
-        let mut schemas = ErrorSchemas::new(source);
-        // The largest shapes come first, since they may describe the smaller ones.
-        let mut shapes: Vec<&Shape> = edits.iter().flat_map(|edit| edit.bodies.values()).collect();
-        shapes.sort_by_key(|shape| Reverse(shape.property_count()));
-        for shape in shapes {
-            schemas.reference(shape);
+
+        let mut bodies = Vec::new();
+        for edit in &edits {
+            bodies.extend(edit.bodies.values().map(|shape| (shape, &edit.occurrence)));
         }
-        schemas.describe(source, actions);
-        edits.iter().for_each(|edit| edit.describe(&mut schemas, actions));
+        schemas.name_common(&bodies);
+        edits.iter().for_each(|edit| edit.describe(schemas, actions));
     }
 }
 
@@ -138,6 +151,7 @@ struct Edit<'w> {
     /// The keys that lead from the target to a new response.
     path: Vec<String>,
     description: String,
+    occurrence: Occurrence,
     /// The `$ref` whose place the response takes.
     replaced: Option<Node<'w>>,
     /// The properties of the response, apart from its new bodies.
@@ -155,7 +169,7 @@ impl Edit<'_> {
         for (media_type, shape) in &self.bodies {
             let schema = match media_type.as_str() {
                 "text/plain" | "text/html" => Some(object([("type", text("string"))])),
-                other => is_json(other).then(|| schemas.reference(shape)),
+                other => is_json(other).then(|| schemas.reference(shape, &self.occurrence)),
             };
             content.push((media_type.clone(), object(schema.map(|schema| ("schema", schema)))));
         }
@@ -261,7 +275,10 @@ impl<'w> Planner<'_, 'w> {
         self.note_optional_body(site);
         let mut edit = self.edit(site.operation, &[site]);
         edit.path = vec!["responses".to_owned(), site.status.to_owned()];
-        edit.properties = vec![("description".to_owned(), text(reason_phrase(site.status)))];
+        edit.properties = vec![(
+            "description".to_owned(),
+            text(reason_phrase(site.status).unwrap_or("Observed status")),
+        )];
         let similar =
             site.case.like.and_then(|status| response(site.operation, &status_name(status)));
         if let Some(Literal::Object(properties)) = similar.map(literal) {
@@ -301,6 +318,7 @@ impl<'w> Planner<'_, 'w> {
             target,
             path: Vec::new(),
             description,
+            occurrence: sites.first().map(|site| site.case.occurrence.clone()).unwrap_or_default(),
             replaced: None,
             properties: Vec::new(),
             bodies,
@@ -328,7 +346,7 @@ fn similar_success(observation: &Observation<'_>) -> Option<Status> {
 
 /// The shared responses that some operation uses for success, so that they must not get the body of
 /// an error.
-fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
+pub(super) fn used_for_success(source: &Source<'_>) -> BTreeSet<Identity> {
     let nodes = source.resolver.workspace().documents().flat_map(Document::nodes);
     let mut found = BTreeSet::new();
     for responses in nodes.filter(|node| node.key() == Some("responses")) {
@@ -380,9 +398,4 @@ fn is_media_type(essence: &str) -> bool {
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))
     };
     essence.split_once('/').is_some_and(|(kind, subtype)| is_name(kind) && is_name(subtype))
-}
-
-fn reason_phrase(status: &str) -> &'static str {
-    let code = reqwest::StatusCode::from_bytes(status.as_bytes()).ok();
-    code.and_then(|code| code.canonical_reason()).unwrap_or("Observed status")
 }

@@ -31,6 +31,8 @@ enum Kind {
     Values,
     Missing,
     Null,
+    /// A value has another type, which no action corrects.
+    Type,
 }
 
 #[derive(Debug)]
@@ -43,14 +45,25 @@ struct Deviation {
 }
 
 impl Deviations {
+    /// Returns the number of deviations in this body.
     pub(super) fn observe<'w>(
         &mut self,
         source: &Source<'w>,
         observation: &Observation<'_>,
         schema: Node<'w>,
         body: &Value,
-    ) {
-        Walk { source, observation, found: self }.visit(&[schema], body);
+    ) -> usize {
+        let mut walk = Walk { source, observation, found: self, count: 0 };
+        walk.visit(&[schema], body);
+        walk.count
+    }
+
+    /// Whether an action will change a schema, or one that is written inside it.
+    pub(super) fn has_any_within(&self, source: &Source<'_>, schema: Node<'_>) -> bool {
+        let nodes = self.0.keys().filter_map(|(identity, _)| source.node(*identity));
+        let mut around =
+            nodes.flat_map(|node| std::iter::successors(Some(node), |one| one.parent()));
+        around.any(|node| node.identity() == schema.identity())
     }
 
     pub(super) fn describe(&self, source: &Source<'_>, actions: &mut Actions) {
@@ -61,6 +74,7 @@ impl Deviations {
                 Kind::Values => format!("{operation} responds with values that the enum lacks"),
                 Kind::Missing => format!("{operation} responds without {}", listed(texts)),
                 Kind::Null => format!("{operation} responds with null"),
+                Kind::Type => format!("{operation} responds with the type {}", listed(texts)),
             };
             if !actions.can_reach(source, schema, &difference) {
                 continue;
@@ -83,6 +97,10 @@ impl Deviations {
                 }
                 Kind::Missing => actions.remove(&required_target(schema, texts), &difference),
                 Kind::Null => allow_null(source, schema, &difference, actions),
+                Kind::Type => {
+                    let reason = format!("`{}` has another one", source.place(schema));
+                    actions.omit(&difference, &reason);
+                }
             }
         }
     }
@@ -93,6 +111,7 @@ struct Walk<'a, 'w, 'o> {
     source: &'a Source<'w>,
     observation: &'a Observation<'o>,
     found: &'a mut Deviations,
+    count: usize,
 }
 
 impl<'w> Walk<'_, 'w, '_> {
@@ -108,6 +127,11 @@ impl<'w> Walk<'_, 'w, '_> {
             return;
         }
         let parts = flatten(source, schemas, Some(value));
+        if let Some(part) = parts.iter().find(|part| !allows_type_of(**part, value)) {
+            self.note(*part, Kind::Type).insert(type_name(value).to_owned());
+            return;
+        }
+
         match value {
             _ if parts.is_empty() => {}
             Value::Array(values) => {
@@ -126,6 +150,7 @@ impl<'w> Walk<'_, 'w, '_> {
     }
 
     fn note(&mut self, schema: Node<'w>, kind: Kind) -> &mut BTreeSet<String> {
+        self.count += 1;
         let operation = title(self.observation.operation);
         let first = || Deviation { operation: operation.clone(), texts: BTreeSet::new() };
         let deviation = self.found.0.entry((schema.identity(), kind)).or_insert_with(first);
@@ -248,9 +273,26 @@ fn could_describe(schema: Node<'_>, value: &Value) -> bool {
             property.value.get("const").or(only).and_then(|node| json::constant(&literal(node)));
         constant.zip(value.get(property.name)).is_none_or(|(constant, found)| constant == *found)
     });
-    has_constants
-        && (allows_type(schema, type_name(value))
-            || (value.is_number() && allows_type(schema, "number")))
+    has_constants && allows_type_of(schema, value)
+}
+
+/// Returns true if no value of this type can match a schema, or any of its variants.
+pub(super) fn refuses_type_of<'w>(source: &Source<'w>, schema: Node<'w>, value: &Value) -> bool {
+    let refuses = |schema: Node<'w>| {
+        flatten(source, &[schema], None).iter().any(|part| !allows_type_of(*part, value))
+    };
+    let refuses_in_all_variants = |part: &Node<'w>| {
+        let variants = variants(*part);
+        !variants.is_empty() && variants.into_iter().all(refuses)
+    };
+    refuses(schema) || flatten(source, &[schema], None).iter().any(refuses_in_all_variants)
+}
+
+fn allows_type_of(schema: Node<'_>, value: &Value) -> bool {
+    let is_whole = value.as_f64().is_some_and(|number| number.fract() == 0.0);
+    allows_type(schema, type_name(value))
+        || (value.is_number() && allows_type(schema, "number"))
+        || (is_whole && allows_type(schema, "integer"))
 }
 
 fn allows_type(schema: Node<'_>, name: &str) -> bool {

@@ -94,10 +94,6 @@ impl Shape {
         1 + self.properties.values().chain(self.items.as_deref()).map(Self::size).sum::<usize>()
     }
 
-    pub(super) fn property_count(&self) -> usize {
-        self.properties.len()
-    }
-
     pub(super) fn is_structured(&self) -> bool {
         matches!(self.only_type(), Some("object" | "array"))
     }

@@ -91,7 +91,7 @@ fn with_knowledge(values: &[(&str, &str)], test: impl FnOnce(&mut Knowledge<'_>)
 /// `values` has the parameters by their names, and the body under the empty name.
 fn request<'c>(known: &Knowledge<'c>, operation: &str, values: &Value) -> (usize, Probe<'c>) {
     let at = known.operations.iter().position(|one| title(one.operation) == operation).unwrap();
-    let layout = Layout::all(known.operations[at].operation).remove(0);
+    let layout = Layout::all(known.operations[at].operation, &known.plan.hints).remove(0);
     let values = layout.inputs.iter().map(|input| values.get(input.name).cloned()).collect();
     (at, Probe::valid(Draft { layout, values }, ""))
 }

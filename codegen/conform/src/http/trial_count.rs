@@ -1,0 +1,92 @@
+//! How many of an operation's trials have taken place, and why the others have not.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+/// The reason for which a trial was not sent, or its response says nothing about its value.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Hindrance {
+    Time,
+    Requests,
+    Busy,
+    NoResponse,
+    /// The valid request gets the same status as the trial, as it does after a token has expired.
+    BaselineFails,
+}
+
+impl Hindrance {
+    fn text(self) -> &'static str {
+        match self {
+            Self::Time => "`--time` was up",
+            Self::Requests => "they exceed `--requests`",
+            Self::Busy => "the server was busy or limited the rate of requests",
+            Self::NoResponse => "the server stopped responding",
+            Self::BaselineFails => "the valid request had stopped succeeding",
+        }
+    }
+
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Time => "time",
+            Self::Requests => "requests",
+            Self::Busy => "busy",
+            Self::NoResponse => "no-response",
+            Self::BaselineFails => "valid-request-fails",
+        }
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct TrialCount {
+    pub(super) made: usize,
+    /// Those that could have changed existing data. They are not missing, since no run sends them.
+    pub(super) withheld: usize,
+    missing: BTreeMap<Hindrance, usize>,
+    /// True if there was not even the time to list all trials.
+    pub(super) is_lower_bound: bool,
+}
+
+impl TrialCount {
+    pub(super) fn miss(&mut self, count: usize, hindrance: Hindrance) {
+        if count > 0 {
+            *self.missing.entry(hindrance).or_default() += count;
+        }
+    }
+
+    /// Takes back trials that were counted as made.
+    pub(super) fn retract(&mut self, count: usize, hindrance: Hindrance) {
+        self.made = self.made.saturating_sub(count);
+        self.miss(count, hindrance);
+    }
+
+    pub(super) fn missing(&self) -> usize {
+        self.missing.values().sum()
+    }
+
+    /// `12 of 19 trials did not take place`
+    pub(super) fn shortfall(&self) -> String {
+        let missing = self.missing();
+        if self.is_lower_bound {
+            format!("{missing} or more trials did not take place")
+        } else {
+            format!("{missing} of {} trials did not take place", self.made + missing)
+        }
+    }
+
+    /// ``because `--time` was up``
+    pub(super) fn reasons(&self) -> String {
+        let reasons: Vec<&str> = self.missing.keys().map(|hindrance| hindrance.text()).collect();
+        format!("because {}", reasons.join(", or "))
+    }
+
+    pub(super) fn json(&self) -> Value {
+        let reasons = self.missing.iter().map(|(hindrance, count)| (hindrance.as_str(), *count));
+        json!({
+            "made": self.made,
+            "missing": self.missing(),
+            "reasons": reasons.collect::<Value>(),
+            "withheld": self.withheld,
+        })
+    }
+}

@@ -1,0 +1,150 @@
+//! Creations whose path does not lead to their resource, and the count of what they leave behind.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex};
+
+use counterpart_conform::http::{Plan, Report};
+use serde_json::{Value, json};
+
+use crate::support::{
+    Received, Reply, all, complaints, document, has_succeeded, item, json_of, listen, object,
+    operation, run, writing_operation,
+};
+
+/// The comments of jobs by their ids.
+type Jobs = BTreeMap<u64, Value>;
+
+fn old_jobs() -> Jobs {
+    (1..=9).map(|id| (id, json!("old"))).collect()
+}
+
+fn comment() -> Value {
+    object(&json!({ "comment": { "type": "string" } }), &["comment"])
+}
+
+/// Jobs are at `/job/{jobID}`, and no list shows them. `post` takes the comment of a valid request
+/// to `path`, and returns the id for the response.
+fn visit(path: &str, status: u16, post: fn(&mut Jobs, Value, u64) -> u64) -> (Report, Jobs) {
+    let jobs = Arc::new(Mutex::new(old_jobs()));
+    let shared = Arc::clone(&jobs);
+    let mut count = 0;
+    let url = listen(move |request| {
+        let mut jobs = shared.lock().unwrap();
+        let id = request.target.strip_prefix("/job/").and_then(|id| id.parse().ok());
+        let comment = request.json()["comment"].clone();
+        let found = match (request.method.as_str(), id) {
+            ("POST", None) if comment.is_string() => {
+                count += 1;
+                return Reply::json(status, &json!({ "jobID": post(&mut jobs, comment, count) }));
+            }
+            ("POST", None) => return Reply::json(400, &json!({})),
+            ("GET", Some(id)) => jobs.get(&id).cloned(),
+            ("DELETE", Some(id)) => jobs.remove(&id),
+            _ => None,
+        };
+        match found {
+            Some(comment) => Reply::json(200, &json!({ "id": id, "comment": comment })),
+            None => Reply::json(404, &json!({})),
+        }
+    });
+
+    let post = json!({ "post": writing_operation(status, &comment()) });
+    let paths = json!({ path: post, "/job/{jobID}": item("jobID", "integer") });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()));
+    let jobs = jobs.lock().unwrap().clone();
+    (report, jobs)
+}
+
+fn leftovers(report: &Report) -> usize {
+    json_of(report)["leftovers"].as_array().unwrap().len()
+}
+
+#[test]
+fn a_property_with_the_name_of_a_path_parameter_leads_to_the_new_resource() {
+    for (path, status) in [("/jobs", 200), ("/jobs/create", 201), ("/addJob", 200), ("/run", 202)] {
+        let (report, jobs) = visit(path, status, |jobs, comment, count| {
+            jobs.insert(100 + count, comment);
+            100 + count
+        });
+        assert!(has_succeeded(&report, "DELETE /job/{jobID}"), "{path}: {}", complaints(&report));
+        assert_eq!(jobs, old_jobs(), "{path}");
+        assert_eq!(leftovers(&report), 0, "{path}");
+    }
+}
+
+#[test]
+fn such_a_property_may_also_name_an_existing_resource() {
+    for path in ["/tickets", "/jobs/claim", "/jobs/add-note"] {
+        // Each request is assigned to another job.
+        let (_, jobs) = visit(path, 201, |_, _, count| 1 + count % 9);
+        assert_eq!(jobs, old_jobs(), "{path}");
+    }
+
+    // Each request changes the caller's job.
+    let (_, jobs) = visit("/current", 201, |jobs, comment, _| {
+        jobs.insert(1, comment);
+        1
+    });
+    assert!(jobs.keys().eq(old_jobs().keys()), "{jobs:?}");
+}
+
+/// Returns the numbers of the listed and of the stored resources. `store` returns the keys of those
+/// in a request, and `respond` gets the number of all.
+fn count(
+    collection: &Value,
+    store: fn(&Received, usize) -> Option<Vec<String>>,
+    respond: fn(usize) -> Value,
+) -> (usize, usize) {
+    let stored = Arc::new(Mutex::new(BTreeSet::from(["old".to_owned()])));
+    let shared = Arc::clone(&stored);
+    let url = listen(move |request| {
+        let mut stored = shared.lock().unwrap();
+        match (request.method.as_str(), store(request, stored.len())) {
+            ("GET", _) => {
+                Reply::json(200, &stored.iter().map(|key| json!({ "key": key })).collect())
+            }
+            ("POST", Some(keys)) => {
+                stored.extend(keys);
+                Reply::json(200, &respond(stored.len()))
+            }
+            _ => Reply::json(400, &json!({})),
+        }
+    });
+
+    let report = run(&url, &document(&json!({ "/alerts": collection })), &[], Plan::new(all()));
+    let stored = stored.lock().unwrap().len() - 1;
+    assert!(stored > 5);
+    (leftovers(&report), stored)
+}
+
+#[test]
+fn each_successful_creation_is_counted() {
+    let add = |request: &Received, count: usize| {
+        request.json()["comment"].is_string().then(|| vec![count.to_string()])
+    };
+    let post = writing_operation(200, &comment());
+    let mut pages = operation(200);
+    pages["parameters"] =
+        json!([{ "name": "page", "in": "query", "schema": { "type": "integer" } }]);
+
+    for (listed, stored) in [
+        count(&json!({ "post": post, "get": pages }), add, |_| json!({})),
+        count(&json!({ "post": post }), add, |count| json!({ "alertID": count })),
+    ] {
+        assert_eq!(listed, stored);
+    }
+}
+
+#[test]
+fn a_list_shows_how_many_alerts_the_server_has_merged() {
+    let post = writing_operation(200, &json!({ "type": "array", "items": comment() }));
+    let merge = |request: &Received, _| {
+        let comment = |alert: &Value| alert["comment"].as_str().map(str::to_owned);
+        request.json().as_array()?.iter().map(comment).collect()
+    };
+    let (listed, stored) =
+        count(&json!({ "post": post, "get": operation(200) }), merge, |_| json!({}));
+    assert_eq!(listed, stored);
+}

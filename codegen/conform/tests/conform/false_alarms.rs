@@ -1,0 +1,120 @@
+//! Correct servers that look faulty at first sight.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::io::Read;
+
+use counterpart_conform::http::{Outcome, Plan, Report};
+use flate2::Compression;
+use flate2::read::{DeflateEncoder, GzEncoder, ZlibEncoder};
+use serde_json::{Value, json};
+
+use crate::support::{
+    Received, Reply, all, body, complaints, document, has_succeeded, listen, object, operation,
+    run, writing_operation,
+};
+
+fn check_post(post: &Value, accepts: impl Fn(&Received) -> bool + Send + 'static) -> Report {
+    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
+        ("POST", "/check") => Reply::json(if accepts(request) { 200 } else { 400 }, &json!({})),
+        _ => Reply::empty(404),
+    });
+    run(&url, &document(&json!({ "/check": { "post": post } })), &[], Plan::new(all()))
+}
+
+#[test]
+fn read_only_parts_are_left_out() {
+    let properties = json!({
+        "id": { "type": "integer", "readOnly": true },
+        "owner": { "allOf": [{ "type": "integer" }, { "readOnly": true }] },
+        "age": { "type": "integer", "readOnly": true },
+        "title": { "type": "string" },
+    });
+    let schema = object(&properties, &["id", "owner", "title"]);
+
+    for schema in [json!({ "allOf": [schema] }), schema] {
+        let mut post = operation(200);
+        post["requestBody"] = body("multipart/form-data", &schema);
+        let report = check_post(&post, |request| {
+            let text = String::from_utf8_lossy(&request.body);
+            text.contains("name=\"title\"") && text.matches("form-data; name=").count() == 1
+        });
+        assert_eq!(complaints(&report), "");
+        assert!(has_succeeded(&report, "POST /check"));
+    }
+}
+
+/// The server takes a list of `tags` if `accepts` says so, and checks its schema with `is_valid`.
+fn check_tags(
+    schema: &Value,
+    is_valid: fn(&Value) -> bool,
+    accepts: fn(&[Value]) -> bool,
+) -> Report {
+    let post = writing_operation(200, &object(&json!({ "tags": schema }), &["tags"]));
+    check_post(&post, move |request| {
+        let body = request.json();
+        body["tags"].as_array().is_some_and(|tags| tags.iter().all(is_valid) && accepts(tags))
+    })
+}
+
+#[test]
+fn a_list_with_an_unknown_id_may_be_refused() {
+    let unbounded = json!({ "type": "integer" });
+    let bounded = json!({ "type": "integer", "minimum": 1 });
+    for items in [unbounded, bounded] {
+        let schema = json!({ "type": "array", "items": items });
+        let report = check_tags(&schema, Value::is_i64, |tags| tags.iter().all(|tag| tag == 1));
+        let text = complaints(&report);
+        assert_eq!(report.count(Outcome::Fail), 0, "{text}");
+        assert!(text.contains("rule that the document lacks:\n- `/tags` is [1,"), "{text}");
+    }
+}
+
+#[test]
+fn a_list_that_is_refused_for_its_length_is_a_failure() {
+    let schema = json!({ "type": "array", "items": { "type": "integer" }, "maxItems": 3 });
+    let text = complaints(&check_tags(&schema, Value::is_i64, |tags| tags.len() < 3));
+    assert!(
+        text.contains("fail POST /check: valid requests are refused:\n- `/tags` is ["),
+        "{text}"
+    );
+}
+
+fn compressed(mut encoder: impl Read) -> Vec<u8> {
+    let mut body = Vec::new();
+    encoder.read_to_end(&mut body).unwrap();
+    body
+}
+
+/// The server prefers Brotli, which the run must therefore not offer.
+fn check_coding(coding: &'static str, encode: fn(&[u8]) -> Vec<u8>, name: Value) -> Report {
+    let content = json!({ "application/json": { "schema": { "type": "string" } } });
+    let responses = json!({ "200": { "description": "A name.", "content": content } });
+    let paths = json!({ "/name": { "get": { "responses": responses } } });
+
+    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
+        ("GET", "/name") if request.header("accept-encoding") == Some("gzip, deflate;q=0.5") => {
+            Reply::json(200, &name).map_body(encode).with("Content-Encoding", coding)
+        }
+        ("GET", "/name") => Reply::text(200, "Brotli").with("Content-Encoding", "br"),
+        _ => Reply::empty(404),
+    });
+    let headers = [("Accept-Encoding", "br, gzip, deflate;q=0.5, *")];
+    run(&url, &document(&paths), &headers, Plan::new(all()))
+}
+
+#[test]
+fn a_compressed_body_is_decoded_and_checked() {
+    type Encode = fn(&[u8]) -> Vec<u8>;
+    let codings: [(&str, Encode); 3] = [
+        ("gzip", |body| compressed(GzEncoder::new(body, Compression::fast()))),
+        ("deflate", |body| compressed(ZlibEncoder::new(body, Compression::fast()))),
+        ("Deflate", |body| compressed(DeflateEncoder::new(body, Compression::fast()))),
+    ];
+    for (coding, encode) in codings {
+        assert_eq!(complaints(&check_coding(coding, encode, json!("Ann"))), "");
+
+        let text = complaints(&check_coding(coding, encode, json!(7)));
+        assert!(text.ends_with("the body must be a string, not a number"), "{text}");
+    }
+}

@@ -1,0 +1,167 @@
+//! An operation only passes if its trials have taken place.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::sync::mpsc::channel;
+use std::time::{Duration, Instant};
+
+use counterpart_conform::http::{Options, Outcome, Plan, Report};
+use counterpart_test_support::random::sample_or_all;
+use serde_json::{Value, json};
+
+use crate::support::{Received, Reply, all, complaints, document, listen, reach, run};
+
+/// The operations `GET /r00`, `GET /r01` and so on, which take a `limit` of at most 50.
+fn lists(count: usize) -> Value {
+    let schema = json!({ "type": "integer", "maximum": 50 });
+    let parameters = json!([{ "name": "limit", "in": "query", "schema": schema }]);
+    let any = json!({ "description": "Any." });
+    let responses = json!({ "204": any, "4XX": any, "503": any });
+    let item = json!({ "get": { "parameters": parameters, "responses": responses } });
+    (0..count).map(|number| (format!("/r{number:02}"), item.clone())).collect()
+}
+
+/// The operation at `faulty` crashes for the limit 51.
+fn respond(request: &Received, faulty: &str) -> Reply {
+    let status = match request.query("limit").map(str::parse::<i64>) {
+        _ if request.method != "GET" || !request.target.starts_with("/r") => 404,
+        Some(Ok(51)) if request.segments() == [faulty] => 500,
+        None | Some(Ok(..=50)) => 204,
+        _ => 400,
+    };
+    Reply::empty(status)
+}
+
+/// Three operations of which the last is faulty. `interfere` may respond to the request with a
+/// number instead.
+fn visit(
+    plan: Plan,
+    mut interfere: impl FnMut(usize, &Received) -> Option<Reply> + Send + 'static,
+) -> Report {
+    let mut count = 0;
+    let url = listen(move |request| {
+        count += 1;
+        interfere(count, request).unwrap_or_else(|| respond(request, "r02"))
+    });
+    run(&url, &document(&lists(3)), &[], plan)
+}
+
+fn trials(report: &Report, operation: &str) -> Value {
+    reach(report, operation)["trials"].clone()
+}
+
+const CRASH: &str = "fail GET /r02: requests cause a server error:\n\
+                     - the parameter `limit` must be at most 50, not 51 (status 500)";
+
+#[test]
+fn a_request_is_repeated_after_the_pause_that_the_server_asks_for() {
+    let undisturbed = visit(Plan::new(all()), |_, _| None);
+    assert_eq!(complaints(&undisturbed), CRASH);
+
+    for (status, retry_after, millis) in
+        [(429, Some("1"), 1_000), (503, Some("0"), 0), (429, None, 0)]
+    {
+        let (sender, receiver) = channel();
+        let mut has_refused = false;
+        let report = visit(Plan::new(all()), move |_, request| {
+            sender.send((request.target.clone(), Instant::now())).unwrap();
+            if request.target != "/r02?limit=51" || std::mem::replace(&mut has_refused, true) {
+                return None;
+            }
+            let reply = Reply::empty(status);
+            Some(retry_after.iter().fold(reply, |reply, text| reply.with("Retry-After", text)))
+        });
+        assert_eq!(complaints(&report), CRASH);
+        assert_eq!(trials(&report, "GET /r02"), trials(&undisturbed, "GET /r02"));
+
+        let mut later = receiver.try_iter().skip_while(|(target, _)| target != "/r02?limit=51");
+        let (refused, repeated) = (later.next().unwrap(), later.next().unwrap());
+        assert_eq!(refused.0, repeated.0);
+        assert!(repeated.1 - refused.1 >= Duration::from_millis(millis));
+    }
+}
+
+#[test]
+fn an_operation_whose_pause_outlasts_the_run_gets_no_further_request() {
+    let planned = trials(&visit(Plan::new(all()), |_, _| None), "GET /r01")["made"].clone();
+    let report = visit(Plan::new(all()), |_, request| {
+        let is_limited = request.target.starts_with("/r01?");
+        is_limited.then(|| Reply::empty(429).with("Retry-After", "3600"))
+    });
+
+    assert_eq!(reach(&report, "GET /r01")["responses"], json!({ "204": 1, "429": 1 }));
+    let missing = trials(&report, "GET /r01")["missing"].as_u64().unwrap();
+    // Without accepted values, there are no combinations either.
+    assert!((10..=planned.as_u64().unwrap()).contains(&missing), "{missing} of {planned}");
+    let warning = format!(
+        "warn GET /r01: {missing} of {missing} trials did not take place, because the server was \
+         busy or limited the rate of requests"
+    );
+    assert_eq!(complaints(&report), format!("{warning}\n{CRASH}"));
+}
+
+#[test]
+fn a_refusal_that_the_valid_request_gets_too_is_no_result() {
+    for (status, reason) in
+        [(401, "valid-request-fails"), (404, "valid-request-fails"), (408, "busy")]
+    {
+        let report =
+            visit(Plan::new(all()), move |count, _| (count > 10).then(|| Reply::empty(status)));
+        assert_eq!(report.count(Outcome::Fail), 0);
+        assert_eq!(report.count(Outcome::Warn), 3, "{}", complaints(&report));
+
+        let trials = trials(&report, "GET /r02");
+        assert_eq!(trials["made"], 0, "{status}");
+        assert_eq!(trials["reasons"], json!({ reason: trials["missing"] }));
+    }
+}
+
+#[test]
+fn missing_trials_only_fail_a_run_on_request() {
+    let url = listen(|request| respond(request, ""));
+    let failures = |plan: Plan| {
+        let report = run(&url, &document(&lists(2)), &[], plan);
+        (report.count(Outcome::Warn), report.count(Outcome::Fail))
+    };
+    let short = || Plan::new(Options { requests: 6, ..all() });
+
+    assert_eq!(failures(short()), (2, 0));
+    assert_eq!(failures(short().fail_on_untested()), (2, 1));
+    assert_eq!(failures(Plan::new(all()).fail_on_untested()), (0, 0));
+}
+
+#[test]
+fn an_accepted_difference_is_not_stale_if_its_trial_is_missing() {
+    let id = visit(Plan::new(all()), |_, _| None).differences().remove(0).id;
+    let report = visit(Plan::new(all()).accept(&id), |_, request| {
+        request.query("limit").map(|_| Reply::empty(408))
+    });
+    assert!(!report.is_stale(&id));
+}
+
+/// All trials would take 12 seconds.
+#[test]
+fn a_slow_server_has_no_pass_and_each_operation_gets_time() {
+    let url = listen(|request| {
+        std::thread::sleep(Duration::from_millis(50));
+        respond(request, "r11")
+    });
+    let time = Duration::from_secs(sample_or_all(2, 6));
+    let report =
+        run(&url, &document(&lists(12)), &[], Plan::new(Options { time, ..Options::default() }));
+
+    let checks = report.checks().iter().filter(|check| check.id.starts_with("GET /r"));
+    assert!(checks.clone().count() >= 12);
+    assert!(checks.clone().all(|check| check.outcome != Outcome::Pass), "{}", report.json());
+
+    // A busy machine may leave no time for any trial.
+    if sample_or_all(false, true) {
+        let text = complaints(&report);
+        assert_eq!(
+            text.matches("did not take place, because `--time` was up").count(),
+            12,
+            "{text}"
+        );
+        assert!(text.contains("fail GET /r11: requests cause a server error"), "{text}");
+    }
+}

@@ -36,7 +36,7 @@ impl<'f> Part<'f> {
         match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
             (
                 "codegen",
-                "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces",
+                "cel" | "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces",
             ) => Self::Runtime,
             ("codegen", stage) => Self::Generator(stage),
             ("generated", contract) => Self::Generated(contract),
@@ -122,6 +122,7 @@ fn is_contract_of(system: &str, contract: &str) -> bool {
 fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
     let (known, reason): (&[&str], _) = match from.strip_prefix("codegen/")? {
         "formats" => (&[], "the rules for scalars know nothing else of ours"),
+        "cel" => (&["formats"], "rules in CEL know neither the generator nor gRPC"),
         "values" => {
             (&["check", "formats", "model"], "values know neither documents, HTTP nor the runtime")
         }
@@ -163,6 +164,8 @@ fn between_layers(
         }
         // A mock checks requests with the code that generated servers run.
         (Part::Generator("mock"), Part::Runtime) if to_folder == "codegen/runtime" => None,
+        // Rules in CEL are compiled by the code that evaluates them.
+        (Part::Generator("proto"), Part::Runtime) if to_folder == "codegen/cel" => None,
         (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
             Some("the generator does not link the runtime")
         }

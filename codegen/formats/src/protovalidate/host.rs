@@ -40,9 +40,13 @@ pub fn is_ip(text: &str) -> bool {
 /// Whether a string is a host with a port, such as `example.com:80` or `[::1]:80`.
 pub fn is_host_and_port(text: &str) -> bool {
     let Some((host, port)) = text.rsplit_once(':') else { return false };
-    let in_brackets = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
-    decimal(port).is_some()
-        && in_brackets.map_or_else(|| is_hostname(host) || is_ipv4(host), is_ipv6)
+    decimal(port).is_some() && is_host(host)
+}
+
+/// Whether a string is a host name, an IPv4 address, or an IPv6 address in brackets.
+pub fn is_host(text: &str) -> bool {
+    let in_brackets = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    in_brackets.map_or_else(|| is_hostname(text) || is_ipv4(text), is_ipv6)
 }
 
 /// An IP address with the length of its prefix, such as `10.1.2.3/8`.

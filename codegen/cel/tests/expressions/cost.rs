@@ -1,0 +1,58 @@
+//! Work that grows faster than the request uses up the budget.
+
+use counterpart_cel::Verdict;
+use prost_reflect::DynamicMessage;
+
+use crate::{evaluate, order};
+
+const STEPS: usize = 20_000;
+
+/// Lists of 300 items, and a text of 300 steps.
+fn large() -> DynamicMessage {
+    let item =
+        |n| format!("numbers: {n} words: 'w{n}' stock {{ key: 'w{n}' }} parts {{ count: {n} }} ");
+    let text = "a".repeat(300 * 64);
+    order(&format!("name: '{text}' token: '{text}' {}", (0..300).map(item).collect::<String>()))
+}
+
+#[test]
+fn linear_work_fits() {
+    let order = large();
+    for rule in [
+        "this.numbers.all(n, n < size(this.numbers) && n >= this.count)",
+        "this.words.all(w, w in this.stock && this.stock[w] == 0 && w.matches('^w[0-9]+$'))",
+        "this.parts.map(p, p.count).unique()",
+        "this.words.all(w, !this.name.startsWith(w))",
+    ] {
+        assert_eq!(evaluate(rule, &order, STEPS), Ok(Verdict::Valid), "{rule}");
+    }
+}
+
+#[test]
+fn quadratic_work_does_not() {
+    let order = large();
+    for rule in [
+        "this.numbers.all(a, this.numbers.all(b, true))",
+        "this.numbers.all(n, n in this.numbers)",
+        "this.numbers.all(n, this.words == this.words)",
+        "this.numbers.all(n, this == this)",
+        "this.numbers.all(n, size(this.name) > 0)",
+        "this.numbers.all(n, this.numbers.unique())",
+        "this.numbers.all(n, !(this.name in this.stock))",
+        "this.numbers.map(n, this.name).size() > 0",
+        "this.numbers.map(n, {1: true ? this.name : ''}).size() > 0",
+        "this.words.all(w, !this.name.contains(w))",
+        "this.words.all(w, !this.name.matches('b'))",
+        "this.words.all(w, w.matches(w))",
+        "this.name.replace('a', this.name) != ''",
+        "this.words.join(this.name) != ''",
+        "(this.name + this.name).split('').size() > 0",
+        "this.name.indexOf(this.name) == 0",
+        "this.token.contains(this.token)",
+        // `||` ignores other errors.
+        "this.numbers.all(n, n in this.numbers) || true",
+    ] {
+        let error = "the request is too large for its rules".to_owned();
+        assert_eq!(evaluate(rule, &order, STEPS), Err(error), "{rule}");
+    }
+}

@@ -89,7 +89,11 @@ impl Build {
             ));
         }
         // Nothing else would tell that a file of the user has no effect, or that data is lost.
-        let shown = [codes::proto::STRAY_DECLARATIONS, codes::operation::FIRST_POSITION];
+        let shown = [
+            codes::proto::STRAY_DECLARATIONS,
+            codes::proto::RULE_EXPRESSION,
+            codes::operation::FIRST_POSITION,
+        ];
         let shown =
             product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
         warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));

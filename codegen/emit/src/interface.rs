@@ -103,6 +103,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::TypedEventData,
             Difference::GatewayStreams,
             Difference::MessageNames,
+            Difference::CelRules,
             Difference::RequiredFirstPage,
             Difference::ReservedMethods,
         ],

@@ -128,6 +128,8 @@ pub enum Difference {
     GatewayStreams,
     /// Messages of protos implement `prost::Name`, with type URLs at `type.googleapis.com`.
     MessageNames,
+    /// protovalidate's rules in CEL are enforced.
+    CelRules,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
     /// The operations `new`, `into` and `try_into` have methods with a trailing underscore, and the

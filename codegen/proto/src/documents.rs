@@ -23,6 +23,19 @@ pub struct Documents {
     pub(crate) declarations: Vec<DeclarationText>,
     pub(crate) extern_packages: Vec<ExternPackage>,
     pub(crate) prost: ProstSettings,
+    pub(crate) cel: CelRules,
+}
+
+/// What becomes of protovalidate's rules in CEL.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CelRules {
+    /// They are reported as not enforced. This is the default.
+    Reported,
+    /// They are compiled, and are in the model. That needs the feature `cel`.
+    Enforced,
+    /// They are in the model without being compiled, for a contract that yields no code.
+    Uncompiled,
 }
 
 /// A file with declarations, before it is added to the sources.
@@ -108,6 +121,11 @@ impl Documents {
         Self { prost, ..self }
     }
 
+    #[must_use]
+    pub fn with_cel_rules(self, cel: CelRules) -> Self {
+        Self { cel, ..self }
+    }
+
     pub(crate) fn parsed(files: Files) -> Self {
         Self::new(Place::Parsed(files))
     }
@@ -118,6 +136,7 @@ impl Documents {
             declarations: Vec::new(),
             extern_packages: Vec::new(),
             prost: ProstSettings::default(),
+            cel: CelRules::Reported,
         }
     }
 

@@ -1,5 +1,6 @@
 //! Positions and comments of descriptors.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
 use counterpart_diagnostic::{SourceId, Span};
@@ -86,6 +87,28 @@ impl FilePlaces<'_> {
             .find(text)
             .and_then(|at| self.places.range(&self.document, span.start as usize + at, text.len()))
             .unwrap_or(span)
+    }
+
+    /// The position of the string with this value within a descriptor. Of a string that has escapes
+    /// or several parts, only the beginning is found.
+    pub(crate) fn span_of_string(&self, path: &[i32], value: &str) -> Span {
+        let span = self.span(path);
+        let document = self.places.documents.get(&self.document);
+        let inside = document.and_then(|all| all.text.get(span.start as usize..span.end as usize));
+        let inside = inside.unwrap_or_default();
+
+        let candidates = inside.match_indices(['"', '\'']).map(|(at, quote)| {
+            let rest = inside.get(at + 1..).unwrap_or_default();
+            let same = rest.chars().zip(value.chars()).take_while(|(left, right)| left == right);
+            let length: usize = same.map(|(letter, _)| letter.len_utf8()).sum();
+            let is_closed = rest.get(length..).is_some_and(|after| after.starts_with(quote));
+            (length, is_closed, Reverse(at + 1))
+        });
+        let best = candidates.max().filter(|(length, ..)| *length > 0);
+        best.and_then(|(length, _, Reverse(at))| {
+            self.places.range(&self.document, span.start as usize + at, length)
+        })
+        .unwrap_or(span)
     }
 
     pub(crate) fn origin(&self, path: &[i32], full_name: &str) -> Origin {

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::{Layout, Options, Runtime, rpc};
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
 use counterpart_proto::openapi::{self, Forms};
-use counterpart_proto::{Input, Model, Purpose, Request, Role, Search};
+use counterpart_proto::{CelRules, Input, Model, Purpose, Request, Role, Search};
 
 use super::{UNVERSIONED, count};
 use crate::build::Build;
@@ -24,7 +25,7 @@ pub(super) struct Protos(Model);
 impl Protos {
     fn read(
         build: &Build,
-        purpose: Purpose,
+        (purpose, cel): (Purpose, CelRules),
         generation: &mut Generation,
         progress: &mut dyn FnMut(Stage),
     ) -> Option<Self> {
@@ -50,6 +51,7 @@ impl Protos {
             .collect();
 
         progress(Stage::Lower);
+        let input = with_cel_rules(build, input, cel);
         let model =
             lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), purpose, product)?;
         let of_project =
@@ -68,11 +70,11 @@ impl Stages for Protos {
         generation: &mut Generation,
         progress: &mut dyn FnMut(Stage),
     ) -> Option<Self> {
-        Self::read(build, Purpose::Generation, generation, progress)
+        Self::read(build, (Purpose::Generation, CelRules::Enforced), generation, progress)
     }
 
     fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
-        Self::read(build, Purpose::Comparison, generation, &mut |_| ())
+        Self::read(build, (Purpose::Comparison, CelRules::Uncompiled), generation, &mut |_| ())
     }
 
     fn published_versions(build: &Build) -> Vec<PathBuf> {
@@ -90,7 +92,8 @@ impl Stages for Protos {
                 Manifest::read(folder, &mut product.diagnostics)?;
             Search::new(entries, root).with_declarations(declarations)
         };
-        let input = search(&files, product);
+        // It may have been published with an interface that compiles no rules.
+        let input = with_cel_rules(build, search(&files, product), CelRules::Uncompiled);
         lower(build, input, &version_of(folder), Purpose::Generation, product)
     }
 
@@ -127,12 +130,20 @@ impl Stages for Protos {
 
 /// Compiles the protos of a build, without generating code.
 pub(crate) fn load_protos(build: &Build, generation: &mut Generation) -> Option<Model> {
-    Protos::load(build, generation, &mut |_| ()).map(|protos| protos.0)
+    let reading = (Purpose::Generation, CelRules::Uncompiled);
+    Protos::read(build, reading, generation, &mut |_| ()).map(|protos| protos.0)
 }
 
 fn search(search: &Search, product: &mut Product) -> Input {
     let input = search.run(&mut product.sources, &mut product.diagnostics);
     product.documents.extend(input.files.iter().filter_map(|file| file.path.clone()));
+    input
+}
+
+fn with_cel_rules(build: &Build, mut input: Input, cel: CelRules) -> Input {
+    if build.interface.has(Difference::CelRules) {
+        input.documents = input.documents.with_cel_rules(cel);
+    }
     input
 }
 

@@ -290,16 +290,19 @@ crate::code::codes! {
     /// }
     /// ```
     ONEOF_RULE = "CP5062" "invalid `oneof` rule";
-    /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL
-    /// expressions, predefined rules, the options of protoc-gen-validate, or rules that are newer
-    /// than Counterpart. In a message of another crate, they enforce no rule if one is invalid, and
-    /// do not look into fields whose message has a package that is not extern.
+    /// Generated servers enforce the rules of protovalidate. They do not enforce the options of
+    /// protoc-gen-validate, or rules that are newer than Counterpart. In a message of another
+    /// crate, they enforce no rule if one is invalid, and do not look into fields whose message has
+    /// a package that is not extern. Check such a condition in the handler.
+    ///
+    /// Interfaces before `v4` enforce no rule in CEL, and no predefined rule:
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
     /// ```
     ///
-    /// Check such a condition in the handler.
+    /// With `v4`, a build script needs the feature `cel` of `counterpart-build` for these rules,
+    /// and the program that of `counterpart-grpc`. Without the first, this is an error.
     RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
     /// `google.api.field_behavior = REQUIRED` is not enforced where that could reject a legitimate
     /// request: on a number, boolean or enum whose zero is a value, on some of the fields of a
@@ -315,6 +318,24 @@ crate::code::codes! {
     /// optional int32 count = 1 [(google.api.field_behavior) = REQUIRED];
     /// ```
     REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
+    /// A rule in CEL has a syntax error, uses a field, variable or function that does not exist,
+    /// combines types that do not fit, or has a result that is neither `bool` nor `string`.
+    ///
+    /// ```proto
+    /// uint32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
+    /// ```
+    ///
+    /// CEL does not convert numbers for arithmetic, and `2` is an `int`:
+    ///
+    /// ```proto
+    /// uint32 size = 1 [(buf.validate.field).cel_expression = "this % 2u == 0u"];
+    /// ```
+    ///
+    /// `this` is the value of the field. In a rule of a message, its fields are `this.size`.
+    ///
+    /// A rule that builds or names a message, or has more than 24 levels, is valid but not
+    /// enforced. That is no error; check its condition in the handler.
+    RULE_EXPRESSION = "CP5065" "rule in CEL cannot be compiled";
 
     /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its
     /// other rules, and gRPC is not affected.

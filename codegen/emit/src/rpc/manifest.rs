@@ -1,5 +1,7 @@
 //! `Cargo.toml` of a generated crate.
 
+use counterpart_model::rpc::Rules;
+
 use super::Input;
 use super::descriptors::serves_rest;
 use crate::manifest::{Manifest, source};
@@ -14,7 +16,7 @@ pub(super) fn manifest_file(input: Input<'_>) -> Option<File> {
         header: &input.options.header(),
         contract: &input.contract.name.wire,
         features: features(input),
-        dependencies: dependencies(package),
+        dependencies: dependencies(package, &input.contract.rules),
     };
     Some(File { path: "Cargo.toml".to_owned(), text: manifest.text() })
 }
@@ -34,8 +36,12 @@ fn features(input: Input<'_>) -> Vec<String> {
     std::iter::once(default).chain(forwarded).chain(rest).collect()
 }
 
-fn dependencies(package: &Package) -> Vec<String> {
+fn dependencies(package: &Package, rules: &Rules) -> Vec<String> {
     let runtime = match &package.runtime {
+        // It is no feature of the generated crate, since a server without it would check less.
+        any if rules.use_cel() => {
+            format!("counterpart-grpc = {{ {}, features = [\"cel\"] }}", source(any))
+        }
         Runtime::Workspace => "counterpart-grpc.workspace = true".to_owned(),
         other => format!("counterpart-grpc = {{ {} }}", source(other)),
     };

@@ -75,9 +75,9 @@ pub fn emit_with_interface(
             .then(|| descriptors::descriptors_file(input, set.clone())),
     );
     files.push(json::json_file(input, &set));
+    files.extend(validation::validation_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
-    files.extend(validation::validation_file(input));
     files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {

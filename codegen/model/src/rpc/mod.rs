@@ -14,8 +14,8 @@ pub use message::{
 pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
 pub use prost::{PathSetting, ProstSettings, path_matches, primitive_type};
 pub use rules::{
-    ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup,
-    Rules, Validation, ValueRules,
+    ExclusiveFields, Expression, ExpressionOrigin, FieldRules, Literal, MessageRules, Nested,
+    Requirement, Rule, RuleGroup, Rules, Validation, ValueRules,
 };
 pub use standard::{DeclaredError, HttpBinding, StandardMethod, StandardService, StatusCode};
 

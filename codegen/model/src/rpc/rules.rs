@@ -15,7 +15,7 @@ pub struct Rules {
     /// them.
     pub extern_messages: Vec<Message>,
     /// CEL expressions by the full name of their message or field. They are compared between
-    /// versions, but not enforced.
+    /// versions, also if they are not enforced.
     pub expressions: BTreeMap<String, Vec<String>>,
 }
 
@@ -26,6 +26,7 @@ pub struct MessageRules {
     /// By index into the `oneof`s of the message.
     pub required_oneofs: BTreeMap<usize, Requirement>,
     pub exclusive: Vec<ExclusiveFields>,
+    pub expressions: Vec<Expression>,
 }
 
 /// `(buf.validate.message).oneof`: at most one of the fields is set.
@@ -73,6 +74,7 @@ pub struct ValueRules {
     /// Nothing is checked if the value is zero or empty.
     pub skip_zero: bool,
     pub rules: Vec<Rule>,
+    pub expressions: Vec<Expression>,
     /// The value is a message with rules.
     pub nested: Option<Nested>,
 }
@@ -93,6 +95,32 @@ pub struct Rule {
     pub name: &'static str,
     /// None for a rule such as `email`, and two for two bounds.
     pub arguments: Vec<Literal>,
+}
+
+/// A rule in CEL that is enforced.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Expression {
+    pub origin: ExpressionOrigin,
+    pub id: String,
+    /// For the result `false`. It can be empty.
+    pub message: String,
+    pub source: String,
+}
+
+/// The option that specifies a rule in CEL.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ExpressionOrigin {
+    /// `cel`, with the index in that list.
+    Cel(usize),
+    /// `cel_expression`, with the index in that list.
+    CelExpression(usize),
+    Predefined {
+        group: RuleGroup,
+        /// Its full name.
+        extension: String,
+        /// The encoded rules of the group, which contain the value of the extension.
+        rules: Vec<u8>,
+    },
 }
 
 /// The type that a rule is for. Wrappers such as `StringValue` have the rules of their scalar.
@@ -175,11 +203,23 @@ impl RuleGroup {
     }
 }
 
+impl Rules {
+    /// Whether a rule in CEL is enforced.
+    pub fn use_cel(&self) -> bool {
+        self.messages.values().any(|message| {
+            let fields = message.fields.values();
+            let mut values = fields.flat_map(|field| [&field.value, &field.keys, &field.elements]);
+            !message.expressions.is_empty() || values.any(|value| !value.expressions.is_empty())
+        })
+    }
+}
+
 impl MessageRules {
     pub fn is_empty(&self) -> bool {
         self.fields.values().all(FieldRules::is_empty)
             && self.required_oneofs.is_empty()
             && self.exclusive.is_empty()
+            && self.expressions.is_empty()
     }
 }
 
@@ -196,6 +236,6 @@ impl FieldRules {
 
 impl ValueRules {
     pub fn is_empty(&self) -> bool {
-        self.rules.is_empty() && self.nested.is_none()
+        self.rules.is_empty() && self.expressions.is_empty() && self.nested.is_none()
     }
 }

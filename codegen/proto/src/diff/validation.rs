@@ -196,7 +196,9 @@ impl<'a> Validated<'a> {
 
     fn of_message(&self, pairs: &Pairs<'_>) -> Demands {
         let mut demands = self.expressions(&self.message.name.wire);
-        let Some(MessageRules { required_oneofs, exclusive, fields: _ }) = self.rules else {
+        let Some(MessageRules { required_oneofs, exclusive, fields: _, expressions: _ }) =
+            self.rules
+        else {
             return demands;
         };
         for (oneof, requirement) in required_oneofs
@@ -275,7 +277,7 @@ fn unordered(text: String) -> (String, Demand) {
 
 fn add_value_rules(
     kind: &str,
-    ValueRules { skip_zero, rules, nested: _ }: &ValueRules,
+    ValueRules { skip_zero, rules, nested: _, expressions: _ }: &ValueRules,
     demands: &mut Demands,
 ) {
     if *skip_zero {

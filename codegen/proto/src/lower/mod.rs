@@ -32,6 +32,7 @@ use self::service_names::{ServiceName, service_names};
 use crate::Request;
 use crate::compile::Compiled;
 use crate::declarations::Declarations;
+use crate::documents::CelRules;
 use crate::options::Options;
 use crate::place::FilePlaces;
 
@@ -44,6 +45,7 @@ struct Lowering<'a> {
     paths: Paths<'a>,
     service_names: BTreeMap<String, ServiceName>,
     rest: crate::http::Served,
+    cel: CelRules,
 }
 
 /// Lowers a contract. Invalid parts are reported and skipped.
@@ -68,6 +70,7 @@ pub(crate) fn lower(
         paths: Paths::new(&selected, entries.is_compact(), &compiled.extern_packages),
         service_names: service_names(&entries),
         rest: crate::http::served(&entries.standard),
+        cel: request.documents.cel,
     };
     imported_services::report(&lowering, &entries, diagnostics);
     spelling::check(&lowering, &entries, &selected, diagnostics);

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostics, Sources, codes};
-use counterpart_proto::{Documents, Loaded, Request};
+use counterpart_proto::{CelRules, Documents, Loaded, Request};
 
 /// Loads a fixture. Returns the codes and the text of the diagnostics.
 fn load(name: &str) -> (Option<Loaded>, Vec<&'static str>, String) {
@@ -90,8 +90,24 @@ fn every_code_has_a_fixture() {
     let of_content =
         codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5044").contains(&code.id));
     let without = of_content.filter(|code| !fired.contains(code.id));
-    // The version is part of the settings, so no file can lack it.
-    assert_eq!(without.map(|code| code.id).collect::<Vec<_>>(), [codes::proto::NO_VERSION.id]);
+    // The version is part of the settings, so no file can lack it. CEL needs a feature.
+    let elsewhere = [codes::proto::NO_VERSION.id, codes::proto::RULE_EXPRESSION.id];
+    assert_eq!(without.map(|code| code.id).collect::<Vec<_>>(), elsewhere);
+}
+
+#[test]
+fn rules_in_cel_are_enforced_or_an_error_names_the_feature() {
+    let documents = Documents::texts([("shop.proto", include_str!("../fixtures/CP5063.proto"))]);
+    let documents = documents.with_cel_rules(CelRules::Enforced);
+    let roots = ["shop.proto".to_owned()];
+    let request = Request { name: "shop", version: "1.0.0", roots: &roots, documents };
+    let mut diagnostics = Diagnostics::default();
+    let loaded = counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics);
+
+    let is_enforced = loaded.map(|loaded| loaded.contract.rules.use_cel());
+    assert_eq!(is_enforced, cfg!(feature = "cel").then_some(true));
+    let names_feature = diagnostics.iter().any(|one| one.message.contains("the feature `cel`"));
+    assert_eq!(names_feature, !cfg!(feature = "cel"));
 }
 
 #[test]

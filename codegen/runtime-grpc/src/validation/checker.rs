@@ -17,6 +17,9 @@ pub struct Checker {
     found: Vec<Violation>,
     omitted: usize,
     is_partial: bool,
+    /// Of all rules in CEL. The first of them creates it.
+    #[cfg(feature = "cel")]
+    pub(super) budget: Option<counterpart_cel::Budget>,
 }
 
 /// Whether a field without presence is unset.
@@ -31,7 +34,7 @@ impl Checker {
         let start = self.found.len();
         check(self);
         if self.found.len() > start {
-            self.since(start).iter_mut().for_each(|violation| violation.path.enclose(field));
+            self.since(start).iter_mut().for_each(|violation| violation.enclose(field));
         }
     }
 

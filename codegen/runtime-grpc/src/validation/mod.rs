@@ -20,6 +20,10 @@
 
 #[doc(hidden)]
 mod bytes;
+// Only for generated code. What a release has generated keeps compiling with all of 0.1.
+#[cfg(feature = "cel")]
+#[doc(hidden)]
+pub mod cel;
 #[doc(hidden)]
 mod checker;
 #[doc(hidden)]
@@ -63,9 +67,19 @@ pub trait Validate {
     /// Checks all rules, and returns the violations.
     ///
     /// A valid message causes no allocation, except for the first uses of a pattern, for `unique`
-    /// on more than 32 items, and for wrappers such as `Int32Value` that can be structs.
+    /// on more than 32 items, for wrappers such as `Int32Value` that can be structs, and for rules
+    /// in CEL.
     fn validate(&self) -> Result<(), Violations> {
         let mut checker = checker::Checker::default();
+        self.check(&mut checker);
+        checker.finish()
+    }
+
+    /// Like [`validate`](Self::validate), with another budget than 1,000,000 steps for the rules in
+    /// CEL. A step is an operand, a call, an item of a list or map, or 64 bytes of text.
+    #[cfg(feature = "cel")]
+    fn validate_with_budget(&self, steps: usize) -> Result<(), Violations> {
+        let mut checker = checker::Checker::with_budget(steps);
         self.check(&mut checker);
         checker.finish()
     }

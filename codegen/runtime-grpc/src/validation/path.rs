@@ -13,7 +13,7 @@ pub struct Field {
     /// For a map, the type of its values.
     pub(super) kind: Type,
     pub(super) key: Option<Type>,
-    is_secret: bool,
+    pub(super) is_secret: bool,
 }
 
 impl Field {

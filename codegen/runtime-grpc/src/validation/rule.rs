@@ -64,7 +64,7 @@ impl Group {
     }
 
     pub(super) fn typed(self, number: i32, name: &'static str, kind: Type) -> RuleField {
-        RuleField { group: Some(self), field: Field::new(number, name, kind) }
+        RuleField { group: Some(self), field: Field::new(number, name, kind), index: None }
     }
 
     /// A violation of a rule such as `min_len`.
@@ -92,16 +92,18 @@ impl Group {
     }
 }
 
-/// A standard rule.
+/// The option that specifies a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct RuleField {
     pub(super) group: Option<Group>,
     pub(super) field: Field,
+    /// In a list such as `cel`.
+    pub(super) index: Option<u64>,
 }
 
 impl RuleField {
     pub(super) const REQUIRED: Self =
-        Self { group: None, field: Field::new(25, "required", Type::Bool) };
+        Self { group: None, field: Field::new(25, "required", Type::Bool), index: None };
 
     pub(super) fn violation(self, message: impl AsRef<str>) -> Violation {
         self.violation_with_id(self.field.name, message)

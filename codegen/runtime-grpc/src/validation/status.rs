@@ -121,12 +121,9 @@ impl WireViolation {
                 .into_iter()
                 .flat_map(Part::fields)
                 .chain(rule.group.map(Group::field));
-            WirePath {
-                elements: outer
-                    .chain([rule.field])
-                    .map(|field| WireElement::new(&field, None))
-                    .collect(),
-            }
+            let last = WireElement::new(&rule.field, rule.index.map(Subscript::Index));
+            let outer = outer.map(|field| WireElement::new(&field, None));
+            WirePath { elements: outer.chain([last]).collect() }
         });
         Self {
             rule_id: violation.rule_id().to_owned(),

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::path::{Keys, Path, shortened};
+use super::path::{Field, Keys, Path, shortened};
 use super::rule::{Part, RuleField};
 
-/// A rule such as `in` can list thousands of values.
+/// A rule such as `in` can list thousands of values, and the id of `cel_expression` is its text.
 const LONGEST_MESSAGE: usize = 256;
 
 /// The rules that a message violates; at least one.
@@ -84,6 +84,8 @@ pub struct Violation {
     pub(super) part: Option<Part>,
     id: String,
     message: String,
+    /// A rule in CEL has computed the message from the request.
+    quotes_request: bool,
 }
 
 impl Violation {
@@ -113,14 +115,39 @@ impl Violation {
         &self.id
     }
 
-    /// What the rule demands, such as `must be at least 3 characters`. It never contains the value.
+    /// What the rule demands, such as `must be at least 3 characters`.
+    ///
+    /// It contains a value of the request only if a rule in CEL computes it from one, outside of
+    /// secret fields. `Display` omits such a message.
     pub fn message(&self) -> &str {
         &self.message
     }
 
-    pub(super) fn new(id: impl Into<String>, message: impl AsRef<str>) -> Self {
+    pub(super) fn new(id: impl AsRef<str>, message: impl AsRef<str>) -> Self {
         let message = shortened(message.as_ref(), LONGEST_MESSAGE);
-        Self { path: Path::default(), rule: None, part: None, id: id.into(), message }
+        let id = shortened(id.as_ref(), LONGEST_MESSAGE);
+        Self { path: Path::default(), rule: None, part: None, id, message, quotes_request: false }
+    }
+
+    #[cfg(feature = "cel")]
+    pub(super) fn quoting_request(self) -> Self {
+        Self { quotes_request: true, ..self }
+    }
+
+    /// Adds the field that contains the violation.
+    pub(super) fn enclose(&mut self, field: Field) {
+        if field.is_secret && self.quotes_request {
+            self.message = self.message_without_values();
+        }
+        self.path.enclose(field);
+    }
+
+    fn message_without_values(&self) -> String {
+        match (self.quotes_request, self.id.as_str()) {
+            (false, _) => self.message.clone(),
+            (true, "") => "violates a rule".to_owned(),
+            (true, id) => format!("violates the rule `{id}`"),
+        }
     }
 
     pub(super) fn of_rule(self, rule: RuleField) -> Self {
@@ -134,7 +161,7 @@ impl fmt::Display for Violation {
             let part = if self.is_for_key() { " (key)" } else { "" };
             write!(f, "{}{part}: ", self.path.text(Keys::Hidden))?;
         }
-        f.write_str(&self.message)
+        f.write_str(&self.message_without_values())
     }
 }
 

@@ -77,6 +77,13 @@ fn validation() {
         .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
         .extern_package("configured", "crate::extern_messages::configured")
         .compile();
+    Build::new("../validation/protos/booking.proto")
+        .interface(Interface::V4)
+        .include("../validation/protos")
+        .include("../protos")
+        .extern_package("configured", "crate::extern_messages::configured")
+        .prost(Prost::new().btree_map("Booking.rooms").bytes("Booking.token"))
+        .compile();
 }
 
 /// Messages with each setting of prost.

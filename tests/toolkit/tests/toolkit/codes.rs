@@ -135,6 +135,10 @@ fn place(diagnostic: &Diagnostic, product: &Product) -> Option<String> {
 
 /// Runs all stages that can report something about the fixture.
 fn run(fixture: &Fixture) -> Product {
+    if fixture.code == codes::proto::RULE_EXPRESSION.id {
+        let build = Build::new(&fixture.path).interface(Interface::V4);
+        return build.generate(&mut |_| ()).unwrap().into_product();
+    }
     if fixture.path.extension().is_some_and(|extension| extension == "proto") {
         return generate_proto(&proto(&fixture.path), "cargo test");
     }

@@ -11,7 +11,7 @@ use super::super::topic::Topic;
 /// Adds the rules that concern a message as a whole.
 pub(super) fn add_to_message(contract: &Contract, message: &Message, node: &mut Node) {
     add_expressions(contract, &message.name.wire, node);
-    let Some(MessageRules { required_oneofs, exclusive, fields: _ }) =
+    let Some(MessageRules { required_oneofs, exclusive, fields: _, expressions: _ }) =
         contract.rules.messages.get(&message.name.wire)
     else {
         return;
@@ -66,7 +66,7 @@ fn add_expressions(contract: &Contract, owner: &str, node: &mut Node) {
 }
 
 fn add_value(
-    ValueRules { skip_zero, rules, nested }: &ValueRules,
+    ValueRules { skip_zero, rules, nested, expressions: _ }: &ValueRules,
     kind: &'static str,
     node: &mut Node,
 ) {

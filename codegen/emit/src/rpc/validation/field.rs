@@ -5,8 +5,8 @@ use counterpart_model::rpc::{
     primitive_type,
 };
 
-use super::is_missing;
 use super::rule::{self, Patterns, pascal};
+use super::{cel, is_missing};
 use crate::print::{Sheet, literal};
 use crate::rpc::rust_type;
 
@@ -15,6 +15,14 @@ pub(super) struct FieldPrinter<'a> {
     pub(super) field: &'a Field,
     pub(super) patterns: &'a mut Patterns,
     pub(super) sheet: &'a mut Sheet,
+}
+
+/// The part of a field that `value` is. The runtime's `Subject` has variants of these names.
+#[derive(Debug, Clone, Copy)]
+enum Part {
+    Field,
+    Key,
+    Element,
 }
 
 impl FieldPrinter<'_> {
@@ -27,16 +35,11 @@ impl FieldPrinter<'_> {
         if rules.checks_value() {
             self.sheet.line(self.binding());
             let kind = &self.field.kind;
-            self.value(kind, &rules.value);
+            self.value(Part::Field, kind, &rules.value);
             if let Cardinality::Map(key) = self.field.cardinality {
-                self.elements("at.keys(value.keys()", &FieldKind::Scalar(key), &rules.keys);
+                self.elements(Part::Key, &FieldKind::Scalar(key), &rules.keys);
             }
-            let is_map = matches!(self.field.cardinality, Cardinality::Map(_));
-            self.elements(
-                if is_map { "at.values(value" } else { "at.items(value" },
-                kind,
-                &rules.elements,
-            );
+            self.elements(Part::Element, kind, &rules.elements);
         }
         self.sheet.close("});");
     }
@@ -69,7 +72,7 @@ impl FieldPrinter<'_> {
         }
     }
 
-    fn value(&mut self, kind: &FieldKind, rules: &ValueRules) {
+    fn value(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
         let primitive = self.primitive_to_unwrap(kind);
         if let Some(primitive) = primitive
             && rules.rules.iter().any(|rule| matches!(rule.group, RuleGroup::Scalar(_)))
@@ -88,6 +91,7 @@ impl FieldPrinter<'_> {
                 None => self.sheet.code(rule::call(rule, self.patterns)),
             }
         }
+        self.expressions(part, kind, rules);
         let message = match kind {
             // With the type, a `Box` around the value is dereferenced.
             FieldKind::Message(name) if !rust_type::is_generated(name) => {
@@ -102,6 +106,18 @@ impl FieldPrinter<'_> {
         }
     }
 
+    fn expressions(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
+        let single = if matches!(kind, FieldKind::Message(_)) { "message" } else { "scalar" };
+        let input = match (part, &self.field.cardinality) {
+            (Part::Field, Cardinality::Repeated) => format!("list(value, Input::{single})"),
+            (Part::Field, Cardinality::Map(_)) => format!("map(value, Input::{single})"),
+            _ => format!("{single}(value)"),
+        };
+        let message = literal::string(&self.message.name.wire);
+        let subject = format!("{part:?}({message}, {})", self.field.number);
+        cel::print_check(&rules.expressions, &subject, &input, self.sheet);
+    }
+
     /// The type inside a wrapper such as `Int32Value`, if the field can have the wrapper as a
     /// struct.
     fn primitive_to_unwrap(&self, kind: &FieldKind) -> Option<&'static str> {
@@ -111,10 +127,15 @@ impl FieldPrinter<'_> {
             .filter(|primitive| is_in_other_crate || wrapper.rust != *primitive)
     }
 
-    fn elements(&mut self, call: &str, kind: &FieldKind, rules: &ValueRules) {
+    fn elements(&mut self, part: Part, kind: &FieldKind, rules: &ValueRules) {
+        let call = match (part, &self.field.cardinality) {
+            (Part::Key, _) => "at.keys(value.keys()",
+            (_, Cardinality::Map(_)) => "at.values(value",
+            _ => "at.items(value",
+        };
         if !rules.is_empty() {
             self.sheet.open_unbroken(format!("{call}, |at, value| {{"));
-            self.value(kind, rules);
+            self.value(part, kind, rules);
             self.sheet.close("});");
         }
     }

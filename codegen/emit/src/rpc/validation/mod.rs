@@ -14,12 +14,14 @@
 //! The orphan rule forbids that for a message of another crate, so a local wrapper `Extern`
 //! implements the trait for it.
 
+mod cel;
 mod field;
 mod rule;
 
 use counterpart_model::rpc::{
     Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation,
 };
+use prost_types::FileDescriptorSet;
 
 use self::field::FieldPrinter;
 use self::rule::Patterns;
@@ -51,7 +53,7 @@ impl RequestCheck {
 }
 
 /// The file, if a message has rules.
-pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
+pub(super) fn validation_file(input: Input<'_>, set: &FileDescriptorSet) -> Option<File> {
     let all = &input.contract.rules.messages;
     if all.is_empty() {
         return None;
@@ -59,6 +61,11 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
     let mut sheet =
         sheet(input, "Checks of the rules that the contract specifies for its messages.");
     sheet.line("pub use counterpart_grpc::validation::{Validate, Violation, Violations};");
+    let uses_cel = input.contract.rules.use_cel();
+    if uses_cel {
+        // The compiler shows this line if the feature is missing.
+        sheet.line("use counterpart_grpc::validation::cel::*; // needs the feature `cel`");
+    }
     sheet.line("use counterpart_grpc::validation::prelude::*;");
     let externs = &input.contract.rules.extern_messages;
     if all.len() > externs.len() {
@@ -68,6 +75,9 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
     if !externs.is_empty() {
         sheet.blank();
         sheet.line("counterpart_grpc::extern_validation!();");
+    }
+    if uses_cel {
+        cel::print_protos(input, set, &mut sheet);
     }
     let mut patterns = Patterns::default();
     for message in input.contract.messages.iter().chain(externs) {
@@ -92,6 +102,9 @@ fn print_message(
         if rust_type::is_generated(&message.name) { rust } else { format!("Extern<'_, {rust}>") };
     sheet.open(format!("impl Validate for {checked} {{"));
     sheet.open("fn check(&self, at: &mut Checker) {");
+    let subject = format!("Message({})", literal::string(&message.name.wire));
+    let this = if rust_type::is_generated(&message.name) { "self" } else { "self.0" };
+    cel::print_check(&rules.expressions, &subject, &format!("message({this})"), sheet);
     rules.exclusive.iter().for_each(|rule| print_exclusive(message, rule, sheet));
     for (index, requirement) in &rules.required_oneofs {
         let Some(oneof) = message.oneofs.get(*index) else { continue };

@@ -6,9 +6,11 @@ use counterpart_model::rpc::{
 };
 use prost_reflect::{DynamicMessage, FieldDescriptor, Value};
 
+use super::cel::{CelReader, Subject};
 use super::findings::{Findings, Gap};
 use super::standard::GroupReader;
 use super::{choice, option};
+use crate::lower::Lowering;
 
 /// When the rules of a value are skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,6 +24,8 @@ pub(super) enum Ignore {
 
 /// One `buf.validate.FieldRules`: that of a field, or that of its items, keys or values.
 struct Options<'o> {
+    given: Option<&'o DynamicMessage>,
+    subject: Subject<'o>,
     required: bool,
     ignore: Ignore,
     /// The name and the value of a field such as `string`.
@@ -29,6 +33,7 @@ struct Options<'o> {
 }
 
 pub(super) struct FieldReader<'a> {
+    pub(super) lowering: &'a Lowering<'a>,
     pub(super) field: &'a Field,
     pub(super) descriptor: &'a FieldDescriptor,
     pub(super) findings: &'a mut Findings,
@@ -39,7 +44,8 @@ impl FieldReader<'_> {
     pub(super) fn read(mut self, ignore: Ignore) -> FieldRules {
         self.findings.legacy(&self.descriptor.options(), self.field.origin.span);
         let given = option(&self.descriptor.options(), "buf.validate.field");
-        let options = self.options(given.as_ref(), ignore);
+        let descriptor = self.descriptor;
+        let options = self.options(given.as_ref(), Subject::Field(descriptor), ignore);
         let mut rules = FieldRules::default();
         if options.ignore == Ignore::Always {
             return rules;
@@ -52,12 +58,15 @@ impl FieldReader<'_> {
             Cardinality::Repeated => {
                 rules.value =
                     self.value(&options, Some(RuleGroup::Repeated), &self.field.written());
-                rules.elements = self.element(inner(&options, "items"), kind);
+                rules.elements =
+                    self.element(inner(&options, "items"), Subject::Element(descriptor), kind);
             }
             Cardinality::Map(key) => {
                 rules.value = self.value(&options, Some(RuleGroup::Map), &self.field.written());
-                rules.keys = self.element(inner(&options, "keys"), &FieldKind::Scalar(key));
-                rules.elements = self.element(inner(&options, "values"), kind);
+                let key = FieldKind::Scalar(key);
+                rules.keys = self.element(inner(&options, "keys"), Subject::Key(descriptor), &key);
+                rules.elements =
+                    self.element(inner(&options, "values"), Subject::Element(descriptor), kind);
             }
             Cardinality::Implicit | Cardinality::Optional | Cardinality::Required => {
                 rules.value = self.single(&options, kind);
@@ -69,8 +78,13 @@ impl FieldReader<'_> {
     }
 
     /// An element is never absent, so `required` has no effect on it.
-    fn element(&mut self, given: Option<&DynamicMessage>, kind: &FieldKind) -> ValueRules {
-        let options = self.options(given, Ignore::Never);
+    fn element(
+        &mut self,
+        given: Option<&DynamicMessage>,
+        subject: Subject<'_>,
+        kind: &FieldKind,
+    ) -> ValueRules {
+        let options = self.options(given, subject, Ignore::Never);
         if options.ignore == Ignore::Always {
             ValueRules::default()
         } else {
@@ -92,9 +106,14 @@ impl FieldReader<'_> {
     ) -> ValueRules {
         let mut value =
             ValueRules { skip_zero: options.ignore != Ignore::Never, ..ValueRules::default() };
+        if let Some(given) = options.given {
+            value.expressions = self.cel(options.subject).listed(given);
+        }
+
         let Some((name, given)) = &options.typed else { return value };
         match group.filter(|group| group.word() == name) {
             Some(group) => {
+                value.expressions.extend(self.cel(options.subject).predefined(group, given));
                 let field = self.field;
                 let descriptor = self.descriptor;
                 value.rules =
@@ -103,6 +122,11 @@ impl FieldReader<'_> {
             None => self.misfit(name, group, written),
         }
         value
+    }
+
+    fn cel<'r>(&'r mut self, subject: Subject<'r>) -> CelReader<'r> {
+        let span = self.field.origin.span;
+        CelReader { lowering: self.lowering, subject, span, findings: self.findings }
     }
 
     fn misfit(&mut self, given: &str, expected: Option<RuleGroup>, written: &str) {
@@ -125,8 +149,13 @@ impl FieldReader<'_> {
         self.findings.error(diagnostic.at(self.field.origin.span, "this field").help(help));
     }
 
-    fn options<'o>(&mut self, given: Option<&'o DynamicMessage>, ignore: Ignore) -> Options<'o> {
-        let mut options = Options { required: false, ignore, typed: None };
+    fn options<'o>(
+        &mut self,
+        given: Option<&'o DynamicMessage>,
+        subject: Subject<'o>,
+        ignore: Ignore,
+    ) -> Options<'o> {
+        let mut options = Options { given, subject, required: false, ignore, typed: None };
         let span = self.field.origin.span;
         for (field, value) in given.into_iter().flat_map(DynamicMessage::fields) {
             match (field.name(), value) {
@@ -141,7 +170,7 @@ impl FieldReader<'_> {
                 }
                 ("skipped" | "ignore_empty", _) => {}
                 ("cel" | "cel_expression", _) => {
-                    self.findings.expressions(&self.field.origin.pointer, value, span);
+                    self.findings.expressions(&self.field.origin.pointer, value);
                 }
                 (name, Value::Message(typed)) if is_group(name) => {
                     options.typed = Some((name.to_owned(), typed));

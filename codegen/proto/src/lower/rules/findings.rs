@@ -9,8 +9,15 @@ use prost_reflect::{DynamicMessage, Value};
 /// Why a rule is not enforced.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gap {
+    /// The interface enforces no rules in CEL.
     Cel,
     Predefined,
+    /// With the part of CEL that the runtime lacks.
+    #[cfg_attr(not(feature = "cel"), expect(dead_code, reason = "nothing is compiled"))]
+    CelWith(&'static str),
+    /// The generator was built without its feature `cel`.
+    #[cfg_attr(feature = "cel", expect(dead_code, reason = "it has the feature"))]
+    CelFeature,
     /// An option of protoc-gen-validate.
     Legacy,
     /// With the name of the rule.
@@ -39,6 +46,13 @@ impl Findings {
         self.errors.push(diagnostic);
     }
 
+    /// For a predefined rule, which is compiled for each of its uses.
+    pub(super) fn error_once(&mut self, diagnostic: Diagnostic) {
+        if !self.errors.iter().any(|known| *known == diagnostic) {
+            self.errors.push(diagnostic);
+        }
+    }
+
     pub(super) fn has_errors(&self) -> bool {
         self.errors.has_errors()
     }
@@ -60,13 +74,17 @@ impl Findings {
 
     /// Records the value of `cel` or `cel_expression`. `owner` is the full name of the message or
     /// field.
-    pub(super) fn expressions(&mut self, owner: &str, rules: &Value, span: Span) {
+    pub(super) fn expressions(&mut self, owner: &str, rules: &Value) {
         for rule in rules.as_list().unwrap_or_default() {
             let inner = rule.as_message().and_then(|rule| rule.get_field_by_name("expression"));
             let expression = inner.as_deref().unwrap_or(rule).as_str().unwrap_or_default();
-            self.expressions.entry(owner.to_owned()).or_default().push(expression.to_owned());
-            self.gap(Gap::Cel, span);
+            self.expression(owner, expression.to_owned());
         }
+    }
+
+    /// Records a rule in CEL for the comparison of versions.
+    pub(super) fn expression(&mut self, owner: &str, text: String) {
+        self.expressions.entry(owner.to_owned()).or_default().push(text);
     }
 
     /// Records options of protoc-gen-validate on a field or `oneof`.
@@ -107,10 +125,21 @@ impl Gap {
             )
         };
         let in_handler = "check the condition in the handler";
+        let in_present = "the interface `v4` enforces them; or check the condition in the handler";
         match self {
-            Self::Cel => rule("rules in CEL are").help(in_handler),
+            Self::Cel => rule("rules in CEL are").help(in_present),
+            Self::CelWith(what) => Diagnostic::unsupported(
+                codes::proto::RULE_EXPRESSION,
+                format!("rules in CEL with {what} are not enforced"),
+            )
+            .help(in_handler),
+            Self::CelFeature => Diagnostic::error(
+                codes::proto::RULE_NOT_ENFORCED,
+                "rules in CEL need the feature `cel` of `counterpart-build`",
+            )
+            .help("in `Cargo.toml`, enable `cel` for `counterpart-build` and `counterpart-grpc`"),
             Self::Predefined => {
-                rule("predefined rules are").note("they are written in CEL").help(in_handler)
+                rule("predefined rules are").note("they are written in CEL").help(in_present)
             }
             Self::Legacy => rule("rules of protoc-gen-validate are")
                 .note("`buf.validate` rules on the same fields are enforced")

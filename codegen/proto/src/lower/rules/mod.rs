@@ -5,6 +5,7 @@
 //! is set but not known here is reported.
 
 mod behavior;
+mod cel;
 mod extern_messages;
 mod field;
 mod findings;
@@ -20,6 +21,7 @@ use counterpart_model::rpc::{
 use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
 
 use self::behavior::Behavior;
+use self::cel::{CelReader, Subject};
 use self::field::{FieldReader, Ignore};
 use self::findings::{Findings, Gap};
 use super::Lowering;
@@ -97,10 +99,16 @@ impl MessageReader<'_> {
                     rules.exclusive = all.filter_map(|rule| self.exclusive(rule, span)).collect();
                 }
                 ("cel" | "cel_expression", _) => {
-                    self.findings.expressions(&self.message.name.wire, value, span);
+                    self.findings.expressions(&self.message.name.wire, value);
                 }
                 (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
             }
+        }
+        if let Some(options) = &options {
+            let subject = Subject::Message(self.descriptor);
+            let findings = &mut *self.findings;
+            rules.expressions =
+                CelReader { lowering: self.lowering, subject, span, findings }.listed(options);
         }
         self.oneofs(&mut rules);
         for (index, field) in self.message.fields.iter().enumerate() {
@@ -108,7 +116,12 @@ impl MessageReader<'_> {
             let is_exclusive = rules.exclusive.iter().any(|rule| rule.fields.contains(&index));
             // Only one of these fields is set, so the others could not satisfy their rules.
             let ignore = if is_exclusive { Ignore::IfUnset } else { Ignore::Never };
-            let reader = FieldReader { field, descriptor: &descriptor, findings: self.findings };
+            let reader = FieldReader {
+                lowering: self.lowering,
+                field,
+                descriptor: &descriptor,
+                findings: self.findings,
+            };
             let lowered = FieldRules { is_group: descriptor.is_group(), ..reader.read(ignore) };
             rules.fields.insert(index, lowered);
         }

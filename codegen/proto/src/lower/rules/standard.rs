@@ -78,7 +78,6 @@ pub(super) struct GroupReader<'a> {
 impl GroupReader<'_> {
     pub(super) fn read(mut self) -> Vec<Rule> {
         let span = self.field.origin.span;
-        self.given.extensions().for_each(|_| self.findings.gap(Gap::Predefined, span));
         let mut rules = Vec::new();
         for (option, value) in self.given.fields() {
             let rule = match option.name() {

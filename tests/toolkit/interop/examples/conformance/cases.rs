@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use counterpart_diagnostic::codes::proto::RULE_EXPRESSION;
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_interop_tests::validation::program::protos_in;
 use counterpart_model::rpc::{Contract, FieldKind};
-use counterpart_proto::{Documents, Request};
+use counterpart_proto::{CelRules, Documents, Request};
 use counterpart_test_support::drift::write_if_changed;
 
 /// What the message of a case needs.
@@ -19,6 +20,8 @@ pub(crate) enum Kind {
 
 pub(crate) struct Cases {
     contract: Contract,
+    /// Those of the rejected messages whose fault is in CEL.
+    with_wrong_cel: BTreeSet<String>,
     /// The full names of messages for which the generator reports an error. The suite expects one
     /// for them too.
     rejected: BTreeSet<String>,
@@ -29,26 +32,29 @@ impl Cases {
     /// rejected messages.
     pub(crate) fn prepare(source: &Path, folder: &Path) -> Self {
         let mut files = protos_in(&source.join("protovalidate-testing"));
-        files.retain(|(name, text)| {
-            name.contains("/cases/")
-                && !name.contains("editions")
-                && !text.contains("editions.proto")
-        });
+        files.retain(|(name, _)| name.contains("/cases/") && !name.contains("editions"));
+        files.iter_mut().for_each(|(_, text)| remove_uses_of_editions(text));
+        files.retain(|(_, text)| !text.contains("editions.proto"));
+
         let options = protos_in(&source.join("protovalidate"));
         let mut rejected = BTreeSet::new();
-        for (name, position) in
+        let mut with_wrong_cel = BTreeSet::new();
+        for (name, position, code) in
             load(&files, &options).expect_err("the suite has wrong rules").into_iter().rev()
         {
             let (_, text) = files.iter_mut().find(|(other, _)| *other == name).unwrap();
-            rejected.extend(remove_message(text, position));
+            let removed = remove_message(text, position);
+            with_wrong_cel.extend(removed.clone().filter(|_| code == RULE_EXPRESSION.id));
+            rejected.extend(removed);
         }
         files.iter().for_each(|(name, text)| write_if_changed(&folder.join(name), text));
-        Self { contract: load(&files, &options).unwrap(), rejected }
+        Self { contract: load(&files, &options).unwrap(), with_wrong_cel, rejected }
     }
 
     pub(crate) fn kind(&self, type_url: &str) -> Kind {
         let name = type_url.rsplit('/').next().unwrap();
         if name.contains("Predefined") && !name.contains("Edition")
+            || self.with_wrong_cel.contains(name)
             || self.uses_cel(name, &mut BTreeSet::new())
         {
             Kind::Cel
@@ -94,13 +100,14 @@ impl Cases {
     }
 }
 
-/// Returns the contract, or the file and the position of each error, in order.
+/// Returns the contract, or the file, the position and the code of each error, in order.
 fn load(
     files: &[(String, String)],
     options: &[(String, String)],
-) -> Result<Contract, Vec<(String, usize)>> {
+) -> Result<Contract, Vec<(String, usize, &'static str)>> {
     let roots: Vec<String> = files.iter().map(|(name, _)| name.clone()).collect();
-    let documents = Documents::texts(files.iter().chain(options).cloned());
+    let documents =
+        Documents::texts(files.iter().chain(options).cloned()).with_cel_rules(CelRules::Enforced);
     let mut sources = Sources::default();
     let mut diagnostics = Diagnostics::default();
     let request = Request { name: "cases", version: "1.0.0", roots: &roots, documents };
@@ -108,11 +115,24 @@ fn load(
     loaded.map(|loaded| loaded.contract).ok_or_else(|| {
         let errors = diagnostics.iter().filter(|one| one.severity == Severity::Error);
         let errors = errors.inspect(|one| assert!(one.code.id.starts_with("CP506"), "{one:?}"));
-        let spans = errors.map(|one| one.labels[0].span);
-        spans
-            .map(|span| (sources.get(span.source).name().to_owned(), span.start as usize))
-            .collect()
+        let places = errors.map(|one| {
+            let span = one.labels[0].span;
+            (sources.get(span.source).name().to_owned(), span.start as usize, one.code.id)
+        });
+        places.collect()
     })
+}
+
+/// The cases of predefined rules for proto3 import a file with editions, which the generator
+/// refuses. Only a few of them use its rules, and these count as failed.
+fn remove_uses_of_editions(text: &mut String) {
+    let import = "import \"buf/validate/conformance/cases/predefined_rules_proto_editions.proto\";";
+    if text.contains(import) {
+        *text = text.replace(import, "");
+        while let Some(position) = text.find("_edition_2023").or_else(|| text.find("Edition2023")) {
+            remove_message(text, position);
+        }
+    }
 }
 
 /// Replaces the outermost message around a position by spaces. Returns its full name, unless that

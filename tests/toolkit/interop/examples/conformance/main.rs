@@ -3,18 +3,18 @@
 //! `cargo run -p counterpart-interop-tests --example conformance`
 //!
 //! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a
-//! test. Fails if a case with only standard rules fails, except for the difference in `KNOWN`.
+//! test. Fails if a case is accepted that should not be, or if one fails that needs no editions and
+//! is not in `KNOWN`.
 
 #![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
 
 mod cases;
-mod library;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Interface};
 use counterpart_interop_tests::validation::program;
 use counterpart_test_support::cargo::shared_target;
 use prost::Message;
@@ -24,8 +24,9 @@ use self::cases::{Cases, Kind};
 const MODULE: &str = "github.com/bufbuild/protovalidate";
 const VERSION: &str = "v1.2.2";
 
-/// Bytes that are not UTF-8 violate a pattern here. The suite expects an internal error.
-const KNOWN: &str = "standard_rules/bytes pattern/invalid/not_utf8";
+/// A rule that cannot be evaluated is violated here. The suite expects an internal error.
+const KNOWN: [&str; 2] =
+    ["standard_rules/bytes pattern/invalid/not_utf8", "custom_rules runtime/dyn_incorrect_type"];
 
 /// The parts of `buf.validate.conformance.harness.ResultSet` that are needed.
 #[derive(Message)]
@@ -50,6 +51,8 @@ struct CaseResult {
     passed: bool,
     #[prost(message, required, tag = "3")]
     wanted: Verdict,
+    #[prost(message, required, tag = "4")]
+    got: Verdict,
     #[prost(message, required, tag = "5")]
     input: prost_types::Any,
 }
@@ -58,6 +61,9 @@ struct CaseResult {
 struct Verdict {
     #[prost(bool, tag = "1")]
     is_valid: bool,
+    /// The executor has no such message.
+    #[prost(string, optional, tag = "5")]
+    unexpected_error: Option<String>,
 }
 
 #[derive(Default)]
@@ -79,6 +85,7 @@ fn main() -> ExitCode {
     let source = download(MODULE).join("proto");
     let cases = Cases::prepare(&source, &folder.join("cases"));
     let build = Build::new(folder.join("cases"))
+        .interface(Interface::V4)
         .include(folder.join("cases"))
         .include(source.join("protovalidate"));
     let executor = program::build("conformance-executor", &cases.executor(), &[("cases", build)]);
@@ -92,17 +99,17 @@ fn main() -> ExitCode {
     let results = ResultSet::decode(output.stdout.as_slice()).unwrap();
     assert!(!results.suites.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
     let failures = print_score(&results, &cases);
-    if failures.iter().all(|name| name == KNOWN) {
+    if failures.iter().all(|name| KNOWN.contains(&name.as_str())) {
         return ExitCode::SUCCESS;
     }
     println!("details: {} --strict_message --suite NAME {}", suite.display(), executor.display());
     ExitCode::FAILURE
 }
 
-/// Returns the failures that are not due to CEL or editions.
+/// Returns the failures that are not due to editions.
 fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
     let mut total = Score::default();
-    let mut formats = Score::default();
+    let mut not_generated = 0;
     let mut kinds = BTreeMap::<Kind, Score>::new();
     let mut failures = Vec::new();
     for (suite, case) in
@@ -111,21 +118,20 @@ fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
         let kind = cases.kind(&case.input.type_url);
         total.add(case.passed);
         kinds.entry(kind).or_default().add(case.passed);
-        let format_agrees =
-            library::is_valid(&case.input).map(|is_valid| is_valid == case.wanted.is_valid);
-        format_agrees.inspect(|agrees| formats.add(*agrees));
-        if kind == Kind::Standard && !case.passed || format_agrees == Some(false) {
-            failures.push(format!("{} {}", suite.name, case.name));
+        match (case.passed, &case.got.unexpected_error) {
+            (true, _) => {}
+            (false, Some(_)) => not_generated += 1,
+            (false, None) if case.got.is_valid && !case.wanted.is_valid => {
+                failures.push(format!("{} {}, which was accepted", suite.name, case.name));
+            }
+            (false, None) => failures.push(format!("{} {}", suite.name, case.name)),
         }
     }
     println!("protovalidate {VERSION}: {} of {} cases pass", total.passed, total.all);
     kinds
         .iter()
         .for_each(|(kind, score)| println!("  {kind:?}: {} of {}", score.passed, score.all));
-    println!(
-        "formats, on the inputs of their CEL functions: {} of {}",
-        formats.passed, formats.all
-    );
+    println!("failed, since they need editions: {not_generated}");
     failures.iter().for_each(|name| println!("failed: {name}"));
     failures
 }

@@ -43,7 +43,7 @@ fn manifest(name: &str) -> String {
     let runtime = root().join("codegen/runtime-grpc").display().to_string();
     format!(
         "[workspace]\n[package]\nname = {name:?}\nedition = \"2024\"\n[features]\nclient = []\nserver = []\n\
-         [dependencies]\ncounterpart-grpc = {{ path = {runtime:?}, features = [\"client\", \"server\"] }}\n\
+         [dependencies]\ncounterpart-grpc = {{ path = {runtime:?}, features = [\"cel\", \"client\", \"server\"] }}\n\
          prost = \"0.14\"\nprost-types = \"0.14\"\ntonic = {{ version = \"0.14\", default-features = false }}\n\
          tonic-types = \"0.14\"\n{}",
         manifest_table()

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod cel;
 mod checks;
 mod extern_messages;
 mod in_handlers;

@@ -3,11 +3,11 @@
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Interface};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_interop_tests::validation::program;
 use counterpart_model::rpc::Contract;
-use counterpart_proto::{Documents, Loaded, Request};
+use counterpart_proto::{CelRules, Documents, Loaded, Request};
 use counterpart_test_support::components::component;
 use counterpart_test_support::drift::write_if_changed;
 use prost_reflect::{DescriptorPool, DynamicMessage, FieldDescriptor, Kind, Value};
@@ -34,6 +34,12 @@ fn main() {
     show(GetUsersRequest { user_refs: users.map(|value| UserRef { value }).into() });
     show(GetUsersRequest::default());
 
+    use registry::buf::registry::owner::v1::update_users_request::Value as Update;
+    for url in ["https://example.com", "example.com"] {
+        let user_ref = Some(UserRef { value: Some(Value::Name("ada".into())) });
+        show(Update { user_ref, url: Some(url.into()), ..Default::default() });
+    }
+
     use pubsub::google::pubsub::v1::*;
     show(ModifyAckDeadlineRequest { subscription: "s".into(), ack_ids: vec!["1".into()], ack_deadline_seconds: 0 });
     show(UpdateSubscriptionRequest { subscription: Some(Default::default()), update_mask: Some(Default::default()) });
@@ -42,7 +48,7 @@ fn main() {
 "#;
 
 #[test]
-fn every_standard_rule_of_public_apis_is_in_the_model() {
+fn every_rule_of_public_apis_is_in_the_model() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let mut summary = String::new();
     for api in ["authzed", "buf-registry"] {
@@ -55,8 +61,7 @@ fn every_standard_rule_of_public_apis_is_in_the_model() {
     insta::assert_snapshot!(summary, @r"
     authzed: 113 rules
       rules of protoc-gen-validate are not enforced (the first of 103 uses)
-    buf-registry: 294 rules
-      rules in CEL are not enforced (the first of 6 uses)
+    buf-registry: 300 rules
     ");
 }
 
@@ -87,7 +92,7 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     };
     let modules = [
         ("authzed", build(&protos.join("authzed"))),
-        ("registry", build(&protos.join("buf-registry"))),
+        ("registry", build(&protos.join("buf-registry")).interface(Interface::V4)),
         ("pubsub", build(&protos.join("pubsub"))),
         ("every", build(&every)),
     ];
@@ -97,6 +102,8 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     resource.object_id: does not match regex pattern `^(([a-zA-Z0-9/_|\-=+]{1,})|\*)$`; permission: must be at most 64 bytes; permission: does not match regex pattern `^([a-z][a-z0-9_]{1,62}[a-z0-9])?$`; subject: value is required
     user_refs[1].id: must be a valid trimmed UUID; user_refs[2].value: exactly one field is required in oneof
     user_refs: must contain at least 1 item(s)
+    valid
+    url: value must be a valid URI
     valid
     valid
     name: value is required; topic: value is required
@@ -113,7 +120,7 @@ fn load(protos: &Path, folder: &Path) -> (Loaded, String) {
         name: "api",
         version: "1.0.0",
         roots: &roots,
-        documents: Documents::texts(imports.chain(own)),
+        documents: Documents::texts(imports.chain(own)).with_cel_rules(CelRules::Enforced),
     };
     let mut diagnostics = Diagnostics::default();
     let loaded = counterpart_proto::load(&request, &mut Sources::default(), &mut diagnostics)
@@ -131,11 +138,12 @@ fn load(protos: &Path, folder: &Path) -> (Loaded, String) {
 fn count_model(contract: &Contract) -> usize {
     let mut count = 0;
     for message in contract.rules.messages.values() {
-        count += message.required_oneofs.len() + message.exclusive.len();
+        count +=
+            message.required_oneofs.len() + message.exclusive.len() + message.expressions.len();
         for field in message.fields.values() {
-            let rules = [&field.value, &field.keys, &field.elements]
-                .into_iter()
-                .flat_map(|value| &value.rules);
+            let values = [&field.value, &field.keys, &field.elements];
+            count += values.iter().map(|value| value.expressions.len()).sum::<usize>();
+            let rules = values.into_iter().flat_map(|value| &value.rules);
             count += usize::from(field.required.is_some())
                 + rules.map(|rule| rule.arguments.len().max(1)).sum::<usize>();
         }
@@ -164,10 +172,9 @@ fn count_options(pool: &DescriptorPool) -> usize {
 
 fn count_leaves(rules: &DynamicMessage, parent: &str) -> usize {
     let count = |(field, value): (FieldDescriptor, &Value)| match (parent, field.name(), value) {
+        (_, "cel", Value::List(all)) => all.len(),
         // protovalidate defines `required` to hold for every item.
-        (_, "cel" | "ignore", _)
-        | ("items", "required", _)
-        | (_, "required", Value::Bool(false)) => 0,
+        (_, "ignore", _) | ("items", "required", _) | (_, "required", Value::Bool(false)) => 0,
         (_, name, Value::Message(inner))
             if field.kind().as_message().unwrap().name().ends_with("Rules") =>
         {

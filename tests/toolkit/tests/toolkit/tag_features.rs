@@ -92,6 +92,17 @@ fn tags_and_paths_name_the_features() {
 }
 
 #[test]
+fn the_readme_enables_the_feature_of_its_example() {
+    let files = files(&sdk(&zoo(), "gen").operation("lendPet"));
+    let readme = text(&files, "README.md");
+    for part in
+        ["use r#gen::prelude::*;", "LendPetRequestFields {", "--features reqwest,tag-client"]
+    {
+        assert!(readme.contains(part), "{readme}");
+    }
+}
+
+#[test]
 fn each_feature_compiles_alone() {
     let folder = folder("alone");
     let files = files(&sdk(&zoo(), "zoo"));

@@ -16,6 +16,7 @@ use crate::workspace::{self, Outcome, root, target};
 
 const SUMMARY: &str = "docs/SUMMARY.md";
 const SETTINGS: &str = "docs/book.toml";
+const STYLES: &str = "docs/theme/head.hbs";
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
@@ -50,6 +51,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     book.report_unlisted_pages();
     write(&folder.join("book.toml"), read(SETTINGS)?.as_bytes())?;
+    write(&folder.join("theme/head.hbs"), read(STYLES)?.as_bytes())?;
     workspace::run(Command::new("mdbook").arg("build").arg(&folder).env("MDBOOK_LOG", "warn"))?;
     let html = folder.join("html");
     book.problems.extend(anchors::check(&html, &book.pages)?);
@@ -80,7 +82,7 @@ impl Book {
             let Destination { path, fragment } = Destination::resolve(page, link)?;
             if !root().join(&path).exists() {
                 self.problems.push(format!("{page}: the link `{link}` leads to no file"));
-            } else if Path::new(&path).extension().is_some_and(|extension| extension == "png") {
+            } else if is_image(&path) {
                 images.push(path);
             } else if !self.pages.contains(&path) {
                 return Some(format!("{}/{path}{fragment}", self.files_url.trim_end_matches('/')));
@@ -103,6 +105,10 @@ impl Book {
             }
         }
     }
+}
+
+fn is_image(path: &str) -> bool {
+    Path::new(path).extension().is_some_and(|extension| extension == "png" || extension == "svg")
 }
 
 fn read(path: &str) -> Outcome<String> {

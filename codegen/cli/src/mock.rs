@@ -20,6 +20,9 @@ The document is shown at /docs, and a file is reloaded when it changes.
 A request that equals a named example gets the response's example of that name.
 With `stream` set to true in its body or query, it gets the stream.
 
+With --stateful, what a request creates can be read, listed, changed and deleted.
+`DELETE /_mock/state` forgets it all.
+
 A request selects another response with a header field:
   Prefer: code=404        the response with this status
   Prefer: example=NAME    the example with this name
@@ -29,6 +32,7 @@ A request selects another response with a header field:
 
 Examples:
   counterpart mock openapi.yaml
+  counterpart mock openapi.yaml --stateful
   counterpart mock https://api.example.com/openapi.json --delay 300
   counterpart mock protos/shop.proto -I protos
   counterpart mock openapi.yaml --listen 0.0.0.0:8080 --allow-origin https://app.example.com
@@ -63,6 +67,12 @@ pub(crate) struct Mock {
     /// Respond to invalid requests, and to those without credentials, as if they were valid.
     #[arg(long)]
     no_checks: bool,
+    /// Keep the resources that requests create in memory, until the mock stops.
+    #[arg(long)]
+    stateful: bool,
+    /// Greatest number of resources in memory. A request that adds another gets the status 507.
+    #[arg(long, value_name = "NUMBER", default_value_t = 10_000, requires = "stateful")]
+    max_resources: usize,
 }
 
 fn address(text: &str) -> Result<SocketAddr, &'static str> {
@@ -74,6 +84,7 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let mock = read(arguments)?.with_delay(Duration::from_millis(arguments.delay.into()));
     let mock = if arguments.no_checks { mock.without_checks() } else { mock };
+    let mock = if arguments.stateful { mock.with_state(arguments.max_resources) } else { mock };
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!(

@@ -97,9 +97,26 @@ impl Access {
     }
 }
 
+/// Whether a host is this machine, or that of an allowed origin. Any site can point its name at
+/// this machine, and its pages then need no permission to read responses.
+pub(crate) fn is_trusted_host(host: &str, allowed: &[AllowedOrigin]) -> bool {
+    let host = host.to_ascii_lowercase();
+    let is_listed = |AllowedOrigin(own): &AllowedOrigin| {
+        own == "*" || host_of(own).is_some_and(|own| own == host)
+    };
+    is_local_host(&host) || allowed.iter().any(is_listed)
+}
+
 fn is_local(origin: &str) -> bool {
-    let Ok(uri) = origin.parse::<Uri>() else { return false };
-    let host = uri.host().filter(|_| uri.scheme().is_some()).unwrap_or_default();
+    host_of(origin).is_some_and(|host| is_local_host(&host))
+}
+
+fn host_of(origin: &str) -> Option<String> {
+    let uri = origin.parse::<Uri>().ok()?;
+    uri.host().filter(|_| uri.scheme().is_some()).map(str::to_owned)
+}
+
+fn is_local_host(host: &str) -> bool {
     // Browsers resolve names below `localhost` themselves.
     is_loopback(host) || host.ends_with(".localhost")
 }

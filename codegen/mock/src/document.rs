@@ -3,6 +3,7 @@
 
 use std::collections::HashSet;
 use std::ops::Deref;
+use std::sync::OnceLock;
 
 use counterpart::message::Format;
 use counterpart_build::{DocumentInput, LoadedDocument};
@@ -15,6 +16,7 @@ use counterpart_model::Origin;
 
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
+use crate::resources::Resources;
 use crate::statics::Derived;
 
 #[derive(Debug)]
@@ -28,6 +30,7 @@ pub(crate) struct Document {
     pub(crate) broken: Vec<BrokenReference>,
     pub(crate) rules: Derived<DefinitionRules>,
     pub(crate) formats: Derived<Format>,
+    resources: OnceLock<Resources>,
 }
 
 #[derive(Debug)]
@@ -62,7 +65,12 @@ impl Document {
             .collect();
         let rules = Derived::new();
         let formats = Derived::new();
-        Ok(Self { loaded, gaps, omissions, broken, rules, formats })
+        Ok(Self { loaded, gaps, omissions, broken, rules, formats, resources: OnceLock::new() })
+    }
+
+    /// They are searched at the first call, since a mock without state seldom needs them.
+    pub(crate) fn resources(&self) -> &Resources {
+        self.resources.get_or_init(|| Resources::new(self))
     }
 
     /// The place in the document that a part of the model comes from.

@@ -29,6 +29,8 @@
 //! # }
 //! ```
 //!
+//! A mock [with state](Mock::with_state) keeps the resources that callers create.
+//!
 //! Requests pass through the runtime of generated servers, so they are routed and rejected in the
 //! same way. That runtime needs static tables, so the memory of these tables is not freed when a
 //! mock is dropped or reloaded.
@@ -47,8 +49,10 @@ mod mock;
 mod pages;
 mod prefer;
 mod reply;
+mod resources;
 mod sent;
 mod server;
+mod state;
 mod statics;
 mod surface;
 mod values;

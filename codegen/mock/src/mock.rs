@@ -8,12 +8,14 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::OriginalUri;
+use axum::response::IntoResponse;
 use counterpart::server::{
     Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Surface, Token,
 };
 use counterpart_build::{DocumentInput, LoadedDocument};
 use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
+use http::uri::Authority;
 use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
 
 use crate::document::Document;
@@ -22,6 +24,7 @@ use crate::handler::MockHandler;
 use crate::hints;
 use crate::pages::Pages;
 use crate::prefer::{Preferences, without_preferences};
+use crate::state::Store;
 use crate::statics::lock;
 use crate::surface::{Route, decoding_first, surface, unchecked};
 use crate::visit::{Remarks, Visit};
@@ -36,6 +39,9 @@ const LONGEST_NOTE: usize = 500;
 /// Large documents have hundreds of omissions, which `counterpart check` lists.
 const SHOWN_OMISSIONS: usize = 5;
 
+/// A `DELETE` at this path empties the store.
+const STATE: &str = "/_mock/state";
+
 /// Responds to the requests of an OpenAPI document.
 pub struct Mock {
     document: Arc<Document>,
@@ -43,6 +49,8 @@ pub struct Mock {
     /// Responds to the requests that `service` rejects, if the checks are turned off.
     fallback: Option<Service>,
     delay: Duration,
+    /// Later versions of the document share it.
+    store: Option<Arc<Mutex<Store>>>,
     routes: Vec<Route>,
     /// The paths of `servers`, the longest first.
     prefixes: Vec<String>,
@@ -97,6 +105,25 @@ impl Mock {
         }
     }
 
+    /// Keeps the resources that callers create, so that they can read, list, change and delete
+    /// them. Beyond `limit` resources or 64 MiB, a request that adds more gets the status 507.
+    #[must_use]
+    pub fn with_state(self, limit: usize) -> Self {
+        self.with_store(Arc::new(Mutex::new(Store::new(limit))))
+    }
+
+    /// Forgets the resources of a mock [with state](Self::with_state), as `DELETE /_mock/state`
+    /// does. Ids then begin again.
+    pub fn reset(&self) {
+        self.store.iter().for_each(|store| lock(store).reset());
+    }
+
+    fn with_store(self, store: Arc<Mutex<Store>>) -> Self {
+        // The first request should not wait for this.
+        self.document.resources();
+        Self { store: Some(store), ..self }
+    }
+
     /// Also returns the files that were needed, since one of them has to change before an error
     /// disappears.
     pub(crate) fn read_watched(input: &DocumentInput) -> (Result<Self, String>, Stamps) {
@@ -123,7 +150,10 @@ impl Mock {
         if !reports.is_empty() {
             return Err(reports.join("\n\n"));
         }
-        let mock = self.with_delay(previous.delay);
+        let mut mock = self.with_delay(previous.delay);
+        if let Some(store) = &previous.store {
+            mock = mock.with_store(store.clone());
+        }
         Ok(if previous.fallback.is_some() { mock.without_checks() } else { mock })
     }
 
@@ -136,6 +166,7 @@ impl Mock {
             service: service(surface),
             fallback: None,
             delay: Duration::ZERO,
+            store: None,
             routes,
             prefixes,
             pages,
@@ -159,6 +190,11 @@ impl Mock {
         self.pages.docs_path()
     }
 
+    /// Whether a request is for the documentation or the document.
+    pub(crate) fn is_page(&self, method: &Method, path: &str) -> bool {
+        self.pages.contains(method, path)
+    }
+
     /// The service that refuses requests beyond the limits of the server. They have no [`Visit`] to
     /// take a note.
     pub(crate) fn refusals(&self) -> Service {
@@ -172,13 +208,24 @@ impl Mock {
         if let Some(page) = self.pages.respond(&self.document, &method, sent.path()) {
             return page;
         }
+        if self.store.is_some() && method == Method::DELETE && sent.path() == STATE {
+            self.reset();
+            return StatusCode::NO_CONTENT.into_response();
+        }
+
         let preferences = Preferences::of(request.headers(), &sent);
+        let host =
+            authority(&request).map_or_else(|| "localhost".to_owned(), |own| own.to_string());
         *request.uri_mut() = self.target(&method, &sent);
+        let base = sent.path().strip_suffix(request.uri().path()).unwrap_or(sent.path());
         let visit = Arc::new(Visit {
             document: self.document.clone(),
             route: self.route(&method, request.uri()),
             seed: self.seed(&request, preferences.as_ref().ok()),
             preferences,
+            store: self.store.clone(),
+            origin: format!("http://{host}"),
+            base: base.to_owned(),
             path: sent.path().to_owned(),
             query: sent.query().unwrap_or_default().to_owned(),
             sent: Mutex::default(),
@@ -300,6 +347,12 @@ impl fmt::Debug for Mock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Mock({:?})", self.document.contract.title)
     }
+}
+
+/// The host and the port for which a request is meant, if it has valid ones.
+pub(crate) fn authority(request: &Request<Body>) -> Option<Authority> {
+    let host = || request.headers().get(http::header::HOST)?.as_bytes().try_into().ok();
+    request.uri().authority().cloned().or_else(host)
 }
 
 fn service(surface: &'static Surface) -> Service {

@@ -7,7 +7,7 @@ use axum::response::{IntoResponse, Redirect};
 use counterpart::server::ViewerFile;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Format, parse};
-use counterpart_model::{Contract, Literal, Operation};
+use counterpart_model::{Contract, Literal};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use http::{Method, Response};
 
@@ -25,15 +25,17 @@ pub(crate) struct Pages {
 
 impl Pages {
     pub(crate) fn new(contract: &Contract) -> Self {
-        let is_page = |operation: &Operation| {
-            ["/openapi.json", "/docs/"].contains(&&*operation.path.text)
-                || ViewerFile::find(&operation.path.text).is_some()
-        };
-        Self { is_displaced: contract.operations.iter().any(is_page), document: OnceLock::new() }
+        let is_displaced =
+            contract.operations.iter().any(|operation| is_page(&operation.path.text));
+        Self { is_displaced, document: OnceLock::new() }
     }
 
     pub(crate) fn docs_path(&self) -> String {
         format!("{}/docs", if self.is_displaced { ASIDE } else { "" })
+    }
+
+    pub(crate) fn contains(&self, method: &Method, path: &str) -> bool {
+        self.own_path(method, path).is_some_and(is_page)
     }
 
     pub(crate) fn respond(
@@ -42,10 +44,7 @@ impl Pages {
         method: &Method,
         path: &str,
     ) -> Option<Response<Body>> {
-        if !matches!(*method, Method::GET | Method::HEAD) {
-            return None;
-        }
-        match path.strip_prefix(ASIDE).or((!self.is_displaced).then_some(path))? {
+        match self.own_path(method, path)? {
             "/openapi.json" => {
                 let json =
                     self.document.get_or_init(|| for_viewer(document).map(Bytes::from)).clone()?;
@@ -58,6 +57,16 @@ impl Pages {
             other => ViewerFile::find(other).map(ViewerFile::response),
         }
     }
+
+    /// The path without [`ASIDE`], if the request can be for a page.
+    fn own_path<'p>(&self, method: &Method, path: &'p str) -> Option<&'p str> {
+        let path = path.strip_prefix(ASIDE).or((!self.is_displaced).then_some(path));
+        path.filter(|_| matches!(*method, Method::GET | Method::HEAD))
+    }
+}
+
+fn is_page(path: &str) -> bool {
+    ["/openapi.json", "/docs/"].contains(&path) || ViewerFile::find(path).is_some()
 }
 
 /// The document with the mock as its only server, so that the viewer sends its requests there.

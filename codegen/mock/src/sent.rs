@@ -1,6 +1,7 @@
 //! The values of a request on which its response depends.
 
-use counterpart_model::{Operation, Parameter};
+use counterpart_model::{Operation, Parameter, PathPart, Place};
+use counterpart_values::json::scalar;
 use serde_json::Value;
 
 /// The values as far as the runtime could read them. They are invalid only if the checks are turned
@@ -28,6 +29,22 @@ impl Sent {
     ) -> impl Iterator<Item = (&'s Parameter, &'s Value)> {
         let all = operation.parameters.iter().zip(&self.parameters);
         all.filter_map(|(parameter, value)| Some((parameter, value.as_ref()?)))
+    }
+
+    /// The values in the path as text, from left to right. `None` if one could not be read.
+    pub(crate) fn ids(&self, operation: &Operation) -> Option<Vec<String>> {
+        let parts = operation.path.segments.iter().flat_map(|segment| &segment.parts);
+        let names = parts.filter_map(|part| match part {
+            PathPart::Parameter(name) => Some(name),
+            PathPart::Literal(_) => None,
+        });
+        let id = |name: &String| {
+            let mut parameters = self.parameters_of(operation);
+            let (_, value) =
+                parameters.find(|(one, _)| one.place == Place::Path && one.name.wire == *name)?;
+            Some(scalar(value).unwrap_or_else(|| value.to_string()))
+        };
+        names.map(id).collect()
     }
 
     /// Returns true if the body or the query sets `stream` to true, whether or not the document

@@ -1,16 +1,18 @@
 //! A mock on a socket, with CORS, a log and reloading.
 
+use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, mpsc};
 use std::{fmt, io, thread};
 
 use axum::body::Body;
+use axum::response::IntoResponse;
 use counterpart::server::serve;
 use counterpart_diagnostic::render::escape;
-use http::{Request, Response};
+use http::{Request, Response, StatusCode};
 use tokio::net::TcpListener;
 
-use crate::cors::{Access, AllowedOrigin};
-use crate::mock::{Mock, Outcome};
+use crate::cors::{Access, AllowedOrigin, is_trusted_host};
+use crate::mock::{Mock, Outcome, authority};
 use crate::statics::lock;
 use crate::watch::watch;
 
@@ -21,6 +23,8 @@ const STACK: usize = 8 << 20;
 pub struct Server {
     mock: Mutex<Arc<Mock>>,
     origins: Vec<AllowedOrigin>,
+    /// Whether only this machine can connect. It is set at the start.
+    is_on_loopback: bool,
     report: Box<dyn Fn(Event<'_>) + Send + Sync>,
 }
 
@@ -53,7 +57,12 @@ pub enum Event<'a> {
 impl Server {
     /// Creates a server that logs nothing, and that only pages on this machine may call.
     pub fn new(mock: Mock) -> Self {
-        Self { mock: Mutex::new(Arc::new(mock)), origins: Vec::new(), report: Box::new(|_| ()) }
+        Self {
+            mock: Mutex::new(Arc::new(mock)),
+            origins: Vec::new(),
+            is_on_loopback: false,
+            report: Box::new(|_| ()),
+        }
     }
 
     /// Lets pages of further origins call the mock.
@@ -73,7 +82,7 @@ impl Server {
     pub fn run(self, listener: std::net::TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;
         let refusals = lock(&self.mock).refusals();
-        let (router, _watching) = self.start()?;
+        let (router, _watching) = self.start(listener.local_addr()?)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(async {
             serve(TcpListener::from_std(listener)?, router).with_refusals_of(refusals).await
@@ -87,14 +96,15 @@ impl Server {
         end: impl Future<Output = ()> + Send + 'static,
     ) -> io::Result<()> {
         let refusals = lock(&self.mock).refusals();
-        let (router, _watching) = self.start()?;
+        let (router, _watching) = self.start(listener.local_addr()?)?;
         serve(listener, router).with_refusals_of(refusals).with_shutdown(end).await
     }
 
     /// The files are watched until the sender is dropped.
-    fn start(self) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
+    fn start(self, address: SocketAddr) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
         let source = lock(&self.mock).source.clone();
-        let server = Arc::new(self);
+        let server =
+            Arc::new(Self { is_on_loopback: address.ip().to_canonical().is_loopback(), ..self });
         let (watching, stop) = mpsc::channel();
         if let Some((input, stamps)) = source {
             let server = server.clone();
@@ -122,8 +132,8 @@ impl Server {
         let target = request.uri().clone();
         let access = Access::of(request.headers(), &self.origins);
         let mock = lock(&self.mock).clone();
-        let preflight = access.preflight(&request);
-        let mut response = match preflight {
+        let own = access.preflight(&request).or_else(|| self.refuse_foreign_page(&mock, &request));
+        let mut response = match own {
             Some(response) => response,
             None => mock.respond(request).await,
         };
@@ -140,6 +150,27 @@ impl Server {
             notes: &notes,
         });
         response
+    }
+
+    /// Keeps the document from sites that point their name at this machine. Operations respond
+    /// under any name, since a proxy may pass on its own.
+    fn refuse_foreign_page(&self, mock: &Mock, request: &Request<Body>) -> Option<Response<Body>> {
+        let is_page = mock.is_page(request.method(), request.uri().path());
+        let is_trusted = match authority(request) {
+            Some(authority) => is_trusted_host(authority.host(), &self.origins),
+            None => !request.headers().contains_key(http::header::HOST),
+        };
+        if !self.is_on_loopback || !is_page || is_trusted {
+            return None;
+        }
+
+        let note = "the document is only shown under `localhost`, a loopback address, or the host \
+                    of an origin in `--allow-origin`";
+        let mut response = (StatusCode::FORBIDDEN, note).into_response();
+        response
+            .extensions_mut()
+            .insert(Outcome { notes: vec![note.to_owned()], ..Outcome::default() });
+        Some(response)
     }
 }
 

@@ -4,11 +4,14 @@
 use std::sync::{Arc, Mutex};
 
 use counterpart_model::Operation;
+use counterpart_values::resources::Address;
 use http::HeaderMap;
 
 use crate::document::Document;
 use crate::prefer::Preferences;
+use crate::resources::Kind;
 use crate::sent::Sent;
+use crate::state::Store;
 use crate::statics::lock;
 use crate::surface::Route;
 
@@ -22,6 +25,12 @@ pub(crate) struct Visit {
     pub(crate) route: Option<Route>,
     /// The error describes a preference that cannot be read.
     pub(crate) preferences: Result<Preferences, String>,
+    /// `None` for a mock without state.
+    pub(crate) store: Option<Arc<Mutex<Store>>>,
+    /// The mock as the caller has named it: `http://localhost:4010`.
+    pub(crate) origin: String,
+    /// The path of `servers`, if the caller has sent it.
+    pub(crate) base: String,
     /// The path that the caller sent.
     pub(crate) path: String,
     pub(crate) query: String,
@@ -61,6 +70,11 @@ impl Visit {
     pub(crate) fn operation(&self) -> Option<&Operation> {
         let Some(Route::Operation(index)) = self.route else { return None };
         self.document.contract.operations.get(index)
+    }
+
+    /// The path at which this caller reaches a resource.
+    pub(crate) fn path_of(&self, kind: &Kind, address: &Address) -> String {
+        format!("{}{}{}", self.base, address.path(), kind.path_suffix)
     }
 
     pub(crate) fn is_rejected(&self) -> bool {

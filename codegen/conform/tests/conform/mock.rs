@@ -4,11 +4,13 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use counterpart_conform::http::{Client, Document, Format, Options, Outcome, Plan, Report, Topic};
+use counterpart_conform::http::{
+    Check, Client, Document, Format, Options, Outcome, Plan, Report, Topic,
+};
 use counterpart_model::{ApiKeyPlace, Contract, SchemeKind, wildcard};
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::programs::{Program, program};
@@ -21,8 +23,21 @@ use crate::support::all;
 const REQUESTS: usize = 12;
 /// Smaller than the usual sample, since each operation gets several requests.
 const SAMPLE_BYTES: u64 = 300_000;
+/// Life cycles are checked last, so their runs need all requests.
+const STATEFUL_SAMPLE_BYTES: u64 = 12_000;
+
+/// Parts of the messages about life cycles.
+const LIFE_CYCLE: [&str; 3] =
+    ["was just created", "`Location` cannot be read", "a deleted resource"];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Mode {
+    Stateless,
+    Stateful,
+}
 
 struct Finding {
+    outcome: Outcome,
     document: String,
     /// `GET /pets`
     check: String,
@@ -32,6 +47,10 @@ struct Finding {
 }
 
 impl Finding {
+    fn is_about_life_cycle(&self) -> bool {
+        LIFE_CYCLE.iter().any(|part| self.message.contains(part))
+    }
+
     fn is_explained(&self, reasons: &str) -> bool {
         reasons.lines().skip(1).any(|row| {
             let cells: Vec<&str> = row.split('\t').collect();
@@ -49,7 +68,7 @@ fn each_finding_in_the_mock_has_a_reason() {
     let mut unexplained = 0;
     let documents = documents_up_to(sample_or_all(SAMPLE_BYTES / 3, u64::MAX));
     for path in sample_within(documents, SAMPLE_BYTES, |path| path.metadata().unwrap().len()) {
-        let findings = findings(&path);
+        let findings = findings(&path, Mode::Stateless);
         println!("{}: {} findings", path.display(), findings.len());
         for finding in findings.into_iter().filter(|finding| !finding.is_explained(&reasons)) {
             println!(
@@ -62,42 +81,95 @@ fn each_finding_in_the_mock_has_a_reason() {
     assert_eq!(unexplained, 0, "the output lists the findings without a reason");
 }
 
-fn findings(path: &Path) -> Vec<Finding> {
-    let report = check_mock(path);
+#[test]
+fn the_mock_with_state_passes_the_life_cycles_of_to_dos() {
+    let path = Path::new("../mock/tests/mock/state/todos.yaml");
+    assert!(!findings(path, Mode::Stateful).iter().any(Finding::is_about_life_cycle));
+
+    // The run has got as far as reading a deleted resource.
+    let log = std::fs::read_to_string(log_of(path, Mode::Stateful)).unwrap();
+    let lines: Vec<Vec<&str>> = log.lines().map(|line| line.split(' ').collect()).collect();
+    assert!(lines.windows(2).any(|pair| match (&pair[0][..], &pair[1][..]) {
+        (["204", "DELETE", deleted, ..], ["404", "GET", read, ..]) => deleted == read,
+        _ => false,
+    }));
+}
+
+/// Warnings are left out, since the run cannot reach every resource of a server that starts empty.
+#[test]
+fn the_mock_with_state_passes_the_life_cycles_of_public_documents() {
+    let reasons = std::fs::read_to_string("tests/conform/mock.tsv").unwrap()
+        + "*\t*\tstatus 404 is not declared; *\ta missing resource needs this status\n"
+        + "*\t*\tstatus 409 is not declared; *\tan id that is taken needs this status\n";
+    let documents = documents_up_to(sample_or_all(STATEFUL_SAMPLE_BYTES, SAMPLE_BYTES / 3));
+
+    let mut faults = Vec::new();
+    for path in
+        sample_within(documents, STATEFUL_SAMPLE_BYTES, |path| path.metadata().unwrap().len())
+    {
+        for one in findings(&path, Mode::Stateful) {
+            let is_failure = one.outcome == Outcome::Fail && !one.is_explained(&reasons);
+            if is_failure || one.is_about_life_cycle() {
+                faults.push([one.document, one.check, one.message, one.curl].join("\t"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+fn findings(path: &Path, mode: Mode) -> Vec<Finding> {
+    let report = check_mock(path, mode);
     let mut findings = Vec::new();
-    let mut add = |check: &str, message: String, curl: Option<&str>| {
+    let mut add = |check: &Check, message: String| {
         let document = path.file_name().unwrap().display().to_string();
-        let curl = curl.unwrap_or_default().to_owned();
-        findings.push(Finding { document, check: check.to_owned(), message, curl });
+        let curl = check.curl.clone().unwrap_or_default();
+        findings.push(Finding {
+            outcome: check.outcome,
+            document,
+            check: check.id.clone(),
+            message,
+            curl,
+        });
     };
     for check in report.checks().iter().filter(|check| check.outcome != Outcome::Pass) {
         let mut lines = check.message.split("\n- ").map(|line| line.replace('\n', " "));
         let heading = lines.next().unwrap_or_default();
         let cases: Vec<String> = lines.map(|case| format!("{heading} {case}")).collect();
         for message in if cases.is_empty() { vec![heading] } else { cases } {
-            add(&check.id, message, check.curl.as_deref());
+            add(check, message);
         }
     }
     findings
 }
 
-fn check_mock(path: &Path) -> Report {
+fn check_mock(path: &Path, mode: Mode) -> Report {
+    let log = std::fs::File::create(log_of(path, mode)).unwrap();
     let mut command = Command::new(program("counterpart"));
-    command.args(["mock", "--listen=0"]).arg(path).stdout(Stdio::piped()).stderr(Stdio::null());
+    command.args(["mock", "--listen=0"]).arg(path).stdout(Stdio::piped()).stderr(log);
+    command.args((mode == Mode::Stateful).then_some("--stateful"));
     let mut mock = Program::start(&mut command);
     let (document, hints) = Document::read_with_hints(path).unwrap();
     let Credentials { headers, query } = Credentials::new(&document.contract);
-    let options =
-        Options { requests: REQUESTS, values: query, time: Duration::from_hours(1), ..all() };
-    // The mock accepts any credentials, and has no data that a request could create, delete or
-    // harm.
-    let plan = Plan::new(options).hints(hints).skip(Topic::Security).skip(Topic::LifeCycle);
-    let plan = document.contract.operations.iter().fold(plan, Plan::overwrite);
+    let requests = if mode == Mode::Stateful { all().requests } else { REQUESTS };
+    let options = Options { requests, values: query, time: Duration::from_hours(1), ..all() };
+    // The mock accepts any credentials.
+    let mut plan = Plan::new(options).hints(hints).skip(Topic::Security);
+    if mode == Mode::Stateless {
+        // It has no data that a request could create, delete or harm.
+        plan =
+            document.contract.operations.iter().fold(plan.skip(Topic::LifeCycle), Plan::overwrite);
+    }
     let url = format!("http://{}", mock.read_address().unwrap());
     let client = Client::new(&url, headers.into_iter().collect(), Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
     plan.check_server(&client, &document, &mut report).unwrap();
     report
+}
+
+/// The file with the requests that the mock of a document has received.
+fn log_of(path: &Path, mode: Mode) -> PathBuf {
+    let name = path.file_name().unwrap().display();
+    Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("mock-{mode:?}-{name}.log"))
 }
 
 #[derive(Default)]

@@ -10,6 +10,7 @@ use counterpart_model::{Content, Literal, Media, MemberSource, Part, Problem, Ty
 use futures_core::Stream;
 
 use super::offer::Offer;
+use crate::state::Effect;
 use crate::statics::text;
 use crate::surface::format;
 use crate::values::{Composer, Example, Examples, Place, content_type};
@@ -39,6 +40,7 @@ pub(super) fn media<'d>(
     composer: &mut Composer<'_, 'd>,
     media: &'d Media,
     offer: &Offer<'d>,
+    effect: Option<&Effect<'_>>,
 ) -> Result<Payload, String> {
     let document = composer.document;
     let format = document.formats.of(media, || format(&document.contract.types, &media.content));
@@ -47,14 +49,20 @@ pub(super) fn media<'d>(
     let media_type = text(&media.media_type);
     let examples =
         if composer.context.examples == Examples::Used { offer.examples.as_slice() } else { &[] };
+    let has_state =
+        effect.is_some() && matches!(media.content, Content::Form { .. } | Content::Xml { .. });
     if let Some(serialized) =
         examples.first().and_then(|example| serialized(&media.content, example.value))
+        && !has_state
     {
         return Ok(Payload::bytes(media_type, serialized.into()));
     }
     let data = match &media.content {
         Content::Text(Type::Text(limits))
-            if limits.is_plain() && examples.is_empty() && !composer.has_example(schema) =>
+            if effect.is_none()
+                && limits.is_plain()
+                && examples.is_empty()
+                && !composer.has_example(schema) =>
         {
             Data::Value(format, Json::of(placeholder(media_type)))
         }
@@ -62,7 +70,12 @@ pub(super) fn media<'d>(
         | Content::Text(ty)
         | Content::Form { ty, .. }
         | Content::Xml { ty, .. } => {
-            Data::Value(format, json(&composer.compose(ty, place, examples)?)?)
+            let generated = composer.compose(ty, place, examples)?;
+            let value = match effect {
+                Some(effect) => effect.body(composer, ty, &generated)?,
+                None => generated,
+            };
+            Data::Value(format, json(&value)?)
         }
         Content::EventStream(ty) | Content::JsonLines(ty) => {
             let count = if examples.is_empty() { STREAM_ITEMS } else { 1 };
@@ -194,6 +207,12 @@ impl Payload {
             _ => media_type,
         };
         Self { media_type, data: Data::Bytes(bytes) }
+    }
+
+    /// The content, if it is one value.
+    pub(super) fn value(&self) -> Option<serde_json::Value> {
+        let Data::Value(_, value) = &self.data else { return None };
+        serde_json::from_str(value.as_raw()).ok()
     }
 
     pub(super) fn write(&self, draft: &mut Draft) {

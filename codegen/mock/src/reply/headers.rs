@@ -6,7 +6,7 @@ use http::{HeaderMap, HeaderName, HeaderValue};
 
 use super::offer::Offer;
 use crate::document::followed;
-use crate::values::{Composer, Place, examples_of};
+use crate::values::{Composer, Examples, Place, examples_of};
 
 /// An invented value of these would make the message unreadable.
 const FRAMING: [&str; 6] =
@@ -25,8 +25,7 @@ pub(super) fn declared<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) -
         {
             continue;
         }
-        let node = offer.node.and_then(|node| node.get("headers")?.get(&field.name.wire));
-        let node = node.map(|node| followed(composer.resolver, node));
+        let node = declaration(composer, offer, field);
         let examples = node.map(|node| examples_of(composer.resolver, node)).unwrap_or_default();
         let place = Place::new(&field.name.wire, node.and_then(|node| node.get("schema")));
         let lines = composer.compose(&field.ty, place, &examples).map(|value| lines(field, &value));
@@ -40,6 +39,36 @@ pub(super) fn declared<'d>(composer: &mut Composer<'_, 'd>, offer: &Offer<'d>) -
     }
     note_unsupported(composer, offer);
     headers
+}
+
+/// Whether the document has an example for a header field, and the request wants examples.
+pub(super) fn has_example<'d>(
+    composer: &Composer<'_, 'd>,
+    offer: &Offer<'d>,
+    field: &HeaderField,
+) -> bool {
+    let has_own = |node: Node<'d>| {
+        !examples_of(composer.resolver, node).is_empty() || composer.has_example(node.get("schema"))
+    };
+    composer.context.examples == Examples::Used
+        && declaration(composer, offer, field).is_some_and(has_own)
+}
+
+/// Sets the lines of a header field. Without any, it is removed.
+pub(super) fn replace(headers: &mut HeaderMap, name: &str, lines: &[String]) {
+    let Ok(name) = HeaderName::from_bytes(name.as_bytes()) else { return };
+    headers.remove(&name);
+    for line in lines.iter().filter_map(|line| HeaderValue::from_bytes(line.as_bytes()).ok()) {
+        headers.append(&name, line);
+    }
+}
+
+fn declaration<'d>(
+    composer: &Composer<'_, 'd>,
+    offer: &Offer<'d>,
+    field: &HeaderField,
+) -> Option<Node<'d>> {
+    Some(followed(composer.resolver, offer.node?.get("headers")?.get(&field.name.wire)?))
 }
 
 /// The model lacks some header fields, such as those with `content`.

@@ -2,17 +2,22 @@
 
 mod content;
 mod headers;
+mod location;
 mod offer;
 mod pairing;
+mod stateful;
 
 use counterpart::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
 use counterpart::server::Call;
+use counterpart_document::resolve::Resolver;
 use counterpart_model::{Operation, Place};
 use counterpart_values::json::literal;
 use serde_json::json;
 
 use crate::prefer::Preferences;
+use crate::resources::proto_names::Naming;
 use crate::sent::Sent;
+use crate::state::Effect;
 use crate::statics::{lock, text};
 use crate::surface::Route;
 use crate::values::{Composer, Context, Examples, is_page_size};
@@ -30,9 +35,24 @@ pub(crate) struct Reply {
     payload: Option<Payload>,
 }
 
+/// A valid request with the responses that its operation declares.
+struct Responder<'r, 'd> {
+    visit: &'d Visit,
+    call: &'r Call,
+    resolver: &'r Resolver<'d>,
+    /// The index of the operation in the contract.
+    index: usize,
+    operation: &'d Operation,
+    offers: &'r [Offer<'d>],
+    preferences: &'r Preferences,
+    implied: &'r Implied<'d>,
+    sent: &'r Sent,
+}
+
 impl Reply {
     pub(crate) fn to(visit: &Visit, call: &Call) -> Self {
-        let Some(operation) = visit.operation() else {
+        let (Some(Route::Operation(index)), Some(operation)) = (visit.route, visit.operation())
+        else {
             let gap = if let Some(Route::Gap(index)) = visit.route {
                 visit.document.gaps.get(index)
             } else {
@@ -40,45 +60,38 @@ impl Reply {
             };
             return Self::unavailable(visit, gap.map_or("", |gap| &gap.reason));
         };
-        let resolver = visit.document.resolver();
-        let offers = offer::offers(&visit.document, &resolver, operation);
+
+        let resolver = &visit.document.resolver();
+        let offers = &offer::offers(&visit.document, resolver, operation);
         let preferences = match &visit.preferences {
             Ok(preferences) => preferences,
-            Err(detail) => return Self::unmet(visit, &Unmet::new(detail.clone(), &offers)),
+            Err(detail) => return Self::unmet(visit, &Unmet::new(detail.clone(), offers)),
         };
-        let sent = std::mem::take(&mut *lock(&visit.sent));
-        let implied = Implied {
-            pairing: Pairing::of(&visit.document, &resolver, operation, &sent),
+        let sent = &std::mem::take(&mut *lock(&visit.sent));
+        let implied = &Implied {
+            pairing: Pairing::of(&visit.document, resolver, operation, sent),
             is_stream: sent.asks_for_stream(&visit.query),
         };
-        match offer::choose(&offers, preferences, &implied, call) {
-            Ok(offer) => {
-                media_note(&offer, &implied, call).into_iter().for_each(|note| visit.note(note));
-                let context = context(visit, operation, &offer, preferences, &sent);
-                Self::offered(visit, &offer, Composer::new(&visit.document, &resolver, context))
-            }
-            Err(unmet) => Self::unmet(visit, &unmet),
-        }
-    }
+        let offer = match offer::choose(offers, preferences, implied, call) {
+            Ok(offer) => offer,
+            Err(unmet) => return Self::unmet(visit, &unmet),
+        };
 
-    fn offered<'d>(visit: &Visit, offer: &Offer<'d>, mut composer: Composer<'_, 'd>) -> Self {
-        let status = composer.context.status;
-        let payload = match offer.body {
-            OfferedBody::Nothing => Ok(None),
-            OfferedBody::Media(media) => content::media(&mut composer, media, offer).map(Some),
-            OfferedBody::Problem(problem) => {
-                content::problem(&mut composer, problem, offer, &visit.path).map(Some)
-            }
+        let responder = Responder {
+            visit,
+            call,
+            resolver,
+            index,
+            operation,
+            offers,
+            preferences,
+            implied,
+            sent,
         };
-        let payload = match payload {
-            Ok(payload) => payload,
-            Err(reason) => return Self::unavailable(visit, &reason),
-        };
-        let headers = headers::declared(&mut composer, offer);
-        let mut remarks = lock(&visit.remarks);
-        (remarks.headers, remarks.code) = (headers, offer.code().map(str::to_owned));
-        remarks.notes.append(&mut composer.notes);
-        Self { status, payload }
+        match &visit.store {
+            Some(store) => responder.with_state(store, &offer),
+            None => responder.offered(&offer, preferences, None),
+        }
     }
 
     fn unavailable(visit: &Visit, reason: &str) -> Self {
@@ -110,6 +123,56 @@ impl Reply {
                 problem.to_string().into_bytes(),
             )),
         }
+    }
+}
+
+impl<'r, 'd> Responder<'r, 'd> {
+    /// Builds a response. Without an effect, it has only examples and generated values.
+    fn offered(
+        &self,
+        offer: &Offer<'d>,
+        preferences: &Preferences,
+        effect: Option<&Effect<'_>>,
+    ) -> Reply {
+        let visit = self.visit;
+        media_note(offer, self.implied, self.call).into_iter().for_each(|note| visit.note(note));
+
+        let mut composer = self.composer(offer, preferences);
+        if matches!(effect, Some(Effect::Listed(..))) {
+            composer.context.list_length = 0;
+        }
+        let payload = match offer.body {
+            OfferedBody::Nothing => Ok(None),
+            OfferedBody::Media(media) => {
+                content::media(&mut composer, media, offer, effect).map(Some)
+            }
+            OfferedBody::Problem(problem) => {
+                content::problem(&mut composer, problem, offer, &visit.path).map(Some)
+            }
+        };
+        let payload = match payload {
+            Ok(payload) => payload,
+            Err(reason) => return Reply::unavailable(visit, &reason),
+        };
+
+        let mut headers = headers::declared(&mut composer, offer);
+        for field in offer.headers {
+            if let Some(lines) = effect.and_then(|effect| effect.header(&composer, field)) {
+                headers::replace(&mut headers, &field.name.wire, &lines);
+            }
+        }
+        self.add_location(&mut composer, offer, (effect, payload.as_ref()), &mut headers);
+
+        let mut remarks = lock(&visit.remarks);
+        remarks.headers = headers;
+        remarks.code = offer.code().map(str::to_owned);
+        remarks.notes.append(&mut composer.notes);
+        Reply { status: composer.context.status, payload }
+    }
+
+    fn composer(&self, offer: &Offer<'_>, preferences: &Preferences) -> Composer<'r, 'd> {
+        let context = context(self.visit, self.operation, offer, preferences, self.sent);
+        Composer::new(&self.visit.document, self.resolver, context)
     }
 }
 
@@ -156,6 +219,7 @@ fn context(
         status: preferences.status.unwrap_or_else(|| offer.default_status()),
         examples: if is_dynamic { Examples::Ignored } else { Examples::Used },
         known,
+        naming: Naming::new(&visit.document, operation, sent),
         // For many APIs, 0 means no limit.
         list_length: page_size
             .filter(|size| *size > 0)

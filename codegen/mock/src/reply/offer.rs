@@ -4,20 +4,20 @@ use counterpart::server::Call;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
-    Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status,
+    Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status, Type,
 };
 
 use super::pairing::{Pairing, is_placeholder};
 use crate::document::Document;
 use crate::prefer::{Preferences, quoted};
 use crate::statics::text;
-use crate::values::{Example, examples_of};
+use crate::values::{Example, content_type, examples_of};
 
 /// One response with one media type.
 #[derive(Clone)]
 pub(super) struct Offer<'d> {
     pub(super) status: Status,
-    is_success: bool,
+    pub(super) is_success: bool,
     /// The response object.
     pub(super) node: Option<Node<'d>>,
     pub(super) headers: &'d [HeaderField],
@@ -220,6 +220,11 @@ impl<'d> Offer<'d> {
             OfferedBody::Media(media) => Some(&media.media_type),
             OfferedBody::Problem(problem) => Some(&problem.media_type),
         }
+    }
+
+    /// The type of the values in the body.
+    pub(super) fn value_type(&self) -> Option<&'d Type> {
+        if let OfferedBody::Media(media) = self.body { content_type(&media.content) } else { None }
     }
 
     pub(super) fn media_node(&self) -> Option<Node<'d>> {

@@ -12,13 +12,15 @@ mod scalars;
 
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, Literal, Type, TypeId, Types};
+use counterpart_model::{Content, Literal, Member, Type, TypeId, Types};
 use counterpart_values::build::{self, Policy};
 use counterpart_values::json::{constant, literal as from_json};
-use counterpart_values::{Sampler, Side, Validator, Violation};
+use counterpart_values::{Random, Sampler, Side, Validator, Violation};
+use serde_json::Value;
 
 use crate::document::Document;
-pub(crate) use examples::{Example, examples_of};
+use crate::resources::proto_names::Naming;
+pub(crate) use examples::{Example, examples_of, is_read_only};
 use plausible::Words;
 pub(crate) use plausible::is_page_size;
 
@@ -40,6 +42,8 @@ pub(crate) struct Context {
     pub(crate) examples: Examples,
     /// Values for the properties of the outermost object that have no example.
     pub(crate) known: Vec<(String, Literal)>,
+    /// Only for protos.
+    pub(crate) naming: Option<Naming>,
     /// The number of items in the outermost lists.
     pub(crate) list_length: usize,
 }
@@ -93,6 +97,8 @@ pub(crate) struct Composer<'r, 'd> {
     steps: usize,
     /// Set after no valid value was found. Keywords that combine schemas are then ignored.
     is_lenient: bool,
+    /// Set while a stored value is repaired, whose parts must not yield to examples.
+    keeps_hints: bool,
     /// The first required property for which no value was found.
     impossible: Option<String>,
 }
@@ -113,12 +119,50 @@ impl<'r, 'd> Composer<'r, 'd> {
             enclosing: Vec::new(),
             steps: 0,
             is_lenient: false,
+            keeps_hints: false,
             impossible: None,
         }
     }
 
     pub(crate) fn validator(&self) -> &Validator<'d> {
         self.sampler.validator()
+    }
+
+    /// Switches to other generated values, unless `variation` is 0.
+    pub(crate) fn vary(&mut self, variation: u64) {
+        if variation != 0 {
+            let seed = self.context.seed ^ Random::new(variation).number();
+            self.sampler = Sampler::for_side(self.types(), Side::Response, seed);
+        }
+    }
+
+    pub(crate) fn random(&mut self) -> &mut Random {
+        self.sampler.random()
+    }
+
+    /// A random value, whatever examples the document has.
+    pub(crate) fn invented(&mut self, ty: &Type) -> Option<Value> {
+        constant(&self.readable(ty)?)
+    }
+
+    /// The `default` of a property, if it is valid.
+    pub(crate) fn default_of(&self, member: &Member) -> Option<Value> {
+        let default =
+            examples::keyword(self.resolver, self.document.node(&member.origin), "default")?;
+        constant(&counterpart_openapi::literal(default))
+            .filter(|value| self.validator().check(&member.ty, value).is_ok())
+    }
+
+    /// A stored value, with generated parts in place of those that are invalid or missing. The
+    /// error is the reason why there is none.
+    pub(crate) fn repaired(&mut self, ty: &Type, stored: &Literal) -> Result<Literal, String> {
+        let Err(violation) = self.check(ty, stored) else { return Ok(stored.clone()) };
+        self.note(format!("a stored value is replaced to satisfy the schema: {violation}"));
+
+        self.keeps_hints = true;
+        let repaired = self.compose(ty, Place::new("", None).with_hint(Some(stored)), &[]);
+        self.keeps_hints = false;
+        repaired
     }
 
     pub(crate) fn has_example(&self, schema: Option<Node<'d>>) -> bool {
@@ -152,7 +196,7 @@ impl<'r, 'd> Composer<'r, 'd> {
         // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond
         // nevertheless.
         (self.steps, self.is_lenient, self.impossible) = (0, true, None);
-        let value = self.value(ty, Part { hint: invalid.as_ref(), ..place });
+        let value = self.value(ty, Part { hint: invalid.as_ref().or(place.hint), ..place });
         let value = value.ok_or_else(|| match &self.impossible {
             Some(name) => {
                 format!("no value was found for the property `{name}`; give it a valid example")
@@ -172,6 +216,9 @@ impl<'r, 'd> Composer<'r, 'd> {
         let mut preferred = place.hint.cloned().into_iter().chain(self.status(place));
         if let Some(value) = preferred.find(|value| self.check(ty, value).is_ok()) {
             return Ok(value);
+        }
+        if self.keeps_hints && place.hint.is_some() {
+            return Err(None);
         }
         self.first_valid(ty, &examples::of_schema(self.resolver, place.source.schema)).or_else(
             |invalid| {
@@ -243,12 +290,12 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     fn default(&self, place: Part<'_, 'd>) -> Option<Literal> {
         let default = examples::keyword(self.resolver, place.source.schema, "default");
-        // A generated value is more useful than an empty one or `null`.
-        let has_content = |node: &Node<'d>| {
-            !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty())
+        // A generated value is more useful than an empty one.
+        let is_useful = |node: &Node<'d>| {
+            node.is_null() || node.scalar_text().is_some_and(|text| !text.is_empty())
         };
         default
-            .filter(|node| self.context.examples == Examples::Used && has_content(node))
+            .filter(|node| self.context.examples == Examples::Used && is_useful(node))
             .map(counterpart_openapi::literal)
     }
 
@@ -267,7 +314,7 @@ impl<'r, 'd> Composer<'r, 'd> {
         self.validator().check(ty, &constant(value).unwrap_or_default())
     }
 
-    fn types(&self) -> &'d Types {
+    pub(crate) fn types(&self) -> &'d Types {
         &self.document.contract.types
     }
 }

@@ -7,6 +7,7 @@ use counterpart_model::{Literal, Type};
 
 use super::plausible::Words;
 use super::{Composer, Examples, Part, examples, from_json};
+use crate::resources::proto_names::Naming;
 
 /// Attempts to find a readable string for a pattern.
 const TRIES: usize = 12;
@@ -35,6 +36,10 @@ impl<'d> Composer<'_, 'd> {
 
     fn plausible(&mut self, ty: &Type, place: Part<'_, 'd>) -> Option<Literal> {
         let words = Words::of(place.name);
+        if let Some(text) = self.proto_text(&words, place).filter(|_| matches!(ty, Type::Text(_))) {
+            return Some(Literal::String(text));
+        }
+
         let format =
             examples::keyword(self.resolver, place.source.schema, "format").and_then(Node::as_str);
         let context = &self.context;
@@ -59,8 +64,26 @@ impl<'d> Composer<'_, 'd> {
         })
     }
 
+    /// The strings whose meaning the conventions of protos fix.
+    fn proto_text(&mut self, words: &Words, place: Part<'_, 'd>) -> Option<String> {
+        // ProtoJSON has no absent strings, so an empty token ends a list.
+        if words.is_next_page() && self.document.is_from_protos() {
+            return Some(String::new());
+        }
+
+        let is_item = place.source.position.is_some() && place.objects <= 2;
+        let is_body = place.source.position.is_none() && place.objects == 1;
+        let start = match self.context.naming.as_ref().filter(|_| place.name == "name")? {
+            Naming::Resource(name) => return is_body.then(|| name.clone()),
+            Naming::Created(start) if is_body => start,
+            Naming::Listed(start) if is_item => start,
+            Naming::Created(_) | Naming::Listed(_) => return None,
+        };
+        Some(format!("{start}{}", Words::of("id").text(None, self.sampler.random())))
+    }
+
     /// A random value; for a pattern, preferably one with letters and digits.
-    fn readable(&mut self, ty: &Type) -> Option<Literal> {
+    pub(super) fn readable(&mut self, ty: &Type) -> Option<Literal> {
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.:/@+= ".contains(c);
         let mut value = self.sampler.value(ty)?;
         for _ in 0..TRIES {

@@ -6,9 +6,12 @@
 mod content;
 mod corpus;
 mod implied;
+mod location;
 mod preferences;
+mod protos;
 mod routes;
 mod server;
 mod settings;
+mod state;
 mod support;
 mod values;

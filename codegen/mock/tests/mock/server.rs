@@ -152,3 +152,47 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
     eventually("a file that was missing is loaded", async || responds("created").await).await;
     fs::remove_dir_all(&folder).unwrap();
 }
+
+#[tokio::test]
+async fn the_document_is_not_shown_under_a_foreign_host() {
+    let server = Server::new(responding("204: { description: '' }"));
+    let address = serve(server.with_origins(vec!["https://app.example".parse().unwrap()])).await;
+    let client = client();
+    let status = async |host: &str, path: &str| {
+        let request = client.get(format!("http://{address}{path}")).header("host", host);
+        request.send().await.unwrap().status().as_u16()
+    };
+
+    for path in ["/docs", "/openapi.json", "/_mock/docs", "/_mock/openapi.json"] {
+        for host in ["other.example", "localhost.other.example:4010", "not a host"] {
+            assert_eq!(status(host, path).await, 403, "{host}{path}");
+        }
+        for host in ["LocalHost:4010", "127.0.0.1", "[::1]:80", "a.localhost", "app.example:81"] {
+            assert_eq!(status(host, path).await, 200, "{host}{path}");
+        }
+    }
+    assert_eq!(status("other.example", "/").await, 204);
+}
+
+#[tokio::test]
+async fn resources_outlast_a_reload_and_follow_the_new_schema() {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
+        .join(format!("mock-state-{}.yaml", std::process::id()));
+    let document = include_str!("state/todos.yaml");
+    fs::write(&path, document).unwrap();
+    let address = serve(Server::new(Mock::open(&path).unwrap().with_state(10))).await;
+    let client = client();
+    let request =
+        client.post(format!("http://{address}/todos")).header("content-type", "application/json");
+    request.body(r#"{"title": "Tea"}"#).send().await.unwrap();
+
+    let edited = document.replace("required: [id, title]", "required: [id, title, note]");
+    fs::write(&path, edited).unwrap();
+    eventually("the stored resource has the new property", async || {
+        let response = client.get(format!("http://{address}/todos/1")).send().await.unwrap();
+        let todo = Reply::of(response).await.json();
+        todo["title"] == "Tea" && todo["note"].is_string()
+    })
+    .await;
+    fs::remove_file(&path).unwrap();
+}

@@ -288,3 +288,15 @@ async fn the_index_of_an_item_is_its_position_in_the_nearest_list() {
         json!([{ "index": 0, "calls": calls }, { "index": 1, "calls": calls }])
     );
 }
+
+#[tokio::test]
+async fn a_default_of_null_is_used_where_it_is_valid() {
+    let schema = "{ type: object, properties: { due: { type: [string, 'null'], default: null },
+        tag: { anyOf: [{ type: string }, { type: 'null' }], default: null },
+        note: { type: [string, 'null'], default: null, example: a },
+        size: { type: integer, default: null } } }";
+    let body = of_schema(schema).await.json();
+    let values = ["due", "tag", "note"].map(|name| body.get(name).cloned());
+    assert_eq!(values, [Some(Value::Null), Some(Value::Null), Some(json!("a"))]);
+    assert!(body["size"].is_number());
+}

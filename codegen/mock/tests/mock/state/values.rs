@@ -1,0 +1,165 @@
+//! The properties of stored resources, and the envelopes around them.
+
+use counterpart_mock::Mock;
+use serde_json::{Value, json};
+
+use super::{array, get, object, operation, pet, reading, todos, with_operations, write};
+use crate::support::send;
+
+/// Pets that are created with one schema, and shown with another.
+fn pets(request: &Value, response: &Value) -> Mock {
+    with_operations(json!({
+        "POST /pets": operation(request, 201, response),
+        "GET /pets/{id}": reading(response),
+    }))
+}
+
+#[tokio::test]
+async fn write_only_values_are_never_returned() {
+    let secret = json!({ "type": "string", "writeOnly": true });
+    let keys = array(&object(json!({ "name": { "type": "string" }, "secret": secret })));
+    let request = object(json!({ "password": secret, "keys": keys }));
+    let shown = object(json!({ "password": { "type": "string" }, "keys": array(&json!({})) }));
+
+    for response in [request.clone(), shown, json!({ "type": "object" })] {
+        let mock = pets(&request, &response);
+        let body = json!({ "password": "hunter2", "keys": [{ "name": "a", "secret": "hunter2" }] });
+        for pet in [write(&mock, "POST /pets", body).await.json(), get(&mock, "/pets/1").await] {
+            assert_eq!(pet["keys"], json!([{ "name": "a" }]), "{response}");
+            assert!(!pet.to_string().contains("hunter2"), "{pet}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn read_only_and_undeclared_values_are_ignored() {
+    let todo =
+        json!({ "id": 7, "title": "Tea", "createdAt": "1999-01-01T00:00:00Z", "admin": true });
+    assert_eq!(
+        write(&todos(), "POST /todos", todo).await.json(),
+        json!({ "id": 1, "title": "Tea", "done": false, "createdAt": "2026-03-01T08:00:00Z" })
+    );
+}
+
+#[tokio::test]
+async fn the_server_adds_only_what_the_caller_cannot_send() {
+    let text = json!({ "type": "string" });
+    let time = json!({ "type": ["string", "null"], "format": "date-time" });
+    let request = object(json!({
+        "name": text, "nickname": text, "bio": text, "size": { "type": "integer", "default": 3 },
+    }));
+    let mut response = object(json!({
+        "name": text, "nickname": text, "bio": text, "size": { "type": "integer" },
+        "owner": { "type": "string", "example": "ann" }, "sold": { "type": "boolean" },
+        "photos": array(&text), "visitCount": { "type": "integer" }, "url": text,
+        "createdAt": time, "soldAt": time,
+    }));
+    response["required"] = json!(["bio", "size"]);
+
+    let created = write(
+        &pets(&request, &response),
+        "POST /pets\nHost: localhost:81",
+        json!({ "name": "Rex" }),
+    )
+    .await;
+    let expected = json!({
+        "name": "Rex", "bio": "", "size": 3, "owner": "ann", "sold": false, "photos": [],
+        "visitCount": 0, "url": "http://localhost:81/pets/1", "createdAt": "2026-01-31T12:30:00Z",
+        "soldAt": null,
+    });
+    assert_eq!(created.json(), expected);
+}
+
+#[tokio::test]
+async fn a_value_that_the_response_forbids_is_replaced_with_a_note() {
+    let request = object(json!({ "name": { "type": "string" }, "kind": { "type": "string" } }));
+    let mut response =
+        object(json!({ "name": { "type": "string" }, "kind": { "enum": ["cat", "dog"] } }));
+    response["example"] = json!({ "name": "Example", "kind": "dog" });
+
+    let created =
+        write(&pets(&request, &response), "POST /pets", json!({ "name": "Rex", "kind": "eel" }))
+            .await;
+    assert_eq!(created.json(), json!({ "name": "Rex", "kind": "cat" }));
+    assert!(created.header("mock-note").contains("/kind"), "{created:?}");
+}
+
+#[tokio::test]
+async fn a_resource_keeps_its_variant() {
+    let variant = |kind: &str, own: &str| {
+        let mut schema = object(json!({
+            "id": { "type": "integer", "readOnly": true }, "kind": { "const": kind },
+            own: { "type": "integer" },
+        }));
+        schema["required"] = json!(["id", "kind"]);
+        schema
+    };
+    let pet = json!({ "oneOf": [variant("cat", "lives"), variant("dog", "tricks")] });
+    let mock = pets(&pet, &pet);
+    write(&mock, "POST /pets", json!({ "kind": "dog", "tricks": 2 })).await;
+    assert_eq!(get(&mock, "/pets/1").await, json!({ "id": 1, "kind": "dog", "tricks": 2 }));
+}
+
+#[tokio::test]
+async fn envelopes_are_opened_and_closed() {
+    let summary = object(json!({ "id": { "type": "integer" } }));
+    let embedded = object(json!({ "pets": array(&summary) }));
+    let wrapped = object(json!({ "pet": pet() }));
+    let mock = with_operations(json!({
+        "POST /pets": operation(&wrapped, 201, &wrapped),
+        "GET /pets/{id}": reading(&object(json!({ "ok": { "type": "boolean" }, "data": pet() }))),
+        "GET /pets": reading(&object(json!({ "_embedded": embedded }))),
+    }));
+    let rex = json!({ "id": 1, "name": "Rex" });
+    assert_eq!(
+        write(&mock, "POST /pets", json!({ "pet": { "name": "Rex" } })).await.json(),
+        json!({ "pet": rex })
+    );
+    assert_eq!(get(&mock, "/pets/1").await, json!({ "ok": true, "data": rex }));
+    assert_eq!(get(&mock, "/pets").await, json!({ "_embedded": { "pets": [{ "id": 1 }] } }));
+}
+
+#[tokio::test]
+async fn a_property_named_data_is_no_envelope() {
+    let data = object(json!({ "age": { "type": "integer" } }));
+    let pet = object(json!({ "name": { "type": "string" }, "data": data }));
+    let mock = pets(&pet, &pet);
+    let rex = json!({ "name": "Rex", "data": { "age": 3 } });
+    write(&mock, "POST /pets", rex.clone()).await;
+    assert_eq!(get(&mock, "/pets/1").await, rex);
+}
+
+#[tokio::test]
+async fn forms_are_stored_too() {
+    for (media_type, parameter, body) in [
+        ("application/x-www-form-urlencoded", "", "name=Rex"),
+        (
+            "multipart/form-data",
+            "; boundary=b",
+            "--b\r\nContent-Disposition: form-data; name=\"name\"\r\n\r\nRex\r\n--b--\r\n",
+        ),
+    ] {
+        let mut create = operation(&Value::Null, 201, &pet());
+        create["requestBody"] = json!({ "content": { media_type: { "schema": pet() } } });
+        let mock =
+            with_operations(json!({ "POST /pets": create, "GET /pets/{id}": reading(&pet()) }));
+        send(&mock, &format!("POST /pets\nContent-Type: {media_type}{parameter}\n\n{body}")).await;
+        assert_eq!(get(&mock, "/pets/1").await, json!({ "id": 1, "name": "Rex" }), "{media_type}");
+    }
+}
+
+#[tokio::test]
+async fn other_operations_repeat_the_values_that_fit() {
+    let text = json!({ "type": "string" });
+    let request = object(
+        json!({ "user": text, "age": text, "token": { "type": "string", "writeOnly": true } }),
+    );
+    let response = object(json!({
+        "user": text, "age": { "type": "integer", "example": 3 },
+        "token": { "type": "string", "example": "t" },
+    }));
+    let mock = with_operations(json!({ "POST /login": operation(&request, 200, &response) }));
+    let reply =
+        write(&mock, "POST /login", json!({ "user": "ann", "age": "old", "token": "x" })).await;
+    assert_eq!(reply.json(), json!({ "user": "ann", "age": 3, "token": "t" }));
+}

@@ -3,11 +3,15 @@
 
 #[cfg(all(feature = "client", target_arch = "wasm32", target_os = "unknown"))]
 mod browser;
+#[cfg(any(feature = "client", feature = "server"))]
+mod peer_timeout;
 
 #[cfg(all(feature = "client", target_arch = "wasm32", target_os = "unknown"))]
 pub(crate) use browser::*;
 #[cfg(not(all(feature = "client", target_arch = "wasm32", target_os = "unknown")))]
 pub(crate) use native::*;
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) use peer_timeout::PeerTimeout;
 
 #[cfg(not(all(feature = "client", target_arch = "wasm32", target_os = "unknown")))]
 mod native {

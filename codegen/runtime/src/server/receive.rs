@@ -6,6 +6,7 @@ use super::options::Options;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::response_text;
 use super::surface::{Fault, ServiceError};
+use crate::clock::PeerTimeout;
 use crate::json::decoding::meter::Meter;
 use crate::json::{DecodeError, ViolationKind};
 use crate::message::body::watch::{Paced, Watch};
@@ -22,7 +23,6 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context as TaskContext, Poll, ready};
 use std::time::Duration;
-use tokio::time::{Sleep, sleep};
 
 /// The media type of bodies without a `Content-Type`.
 const UNKNOWN: &str = "application/octet-stream";
@@ -43,16 +43,20 @@ pub(super) async fn ends_empty(body: &mut axum::body::Body, timeout: Duration) -
     if let Some(length) = http_body::Body::size_hint(&*body).exact() {
         return length == 0;
     }
+    let mut timer = PeerTimeout::new(timeout);
     let ends = poll_fn(|task| {
         loop {
-            match ready!(http_body::Body::poll_frame(Pin::new(&mut *body), task)) {
+            let Poll::Ready(frame) = http_body::Body::poll_frame(Pin::new(&mut *body), task) else {
+                return Pin::new(&mut timer).poll(task).map(|()| false);
+            };
+            match frame {
                 None => return Poll::Ready(true),
                 Some(Ok(frame)) if frame.data_ref().is_none_or(Bytes::is_empty) => {}
                 Some(_) => return Poll::Ready(false),
             }
         }
     });
-    tokio::time::timeout(timeout, ends).await.unwrap_or(false)
+    ends.await
 }
 
 /// Whether the body has a known length, and reading it does not ask the client to send it with
@@ -241,7 +245,7 @@ pub(super) struct Whole {
     timeout: Duration,
     /// Whether the body had not arrived when it was polled first.
     is_late: bool,
-    timer: Option<Pin<Box<Sleep>>>,
+    timer: Option<Box<PeerTimeout>>,
 }
 
 impl Whole {
@@ -287,7 +291,8 @@ impl Whole {
             context.waker().wake_by_ref();
             return Poll::Pending;
         }
-        self.timer.get_or_insert_with(|| Box::pin(sleep(self.timeout))).as_mut().poll(context)
+        Pin::new(self.timer.get_or_insert_with(|| Box::new(PeerTimeout::new(self.timeout))))
+            .poll(context)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::context::Context;
 use super::response::HandlerResponse;
-use crate::message::body::watch::{Pause, Watch};
+use crate::message::body::watch::Watch;
 use crate::message::body::{Body, BodyError};
 use crate::message::draft::Payload;
 use bytes::Bytes;
@@ -13,6 +13,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Poll, ready};
 use std::time::Duration;
+use tokio::time::{Sleep, sleep};
 
 /// A comment, which clients ignore.
 const HEARTBEAT: &[u8] = b":\n\n";
@@ -35,9 +36,8 @@ pub(super) fn prepare_stream(
         span: tracing::Span::current(),
         request_id: context.request_id.as_str().to_owned(),
         request_body: context.body_watch.get().cloned(),
-        heartbeat: heartbeat
-            .filter(|interval| draft.has_events && !interval.is_zero())
-            .map(Pause::new),
+        heartbeat: heartbeat.filter(|interval| draft.has_events && !interval.is_zero()),
+        next_heartbeat: None,
     }));
 }
 
@@ -48,7 +48,9 @@ struct ResponseStream {
     request_id: String,
     /// A handler can send the body of the request back.
     request_body: Option<Arc<Watch>>,
-    heartbeat: Option<Pause>,
+    heartbeat: Option<Duration>,
+    /// Set while the body is pending.
+    next_heartbeat: Option<Pin<Box<Sleep>>>,
 }
 
 impl Stream for ResponseStream {
@@ -61,11 +63,16 @@ impl Stream for ResponseStream {
         let this = self.get_mut();
         let _entered = this.span.enter();
         let polled = Pin::new(&mut this.body).poll_next(context);
-        let item = match &mut this.heartbeat {
-            Some(pause) => ready!(pause.limit(polled, context))
-                .unwrap_or(Some(Ok(Bytes::from_static(HEARTBEAT)))),
-            None => ready!(polled),
+        let item = match (polled, this.heartbeat) {
+            (Poll::Pending, Some(interval)) => {
+                let timer = this.next_heartbeat.get_or_insert_with(|| Box::pin(sleep(interval)));
+                ready!(timer.as_mut().poll(context));
+                Some(Ok(Bytes::from_static(HEARTBEAT)))
+            }
+            (polled, _) => ready!(polled),
         };
+        this.next_heartbeat = None;
+
         if let Some(Err(error)) = &item {
             let cause = error as &dyn std::error::Error;
             let request_id = &this.request_id;

@@ -1,6 +1,6 @@
 //! The progress of a body: what happens to it while other code reads it, and how long it may pause.
 
-use crate::clock::{Instant, Sleep, sleep};
+use crate::clock::{Instant, PeerTimeout};
 use crate::json::decoding::meter::Room;
 use crate::message::body::{BodyError, ByteStream, NoRoom};
 use bytes::Bytes;
@@ -62,50 +62,17 @@ impl Watch {
     }
 }
 
-/// Measures how long a reader has been waiting for a stream. Time that the reader spends otherwise
-/// does not count.
-pub(crate) struct Pause {
-    longest: Duration,
-    timer: Option<Pin<Box<Sleep>>>,
-}
-
-impl Pause {
-    pub(crate) fn new(longest: Duration) -> Self {
-        Self { longest, timer: None }
-    }
-
-    /// Passes on what the stream has returned; `None` each time that it has been pending for too
-    /// long.
-    pub(crate) fn limit<T>(
-        &mut self,
-        polled: Poll<T>,
-        context: &mut Context<'_>,
-    ) -> Poll<Option<T>> {
-        let item = if let Poll::Ready(item) = polled {
-            Some(item)
-        } else {
-            ready!(
-                self.timer
-                    .get_or_insert_with(|| Box::pin(sleep(self.longest)))
-                    .as_mut()
-                    .poll(context)
-            );
-            None
-        };
-        self.timer = None;
-        Poll::Ready(item)
-    }
-}
-
-/// A stream that ends with [`BodyError::TimedOut`] after a long pause.
+/// A stream that ends with [`BodyError::TimedOut`] if its reader has to wait for too long. Time
+/// that the reader spends otherwise does not count.
 pub(crate) struct Paced {
     stream: Option<ByteStream>,
-    pause: Pause,
+    longest_pause: Duration,
+    pause: Option<PeerTimeout>,
 }
 
 impl Paced {
-    pub(crate) fn new(stream: ByteStream, longest: Duration) -> Self {
-        Self { stream: Some(stream), pause: Pause::new(longest) }
+    pub(crate) fn new(stream: ByteStream, longest_pause: Duration) -> Self {
+        Self { stream: Some(stream), longest_pause, pause: None }
     }
 }
 
@@ -114,10 +81,15 @@ impl Stream for Paced {
 
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Some(stream) = &mut self.stream else { return Poll::Ready(None) };
-        let polled = stream.as_mut().poll_next(context);
-        Poll::Ready(ready!(self.pause.limit(polled, context)).unwrap_or_else(|| {
-            self.stream = None;
-            Some(Err(BodyError::TimedOut))
-        }))
+        if let Poll::Ready(item) = stream.as_mut().poll_next(context) {
+            self.pause = None;
+            return Poll::Ready(item);
+        }
+
+        let longest_pause = self.longest_pause;
+        let pause = self.pause.get_or_insert_with(|| PeerTimeout::new(longest_pause));
+        ready!(Pin::new(pause).poll(context));
+        self.stream = None;
+        Poll::Ready(Some(Err(BodyError::TimedOut)))
     }
 }

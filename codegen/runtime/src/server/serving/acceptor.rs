@@ -5,7 +5,6 @@ use super::connection::Connection;
 use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
 use super::reply::{Reply, Unreported};
-use super::ticker::Ticker;
 use crate::server::budget::{Budget, Peer};
 use axum::body::Body;
 use http::{Request, Response};
@@ -73,7 +72,6 @@ pub(super) async fn accept_until<R, F>(
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
             Box::pin(respond(request, peer))
         }),
-        ticker: Ticker::start(),
         is_leaving: AtomicBool::new(false),
     });
 
@@ -122,7 +120,6 @@ pub(super) struct Shared {
     /// Asks the application for a refusal. It takes a lock, so ordinary requests use the copy that
     /// their connection has.
     pub(super) respond: Box<Respond>,
-    pub(super) ticker: Ticker,
     is_leaving: AtomicBool,
 }
 

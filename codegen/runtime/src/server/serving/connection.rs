@@ -1,7 +1,4 @@
-//! One connection: HTTP/1.1 or HTTP/2, and the time for which it may make no progress.
-//!
-//! Requests only increase counters. A watchdog checks them at intervals, so a request needs no
-//! clock, timer or lock.
+//! One connection with HTTP/1.1 or HTTP/2, and the admission of its requests.
 
 use super::Boxed;
 use super::acceptor::{Permit, Phase, Shared, Shutdown};
@@ -10,8 +7,8 @@ use super::refusal::{self, Refused};
 use super::reply::Reply;
 use super::rerun::rerun_when_woken;
 use super::socket::{Socket, SocketState};
-use super::stall_timer::StallTimer;
-use super::unsent::{Sending, StreamExecutor, UnsentFrames};
+use super::unsent::{StreamExecutor, UnsentFrames};
+use super::watchdog::{self, Ending};
 use super::work::{Summary, Work};
 use crate::server::budget::{ALLOWANCE, ConnectionUsage, Peer, Reservation};
 use crate::server::request_id::RequestId;
@@ -21,7 +18,7 @@ use http::{Method, Request, Uri};
 use http_body::Body as _;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
-use hyper_util::rt::{TokioIo, TokioTimer};
+use hyper_util::rt::TokioIo;
 use hyper_util::server::conn::auto::Builder;
 use std::net::SocketAddr;
 use std::ops::Deref;
@@ -29,10 +26,8 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
-use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::sync::oneshot;
-use tokio::time::Instant;
 
 /// Concurrent requests on a connection with HTTP/2.
 const MAX_STREAMS: u32 = 200;
@@ -46,16 +41,6 @@ const WINDOW: u32 = 1 << 20;
 const STREAM_BUFFER: usize = 64 << 10;
 /// An estimate of the memory for the task and the state of a stream.
 const STREAM_BYTES: usize = 4 << 10;
-/// Finds peers of HTTP/2 that have vanished.
-const PING_INTERVAL: Duration = Duration::from_mins(1);
-/// Time for the header section on a connection beyond the limit.
-const OVERLOAD_TIMEOUT: Duration = Duration::from_secs(2);
-/// Time for a connection without requests to end in order. hyper would wait forever for the rest of
-/// a header section.
-const GRACE: Duration = Duration::from_secs(1);
-/// How often the watchdog checks a connection within the shortest of its timeouts.
-const CHECKS_PER_TIMEOUT: u32 = 8;
-const LONGEST_INTERVAL: Duration = Duration::from_secs(4);
 
 pub(super) struct Connection {
     pub(super) server: Arc<Shared>,
@@ -63,24 +48,10 @@ pub(super) struct Connection {
     pub(super) socket: Arc<SocketState>,
     pub(super) usage: Arc<ConnectionUsage>,
     pub(super) unsent: UnsentFrames,
+    pub(super) permit: Permit,
     peer: SocketAddr,
-    permit: Permit,
     started_requests: AtomicUsize,
     ended_requests: AtomicUsize,
-}
-
-/// The way in which the server ends a connection.
-enum Ending {
-    /// The current requests are completed.
-    Orderly,
-    Abrupt,
-}
-
-/// The time in which the header section of a request must arrive, while the connection is idle.
-#[derive(Clone, Copy)]
-struct IdleTimeouts {
-    first: Duration,
-    further: Duration,
 }
 
 impl Connection {
@@ -108,15 +79,35 @@ impl Connection {
         R: Fn(Request<Body>, Peer) -> F + Send + 'static,
         F: Future<Output = Reply> + Send + 'static,
     {
-        let socket =
-            TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
+        let (mut keep_writing, stop_writing) = oneshot::channel();
+        let socket = Socket::new(stream, self.socket.clone(), stop_writing);
+        self.serve_requests(socket, respond).await;
+
+        // After an upgrade, such as to WebSocket, the application has the socket. That neither
+        // counts as a connection nor delays a shutdown, but `send_timeout` still applies.
+        let send_timeout = self.server.limits.send_timeout;
+        let socket = self.socket.clone();
+        drop(self);
+        tokio::select! {
+            biased;
+            () = keep_writing.closed() => {}
+            () = watchdog::watch_upgraded(&socket, send_timeout) => {}
+        }
+    }
+
+    async fn serve_requests<R, F>(self: &Arc<Self>, socket: Socket, respond: R)
+    where
+        R: Fn(Request<Body>, Peer) -> F + Send + 'static,
+        F: Future<Output = Reply> + Send + 'static,
+    {
+        let socket = TokioIo::new(socket);
         let this = self.clone();
         let service = service_fn(move |request| this.start(request, &respond));
         let protocols = protocols(self.server.header_limit);
         let mut connection = pin!(protocols.serve_connection_with_upgrades(socket, service));
 
         // hyper serves requests until the caller leaves, or the watchdog ends the connection.
-        let watchdog = self.clone().spawn_watchdog();
+        let watchdog = watchdog::spawn(self.clone());
         let ended = tokio::select! {
             biased;
             ending = watchdog => {
@@ -136,11 +127,10 @@ impl Connection {
                 self.socket.set_lingering(false);
             }
             connection.as_mut().graceful_shutdown();
-            let grace = IdleTimeouts { first: GRACE, further: GRACE };
             tokio::select! {
                 ended = connection => ended,
                 () = self.shutdown.reached(Phase::Stopped) => Ok(()),
-                _ = self.wait_for_timeout(grace) => Ok(()),
+                () = watchdog::watch_ending(self) => Ok(()),
             }
         };
 
@@ -222,61 +212,12 @@ impl Connection {
         self.started_requests.load(Relaxed).wrapping_sub(ended)
     }
 
-    fn is_busy(&self) -> bool {
-        self.open_requests() > 0 || self.socket.is_blocked()
+    pub(super) fn started_requests(&self) -> usize {
+        self.started_requests.load(Relaxed)
     }
 
-    /// The watchdog has its own task, or each request would poll its timer and take the lock of the
-    /// shutdown signal.
-    fn spawn_watchdog(self: Arc<Self>) -> oneshot::Receiver<Ending> {
-        let longest = if self.permit.is_overload { OVERLOAD_TIMEOUT } else { Duration::MAX };
-        let limits = &self.server.limits;
-        let timeouts = IdleTimeouts {
-            first: limits.header_timeout.min(longest),
-            further: limits.idle_timeout.min(longest),
-        };
-
-        let (mut sender, receiver) = oneshot::channel();
-        tokio::spawn(async move {
-            let ending = tokio::select! {
-                () = sender.closed() => return,
-                () = self.shutdown.reached(Phase::Closing) => Ending::Orderly,
-                ending = self.wait_for_timeout(timeouts) => ending,
-            };
-            let _ = sender.send(ending);
-        });
-        receiver
-    }
-
-    /// Completes when no request has arrived in time, or when a response has stalled and has no
-    /// stream that could be reset.
-    async fn wait_for_timeout(&self, timeouts: IdleTimeouts) -> Ending {
-        let send_timeout = self.server.limits.send_timeout;
-        let mut idle = StallTimer::default();
-        loop {
-            let now = Instant::now();
-            let started = self.started_requests.load(Relaxed);
-            let timeout = if started == 0 { timeouts.first } else { timeouts.further };
-
-            let is_idle = match self.unsent.check_progress(now, send_timeout) {
-                Sending::Done => !self.is_busy(),
-                Sending::Waiting => false,
-                Sending::Stuck => return Ending::Abrupt,
-            };
-            // Each new request restarts the timer, even one that began and ended between two
-            // checks.
-            if !is_idle {
-                idle = StallTimer::default();
-            } else if idle.observe(started, now) >= timeout {
-                return Ending::Orderly;
-            }
-
-            let interval = timeout.min(timeouts.further).min(send_timeout) / CHECKS_PER_TIMEOUT;
-            self.server
-                .ticker
-                .pause(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL))
-                .await;
-        }
+    pub(super) fn is_busy(&self) -> bool {
+        self.open_requests() > 0 || self.socket.blocked_write().is_some()
     }
 }
 
@@ -312,8 +253,9 @@ fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
         protocols.http1().max_headers(header.fields);
     }
 
+    // A ping of HTTP/2 would wait behind the data for a slow caller, and so look unanswered. The
+    // keepalive of TCP finds callers that have vanished.
     let mut http2 = protocols.http2();
-    http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
     http2
         .max_concurrent_streams(MAX_STREAMS)
         .max_header_list_size(header.bytes)

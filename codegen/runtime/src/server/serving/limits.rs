@@ -6,7 +6,7 @@ use std::time::Duration;
 /// them.
 ///
 /// The server looks at its connections at intervals, so one may outlast a timeout by up to a
-/// quarter. On a multi-threaded runtime, it starts a thread named `serve-ticker` for that.
+/// quarter. Time in which the process is suspended does not count.
 ///
 /// ```
 /// let mut limits = counterpart::server::ConnectionLimits::default();

@@ -12,42 +12,42 @@
 //!    written, and counts them against the memory of `../budget.rs`.
 //!
 //! Only `site.rs` and `refusal.rs` call a service. `limits.rs` has the settings, and
-//! `open_files.rs` and `signals.rs` talk to the operating system. `rerun.rs` and `ticker.rs` only
-//! save CPU time.
+//! `open_files.rs` and `signals.rs` talk to the operating system. `rerun.rs` only saves CPU time.
 //!
 //! # How a stalled connection ends
 //!
-//! Each connection has a watchdog, `wait_for_timeout` in `connection.rs`, which compares a few
-//! counters at intervals. The socket has a timer of its own for a write that blocks.
+//! Each connection has a watchdog (`watchdog.rs`), which compares a few counters at intervals.
+//! `kernel_queue.rs` makes sure that they move when a caller reads slowly.
 //!
 //! | the caller | limit | noticed in | result |
 //! |---|---|---|---|
 //! | sends no complete header section | `header_timeout`, later `idle_timeout` | watchdog | close |
+//! | does not read, so the socket is full | `send_timeout` | watchdog | close |
+//! | does not read one stream of HTTP/2 | `send_timeout` | watchdog | reset |
 //! | is slow to send the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
-//! | does not read, so the socket is full | `send_timeout` | `socket.rs` | close |
-//! | does not read one stream of HTTP/2 | `send_timeout` | watchdog, `unsent.rs` | reset |
-//! | has vanished, with HTTP/2 | a ping each minute | hyper | close |
+//! | has vanished | keepalive and retransmissions of TCP | the operating system | close |
 //!
 //! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads,
 //! which `message/body/watch.rs` times. After a timeout without a request, the connection ends in
 //! order and without a response, within a further `GRACE`. After `send_timeout`, the response is
 //! cut. Before it closes after a complete response, the socket discards what the caller still
-//! sends, until that pauses for `LINGER`.
+//! sends, until that pauses for `LINGER`. A pause of the server uses up none of these times.
 //!
-//! Under overload, two constants shorten the settings. A connection beyond the limit has
-//! `OVERLOAD_TIMEOUT` (`connection.rs`) for its header section, and a response beyond the budget may
-//! stall for `OVERDRAFT_TIMEOUT` (`unsent.rs`).
+//! Under overload, two constants of the watchdog shorten the settings. A connection beyond the
+//! limit has `OVERLOAD_TIMEOUT` for its header section, and a response beyond the budget may stall
+//! for `OVERDRAFT_TIMEOUT`.
 //!
 //! For example, a caller requests 20 MB and reads nothing. The response becomes one `UnsentFrame`,
-//! which holds 20 MB of the budget. hyper writes until the socket is full, and from then on the
-//! count of written bytes stays the same. After `send_timeout`, either the write fails or the
-//! watchdog finds the frame stalled. With HTTP/1, both drop the connection, which frees the frame.
-//! With HTTP/2 and a socket that still takes bytes, only the stream of that response is reset. That
-//! is too late once hyper has the last frame, and the connection is dropped then too.
+//! which holds 20 MB of the budget. hyper writes until the socket is full. The watchdog then sees
+//! the same blocked write at each check, and after `send_timeout` it drops the connection, which
+//! frees the frame. With HTTP/2, the window of the stream may close before the socket is full. The
+//! watchdog then sees that the frame does not advance, and resets only its stream. That is too late
+//! once hyper has the last frame, and the connection is dropped then too.
 
 mod acceptor;
 mod connection;
 mod head;
+mod kernel_queue;
 mod limits;
 mod log;
 mod metrics;
@@ -59,10 +59,9 @@ mod response_body;
 mod signals;
 mod site;
 mod socket;
-mod stall_timer;
-mod ticker;
 mod unsent;
 mod viewer;
+mod watchdog;
 mod work;
 
 pub use acceptor::{Overloaded, serve_connections};

@@ -93,7 +93,8 @@ impl ResponseBody {
 
     fn begin_frame(&mut self, data: Bytes) {
         self.length = self.length.saturating_add(data.len());
-        // With HTTP/1, hyper's buffer limits the number of small frames, and the socket their time.
+        // With HTTP/1, hyper's buffer limits the number of small frames, and the socket shows their
+        // progress.
         let uncounted = if self.is_multiplexed { 0 } else { ALLOWANCE };
         if data.len() > uncounted {
             let reservation = Reservation::take(self.request.usage.clone(), data.len());

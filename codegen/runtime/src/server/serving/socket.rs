@@ -1,14 +1,18 @@
-//! The socket of a connection, with a timeout for writing, and an end that loses no response.
+//! The socket of a connection, whose writes show the progress of its caller, and whose end loses
+//! no response.
 
+use super::kernel_queue::{KernelQueue, LONGEST_FOR_HTTP_1, LONGEST_FOR_HTTP_2};
+use crate::clock::PeerTimeout;
+use socket2::{SockRef, TcpKeepalive};
 use std::io::{self, IoSlice};
 use std::pin::Pin;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
-use tokio::time::{Instant, Sleep, sleep};
+use tokio::sync::oneshot;
 
 /// The pause after which a caller has sent all of its body. The `idle_timeout` ends one that never
 /// pauses.
@@ -17,25 +21,36 @@ const LINGER: Duration = Duration::from_secs(2);
 /// `send` has a shorter path than `writev`, which saves 3 to 4 % of the CPU time for a small
 /// request.
 const SHORT_WRITE: usize = 1 << 10;
+/// The silence after which the operating system asks whether the caller still exists.
+const KEEPALIVE_TIME: Duration = Duration::from_mins(1);
+/// The time between its questions. It gives up after 8 to 10 of them.
+#[cfg(any(target_os = "linux", target_os = "macos", windows))]
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// State that a socket shares with its connection.
 #[derive(Default)]
 pub(super) struct SocketState {
-    is_blocked: AtomicBool,
+    /// Zero while no write is blocked.
+    blocked_write: AtomicUsize,
     is_lingering: AtomicBool,
     end_is_delimiter: AtomicBool,
+    is_multiplexed: AtomicBool,
 }
 
 impl SocketState {
-    /// Returns true if bytes are waiting for the caller to read.
-    pub(super) fn is_blocked(&self) -> bool {
-        self.is_blocked.load(Ordering::Relaxed)
+    /// The number of the write that waits for the caller to read, if any.
+    pub(super) fn blocked_write(&self) -> Option<usize> {
+        Some(self.blocked_write.load(Ordering::Relaxed)).filter(|number| *number != 0)
     }
 
     /// Set while the caller may still be sending a body. Closing the socket then would reset the
     /// connection, and destroy the response before it is read (RFC 9112, 9.6).
     pub(super) fn set_lingering(&self, is_lingering: bool) {
         self.is_lingering.store(is_lingering, Ordering::Relaxed);
+    }
+
+    pub(super) fn mark_multiplexed(&self) {
+        self.is_multiplexed.store(true, Ordering::Relaxed);
     }
 
     /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends
@@ -49,24 +64,29 @@ impl SocketState {
 pub(super) struct Socket {
     stream: TcpStream,
     state: Arc<SocketState>,
-    send_timeout: Duration,
-    stall: Option<Pin<Box<Sleep>>>,
-    linger: Option<Pin<Box<Sleep>>>,
+    queue: KernelQueue,
+    completed_writes: usize,
+    /// Blocked writes fail once its sender is dropped, and it is `None` from then on.
+    stop_writing: Option<oneshot::Receiver<()>>,
+    linger: Option<PeerTimeout>,
     resets_on_close: bool,
     /// Scratch buffer for short writes.
     joined: Vec<u8>,
 }
 
 impl Socket {
-    pub(super) fn new(stream: TcpStream, state: Arc<SocketState>, send_timeout: Duration) -> Self {
-        // Nagle's algorithm would delay small responses and events. The server also works if it
-        // cannot be disabled.
-        let _ = stream.set_nodelay(true);
+    pub(super) fn new(
+        stream: TcpStream,
+        state: Arc<SocketState>,
+        stop_writing: oneshot::Receiver<()>,
+    ) -> Self {
+        set_options(&stream);
         Self {
+            queue: KernelQueue::new(&stream),
             stream,
             state,
-            send_timeout,
-            stall: None,
+            completed_writes: 0,
+            stop_writing: Some(stop_writing),
             linger: None,
             resets_on_close: false,
             joined: Vec::new(),
@@ -81,8 +101,8 @@ impl Socket {
         self.stream.set_linger(timeout)
     }
 
-    /// Fails a write that has been blocked for the `send_timeout`.
-    fn time_write(
+    /// Shows the result of a write to the watchdog.
+    fn note_write(
         &mut self,
         written: Poll<io::Result<usize>>,
         context: &mut Context<'_>,
@@ -91,14 +111,35 @@ impl Socket {
             self.set_close_timeout(Some(Duration::ZERO))?;
         }
 
-        self.state.is_blocked.store(written.is_pending(), Ordering::Relaxed);
-        if written.is_ready() {
-            self.stall = None;
+        if let Poll::Ready(result) = &written {
+            let is_multiplexed = self.state.is_multiplexed.load(Ordering::Relaxed);
+            let longest = if is_multiplexed { LONGEST_FOR_HTTP_2 } else { LONGEST_FOR_HTTP_1 };
+            self.queue.note_written(&self.stream, *result.as_ref().unwrap_or(&0), longest);
+            self.completed_writes = self.completed_writes.wrapping_add(1);
+            self.state.blocked_write.store(0, Ordering::Relaxed);
             return written;
         }
-        let stall = self.stall.get_or_insert_with(|| Box::pin(sleep(self.send_timeout)));
-        stall.as_mut().poll(context).map(|()| Err(io::ErrorKind::TimedOut.into()))
+
+        self.queue.note_blocked();
+        let number = self.completed_writes.wrapping_add(1).max(1);
+        self.state.blocked_write.store(number, Ordering::Relaxed);
+        if let Some(stop_writing) = &mut self.stop_writing {
+            let _ = ready!(Pin::new(stop_writing).poll(context));
+            self.stop_writing = None;
+        }
+        Poll::Ready(Err(io::ErrorKind::TimedOut.into()))
     }
+}
+
+/// The server also works if the operating system refuses an option.
+fn set_options(stream: &TcpStream) {
+    // Nagle's algorithm would delay small responses and events.
+    let _ = stream.set_nodelay(true);
+
+    let keepalive = TcpKeepalive::new().with_time(KEEPALIVE_TIME);
+    #[cfg(any(target_os = "linux", target_os = "macos", windows))]
+    let keepalive = keepalive.with_interval(KEEPALIVE_INTERVAL);
+    let _ = SockRef::from(stream).set_tcp_keepalive(&keepalive);
 }
 
 impl AsyncRead for Socket {
@@ -118,7 +159,7 @@ impl AsyncWrite for Socket {
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(context, bytes);
-        self.time_write(written, context)
+        self.note_write(written, context)
     }
 
     fn poll_write_vectored(
@@ -136,7 +177,7 @@ impl AsyncWrite for Socket {
         } else {
             Pin::new(stream).poll_write_vectored(context, slices)
         };
-        self.time_write(written, context)
+        self.note_write(written, context)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -161,16 +202,16 @@ impl AsyncWrite for Socket {
         }
 
         // Discards what the caller still sends, until it pauses or closes its side.
-        let linger = this.linger.get_or_insert_with(|| Box::pin(sleep(LINGER)));
+        let linger = this.linger.get_or_insert_with(|| PeerTimeout::new(LINGER));
         let mut discarded = [0; 8 << 10];
-        while linger.as_mut().poll(context).is_pending() {
+        while Pin::new(&mut *linger).poll(context).is_pending() {
             let mut buffer = ReadBuf::new(&mut discarded);
             if ready!(Pin::new(&mut this.stream).poll_read(context, &mut buffer)).is_err()
                 || buffer.filled().is_empty()
             {
                 break;
             }
-            linger.as_mut().reset(Instant::now() + LINGER);
+            *linger = PeerTimeout::new(LINGER);
         }
         Poll::Ready(Ok(()))
     }

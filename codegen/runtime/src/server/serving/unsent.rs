@@ -4,20 +4,14 @@
 //! of its stream is closed. So a body can measure neither its memory nor its progress. The
 //! [`Chunk`]s that it hands out do both.
 
-use super::stall_timer::StallTimer;
+use super::watchdog::StallTimer;
 use crate::server::budget::Reservation;
 use bytes::{Buf, Bytes};
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
-use std::time::Duration;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 use tokio::sync::oneshot;
 use tokio::task::AbortHandle;
-use tokio::time::Instant;
-
-/// Replaces a longer `send_timeout` for a response that exceeds the budget, since other requests
-/// are refused for as long as it waits.
-const OVERDRAFT_TIMEOUT: Duration = Duration::from_secs(5);
 
 tokio::task_local! {
     static STREAM: Arc<Progress>;
@@ -49,9 +43,13 @@ impl Progress {
         STREAM.try_with(Arc::clone).unwrap_or_default()
     }
 
+    pub(super) fn written(&self) -> usize {
+        self.written.load(Relaxed)
+    }
+
     /// Resets the stream of the response. Returns false with HTTP/1, and if it is too late because
     /// hyper has the last frame.
-    fn reset_stream(&self) -> bool {
+    pub(super) fn reset_stream(&self) -> bool {
         let Some(task) = self.task.get().filter(|task| !task.is_finished()) else { return false };
         task.abort();
         // Restarts the time, since the frames are only freed when the connection has sent the
@@ -101,20 +99,10 @@ struct Entry {
     stall: StallTimer,
 }
 
-/// The state of the responses of a connection.
-pub(super) enum Sending {
-    /// All counted frames are written.
-    Done,
-    /// A frame waits for the caller to read.
-    Waiting,
-    /// A response has timed out, and has no stream that could be reset.
-    Stuck,
-}
-
 impl UnsentFrames {
     pub(super) fn add(&self, frame: UnsentFrame) -> Arc<UnsentFrame> {
         let frame = Arc::new(frame);
-        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut entries = self.entries();
         // Written frames are only removed when the list would grow, which keeps adding cheap.
         if entries.len() == entries.capacity() {
             entries.retain(|entry| entry.frame.strong_count() > 0);
@@ -123,25 +111,22 @@ impl UnsentFrames {
         frame
     }
 
-    /// Resets the streams whose responses have made no progress for too long.
-    pub(super) fn check_progress(&self, now: Instant, send_timeout: Duration) -> Sending {
-        let mut sending = Sending::Done;
-        for entry in &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
-            let Some(frame) = entry.frame.upgrade() else { continue };
-            sending = Sending::Waiting;
+    pub(super) fn is_empty(&self) -> bool {
+        self.all(|_, _| false)
+    }
 
-            let timeout = if frame.reservation.is_overdraft() {
-                send_timeout.min(OVERDRAFT_TIMEOUT)
-            } else {
-                send_timeout
-            };
-            if entry.stall.observe(frame.progress.written.load(Relaxed), now) > timeout {
-                tracing::debug!("a caller does not read its response");
-                if !frame.progress.reset_stream() {
-                    return Sending::Stuck;
-                }
-            }
-        }
-        sending
+    pub(super) fn has_overdraft(&self) -> bool {
+        !self.all(|frame, _| !frame.reservation.is_overdraft())
+    }
+
+    /// Returns true if `check` does so for each frame, which it gets with the watchdog's timer.
+    pub(super) fn all(&self, mut check: impl FnMut(&UnsentFrame, &mut StallTimer) -> bool) -> bool {
+        self.entries()
+            .iter_mut()
+            .all(|entry| entry.frame.upgrade().is_none_or(|frame| check(&frame, &mut entry.stall)))
+    }
+
+    fn entries(&self) -> MutexGuard<'_, Vec<Entry>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

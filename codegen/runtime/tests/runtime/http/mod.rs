@@ -34,6 +34,8 @@ mod ping;
 mod policies;
 mod postponed;
 mod problem;
+#[cfg(target_os = "linux")]
+mod progress;
 mod repetition;
 mod server;
 mod serving;

@@ -77,8 +77,8 @@ impl ConnectionUsage {
     }
 }
 
-/// The other end of a connection. Unless a request skips axum's router, it has the usage among
-/// its extensions.
+/// The other end of a connection. Unless a request skips axum's router, it has this among its
+/// extensions.
 #[cfg(feature = "serve")]
 #[derive(Clone)]
 pub(super) struct Peer {
@@ -90,7 +90,7 @@ pub(super) struct Peer {
 impl Peer {
     pub(super) fn add_to(self, extensions: &mut http::Extensions) {
         extensions.insert(axum::extract::ConnectInfo(self.address));
-        extensions.insert(self.usage);
+        extensions.insert(self);
     }
 }
 

@@ -125,12 +125,16 @@ impl Context {
         (room.reservation.is_some() || room.limit.is_some()).then_some(room)
     }
 
+    #[cfg(feature = "serve")]
     fn usage(&self) -> Option<&Arc<ConnectionUsage>> {
-        #[cfg(feature = "serve")]
-        if let Some(router) = &self.skipped_router {
-            return Some(&router.peer.usage);
-        }
-        self.parts.extensions.get()
+        let skipped = self.skipped_router.as_ref().map(|router| &router.peer);
+        skipped.or_else(|| self.parts.extensions.get()).map(|peer| &peer.usage)
+    }
+
+    #[cfg(not(feature = "serve"))]
+    #[expect(clippy::unused_self, reason = "only `serve` has a budget")]
+    fn usage(&self) -> Option<&Arc<ConnectionUsage>> {
+        None
     }
 
     /// The extensions of the request, including those of a router that it has skipped.

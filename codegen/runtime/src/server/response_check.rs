@@ -45,8 +45,8 @@ fn documented_response(
     let fit = |spec: &ResponseSpec| {
         if spec.code == draft.code { spec.statuses.fit(draft.status) } else { 0 }
     };
-    let found = documented.iter().enumerate().rev().max_by_key(|(_, spec)| fit(spec));
-    found.filter(|(_, spec)| fit(spec) > 0)
+    let fitting = documented.iter().enumerate().filter(|(_, spec)| fit(spec) > 0);
+    fitting.reduce(|best, next| if fit(next.1) > fit(best.1) { next } else { best })
 }
 
 /// Reads a response as a client does. Streams are not checked.

@@ -289,7 +289,7 @@ impl Service {
                 let response = layers.clone().call(Request::from_parts(parts, body));
                 return ResponseFuture(State::Layered(Box::pin(response)));
             }
-            Ok(target) => return self.start(target, Request::from_parts(parts, body), None),
+            Ok(target) => return self.start(target, parts, body, None),
             Err(rejection) => rejection,
         };
         let request_id = request_id::of(&parts.headers, inner.options.accepts_request_ids);
@@ -315,11 +315,11 @@ impl Service {
     pub(super) fn start(
         &self,
         target: Target<'_>,
-        request: Request<Body>,
+        parts: Parts,
+        body: Body,
         skipped_router: Option<SkippedRouter>,
     ) -> ResponseFuture {
         let inner = &self.inner;
-        let (parts, body) = request.into_parts();
         let context = Arc::new(Context {
             plan: target.plan.clone(),
             captures: target.captures,

@@ -51,11 +51,9 @@ impl App {
         if let Some(service) = self.service.as_ref().filter(|_| is_usual)
             && let Some(target) = service.find_straight(request.method(), request.uri())
         {
-            return AppFuture::Straight(service.start(
-                target,
-                request,
-                Some(SkippedRouter::new(&self.router, peer)),
-            ));
+            let (parts, body) = request.into_parts();
+            let skipped = SkippedRouter::new(&self.router, peer);
+            return AppFuture::Straight(service.start(target, parts, body, Some(skipped)));
         }
         peer.add_to(request.extensions_mut());
         // A router is always ready, so it needs no `poll_ready`.

@@ -22,7 +22,7 @@ use tokio::net::TcpStream;
 use tokio::sync::{mpsc, watch};
 
 const BUDGET: usize = 2 << 20;
-const CALLERS: usize = 50;
+pub const CALLERS: usize = 50;
 /// As `Wide`, they take 0.7 MB.
 const ITEMS: usize = 1000;
 
@@ -108,6 +108,7 @@ bodies! {
     pub enum Content {
         List(List) = json("a/list") => value,
         Boxes(Vec<Box<Wide>>) = json("a/boxes") => value,
+        Strings(Vec<String>) = json("a/strings") => value,
         Map(BTreeMap<String, Wide>) = json("a/map") => value,
         Maps(Vec<BTreeMap<String, Wide>>) = json("a/maps") => value,
         Rest(Rest) = json("a/rest") => value,
@@ -179,6 +180,11 @@ impl server::Handler for Holder {
     }
 }
 
+/// Each request is reported to `arrivals`, and is held until `release` is true.
+pub fn service(arrivals: mpsc::UnboundedSender<()>, release: watch::Receiver<bool>) -> Service {
+    Service::new(&SURFACE, Holder { arrivals, release })
+}
+
 /// How requests reach the service.
 #[derive(Debug, Clone, Copy)]
 enum Path {
@@ -198,7 +204,7 @@ impl Server {
     async fn start(budget: usize, path: Path) -> Self {
         let (arrived, arrivals) = mpsc::unbounded_channel();
         let (release, released) = watch::channel(false);
-        let service = Service::new(&SURFACE, Holder { arrivals: arrived, release: released });
+        let service = service(arrived, released);
         let running = match path {
             Path::Straight => Running::new(service, |limits| limits.buffered_bytes = budget).await,
             Path::ThroughRouter => {
@@ -248,7 +254,7 @@ async fn status(stream: &mut TcpStream) -> u16 {
     String::from_utf8_lossy(&line["HTTP/1.1 ".len()..]).parse().unwrap()
 }
 
-fn post(media_type: &str, body: &str) -> String {
+pub fn post(media_type: &str, body: &str) -> String {
     let content = format!("content-type: {media_type}\r\ncontent-length: {}", body.len());
     format!("POST / HTTP/1.1\r\nhost: a\r\n{content}\r\n\r\n{body}")
 }
@@ -257,12 +263,12 @@ fn joined(separator: &str, count: usize, item: impl Fn(usize) -> String) -> Stri
     (0..count).map(item).collect::<Vec<_>>().join(separator)
 }
 
-fn array() -> String {
-    format!("[{}]", ["{}"; ITEMS].join(","))
+fn array(items: usize) -> String {
+    format!("[{}]", vec!["{}"; items].join(","))
 }
 
-fn list() -> String {
-    format!(r#"{{"items":{}}}"#, array())
+pub fn list(items: usize) -> String {
+    format!(r#"{{"items":{}}}"#, array(items))
 }
 
 /// Elements that each repeat a namespace of this length in their name.
@@ -271,29 +277,33 @@ fn prefixed_elements(count: usize, namespace: usize) -> String {
     post("a/xml-map", &format!("<map xmlns:p='{}'>{elements}</map>", "n".repeat(namespace)))
 }
 
-/// A small request for each way in which values take memory.
-fn large_when_decoded() -> Vec<String> {
-    let array = array();
-    let list = list();
-    let map = format!("{{{}}}", joined(",", ITEMS, |index| format!(r#""{index}":{{}}"#)));
+/// A request for each way in which values take memory, with about as much as this many items.
+pub fn large_when_decoded(items: usize) -> Vec<String> {
+    /// More would not fit into a header section.
+    const IN_HEADER: usize = 20_000;
+
+    let in_header = list(items.min(IN_HEADER));
+    let array = array(items);
+    let list = list(items);
+    let map = format!("{{{}}}", joined(",", items, |index| format!(r#""{index}":{{}}"#)));
     let part = format!("--b\r\ncontent-disposition: form-data; name=list\r\n\r\n{list}\r\n--b--");
     vec![
         post("a/list", &list),
         post("a/boxes", &array),
         post("a/map", &map),
-        post("a/maps", &format!("[{}]", [r#"{"a":{}}"#; ITEMS / 10].join(","))),
+        post("a/maps", &format!("[{}]", vec![r#"{"a":{}}"#; items / 10].join(","))),
         post("a/rest", &map),
         post("a/tuple", &array),
         post("a/union", &list),
         post("a/union", &format!(r#"{{"items":{array},"name":"a","size":1}}"#)),
         post("a/tagged", &format!(r#"{{"items":{array},"kind":"list"}}"#)),
-        post("a/form", &"items[]=&".repeat(ITEMS)),
-        post("a/xml", &format!("<list>{}</list>", "<i/>".repeat(ITEMS))),
-        prefixed_elements(ITEMS, 700),
+        post("a/form", &"items[]=&".repeat(items)),
+        post("a/xml", &format!("<list>{}</list>", "<i/>".repeat(items))),
+        prefixed_elements(items, 700),
         post("multipart/form-data; boundary=b", &part),
         post("a/lines", &format!("{list}\n")),
         post("text/event-stream", &format!("data: {list}\n\n")),
-        format!("POST / HTTP/1.1\r\nhost: a\r\nlist: {list}\r\n\r\n"),
+        format!("POST / HTTP/1.1\r\nhost: a\r\nlist: {in_header}\r\n\r\n"),
     ]
 }
 
@@ -308,7 +318,7 @@ fn callers_together_stay_within_the_budget_and_one_request() {
     /// The buffers of a connection.
     const CONNECTION: usize = 64 << 10;
 
-    for (index, request) in large_when_decoded().iter().enumerate() {
+    for (index, request) in large_when_decoded(ITEMS).iter().enumerate() {
         let path = if index % 2 == 0 { Path::Straight } else { Path::ThroughRouter };
         let alone = peak(async {
             let mut server = Server::start(0, path).await;
@@ -337,18 +347,18 @@ async fn variants_that_were_only_tried_do_not_count() {
         Server::start(4 * BUDGET, Path::Straight).await.crowd(&request).await
     };
     // One variant fails after it has decoded the items, and another one declares less.
-    let named = format!(r#"{{"items":{},"name":"a"}}"#, array());
+    let named = format!(r#"{{"items":{},"name":"a"}}"#, array(ITEMS));
     assert_eq!(held(post("a/union", &named)).await, held(post("a/list", &named)).await);
 }
 
 #[tokio::test]
 async fn an_invalid_request_gives_its_memory_back() {
     let mut server = Server::start(0, Path::Straight).await;
-    let invalid = post("a/boxes", &array().replace(']', ",1]"));
+    let invalid = post("a/boxes", &array(ITEMS).replace(']', ",1]"));
     for _ in 0..2 {
         assert_eq!(server.send(&invalid).await, Some(400));
     }
-    assert_eq!(server.send(&post("a/boxes", &array())).await, None);
+    assert_eq!(server.send(&post("a/boxes", &array(ITEMS))).await, None);
 }
 
 #[tokio::test]
@@ -356,7 +366,7 @@ async fn a_request_of_http_2_that_is_alone_passes_any_budget() {
     let server = Server::start(BUDGET / 100, Path::Straight).await;
     server.release.send_replace(true);
     let request = http::Request::post("http://a/").header("content-type", "a/list");
-    let request = request.body(Body::from(list())).unwrap();
+    let request = request.body(Body::from(list(ITEMS))).unwrap();
     let response = http_2(server.running.address).await.send_request(request).await;
     assert_eq!(response.unwrap().status(), 204);
 }
@@ -366,7 +376,7 @@ fn a_form_is_refused_before_its_brackets_are_sorted() {
     let form = post("a/free-form", &"items[][a][a][a][a][a][a][a][a]=&".repeat(1500));
     let refused = peak(async {
         let mut server = Server::start(BUDGET, Path::Straight).await;
-        server.crowd(&post("a/list", &list())).await;
+        server.crowd(&post("a/list", &list(ITEMS))).await;
         assert_eq!(server.send(&form).await, Some(503));
     });
     let accepted = peak(async {
@@ -393,7 +403,7 @@ fn short_lines_take_no_more_memory_than_their_text() {
 #[tokio::test]
 async fn lines_that_never_end_count() {
     let mut server = Server::start(0, Path::Straight).await;
-    assert_eq!(server.send(&post("a/list", &list())).await, None);
+    assert_eq!(server.send(&post("a/list", &list(ITEMS))).await, None);
     let unfinished = post("a/lines", &" ".repeat(200_000));
     assert_eq!(server.send(&unfinished[..100_000]).await, Some(503));
 }

@@ -27,6 +27,8 @@ mod headers;
 mod hostile;
 mod https;
 mod memory;
+#[cfg(target_os = "linux")]
+mod memory_cap;
 mod oauth;
 mod operations;
 mod outgoing;

@@ -1,7 +1,7 @@
 //! The projects of `counterpart init` compile without a warning, whatever their names, and also
 //! after `generate --handlers` has followed a change of the contract.
 //!
-//! All are members of one workspace, so that their dependencies are compiled once.
+//! Our own projects are members of one workspace, so that their dependencies are compiled once.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -9,8 +9,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use counterpart_test_support::cargo::nested_cargo;
+use counterpart_test_support::corpus::documents_with_operations_up_to;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::{programs, root};
 
 const HEAD: &str = "openapi: 3.1.0
@@ -60,11 +63,7 @@ fn document(tags: &[&str]) -> String {
 
 #[test]
 fn projects_compile_before_and_after_a_change() {
-    let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("init");
-    let _ = fs::remove_dir_all(&workspace);
-    let manifest = "[workspace]\nresolver = \"3\"\nmembers = [\"members/*\"]\n";
-    write_if_changed(&workspace.join("Cargo.toml"), manifest);
-    fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
+    let workspace = empty_workspace("init");
     let member = |name: &str, file: &str, text: &str| -> PathBuf {
         let folder = workspace.join("members").join(name);
         write_if_changed(&folder.join(file), text);
@@ -127,6 +126,46 @@ fn projects_compile_before_and_after_a_change() {
     let mut coverage = counterpart(&mapped);
     coverage.args(["coverage", "mapped-api=openapi.yaml", "--records"]).arg(records);
     assert!(run(&mut coverage).contains("mapped-api: 1 of 1 declared errors provoked"));
+}
+
+/// Only `cargo xtask soak` runs it, because it takes minutes.
+#[test]
+fn the_project_of_each_public_document_compiles() {
+    if sample_or_all(true, false) {
+        return;
+    }
+
+    let mut failures = Vec::new();
+    for document in documents_with_operations_up_to(300) {
+        let workspace = empty_workspace("init-corpus");
+        let name = document.file_stem().unwrap().to_str().unwrap();
+        let project = workspace.join("members").join(name);
+        fs::create_dir_all(&project).unwrap();
+
+        let mut init = counterpart(&project);
+        init.arg("init").arg(document.canonicalize().unwrap());
+        init.arg("--runtime").arg(root().join("codegen/runtime"));
+        let mut check = nested_cargo(&workspace);
+        check.args(["check", "--workspace", "--all-targets", "--quiet", "--offline"]);
+
+        // Only `init` may warn, since it reports what is wrong with the document.
+        let created = init.output().unwrap();
+        let checked = if created.status.success() { check.output().unwrap() } else { created };
+        if !checked.status.success() || !checked.stderr.is_empty() {
+            failures.push(format!("{name}: {:.2000}", String::from_utf8_lossy(&checked.stderr)));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// A workspace for the folders in `members`.
+fn empty_workspace(name: &str) -> PathBuf {
+    let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&workspace);
+    let manifest = "[workspace]\nresolver = \"3\"\nmembers = [\"members/*\"]\n";
+    write_if_changed(&workspace.join("Cargo.toml"), manifest);
+    fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
+    workspace
 }
 
 fn counterpart(folder: &Path) -> Command {

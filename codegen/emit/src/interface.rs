@@ -104,6 +104,7 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::GatewayStreams,
             Difference::MessageNames,
             Difference::CelRules,
+            Difference::DecodedMessageLimit,
             Difference::RequiredFirstPage,
             Difference::ReservedMethods,
         ],

@@ -130,6 +130,8 @@ pub enum Difference {
     MessageNames,
     /// protovalidate's rules in CEL are enforced.
     CelRules,
+    /// Servers and clients of gRPC limit the memory of one decoded message.
+    DecodedMessageLimit,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
     /// The operations `new`, `into` and `try_into` have methods with a trailing underscore, and the

@@ -1,10 +1,12 @@
 //! The module `descriptors`: the compiled protos, for server reflection, and the routes of REST.
 
+use counterpart_model::interface::Difference;
 use prost::Message;
 use prost_types::FileDescriptorSet;
 
 use super::Input;
 use super::folder::{file, sheet};
+use crate::interface::Interface;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -12,8 +14,14 @@ use crate::print::literal::string;
 
 /// Bytes in a line of the literal. Each takes up to four columns.
 const BYTES_PER_LINE: usize = 64;
+/// The path of the sizes, from a file of a service.
+const MESSAGE_SIZES: &str = "super::super::descriptors::MESSAGE_SIZES";
 
-pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File {
+pub(super) fn descriptors_file(
+    input: Input<'_>,
+    set: FileDescriptorSet,
+    interface: Interface,
+) -> File {
     let mut sheet = sheet(input, "The compiled protos.");
     sheet.docs(&Paragraphs::sentence(
         "An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as \
@@ -23,7 +31,23 @@ pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File
     if serves_rest(input) {
         print_bindings(input, &mut sheet);
     }
+    if message_sizes(interface).is_some() && !input.contract.standard_services.is_empty() {
+        print_message_sizes(&mut sheet);
+    }
     file(input, "descriptors.rs", sheet)
+}
+
+/// The value with which servers and clients limit decoded messages, if they do.
+pub(super) fn message_sizes(interface: Interface) -> Option<&'static str> {
+    interface.has(Difference::DecodedMessageLimit).then_some(MESSAGE_SIZES)
+}
+
+fn print_message_sizes(sheet: &mut Sheet) {
+    let ty = "counterpart_grpc::standard::__private::MessageSizes";
+    sheet.blank();
+    sheet.line("#[allow(dead_code, reason = \"features can disable both sides\")]");
+    sheet.line(format!("pub(super) static MESSAGE_SIZES: {ty} ="));
+    sheet.line(format!("    {ty}::new(FILE_DESCRIPTOR_SET);"));
 }
 
 /// Prints `FILE_DESCRIPTOR_SET` after these keywords.

@@ -72,7 +72,7 @@ pub fn emit_with_interface(
     let mut files = Vec::new();
     files.extend(
         (!folder::is_compact(input.contract))
-            .then(|| descriptors::descriptors_file(input, set.clone())),
+            .then(|| descriptors::descriptors_file(input, set.clone(), interface)),
     );
     files.push(json::json_file(input, &set));
     files.extend(validation::validation_file(input, &set));

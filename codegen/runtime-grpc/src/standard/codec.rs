@@ -1,10 +1,15 @@
-//! The codec of tonic, with buffers that suit the kind of call.
+//! The codec of tonic, with buffers that suit the kind of call, and a limit for decoded messages.
 
 use std::marker::PhantomData;
 
+use bytes::Buf as _;
 use prost::Message;
-use tonic::codec::{BufferSettings, Codec};
+use tonic::Status;
+use tonic::codec::{BufferSettings, Codec, DecodeBuf, Decoder};
+use tonic::codegen::http::uri::PathAndQuery;
 use tonic_prost::{ProstDecoder, ProstEncoder};
+
+use super::decoded_size::{DecodedLimit, Direction};
 
 /// The initial size of the buffer for a single message, which grows if the message is larger.
 ///
@@ -26,7 +31,21 @@ enum Count {
 pub(super) struct SizedCodec<S, R> {
     sent: Count,
     received: Count,
+    limit: Option<MethodLimit>,
     messages: PhantomData<fn(S) -> R>,
+}
+
+/// The limit for the messages that one side of a call receives.
+#[derive(Clone)]
+struct MethodLimit {
+    limit: DecodedLimit,
+    path: PathAndQuery,
+    direction: Direction,
+}
+
+pub(super) struct LimitedDecoder<R> {
+    decoder: ProstDecoder<R>,
+    limit: Option<MethodLimit>,
 }
 
 /// The numbers of messages in both directions.
@@ -42,12 +61,30 @@ impl Shape {
     pub(super) const SERVER_STREAM: Self = Self { requests: Count::One, responses: Count::Many };
     pub(super) const DUPLEX: Self = Self { requests: Count::Many, responses: Count::Many };
 
-    pub(super) fn client_codec<S, R>(self) -> SizedCodec<S, R> {
-        SizedCodec { sent: self.requests, received: self.responses, messages: PhantomData }
+    pub(super) fn client_codec<S, R>(
+        self,
+        path: &'static str,
+        limit: Option<DecodedLimit>,
+    ) -> SizedCodec<S, R> {
+        let limit = limit.map(|limit| MethodLimit {
+            limit,
+            path: PathAndQuery::from_static(path),
+            direction: Direction::Response,
+        });
+        SizedCodec { sent: self.requests, received: self.responses, limit, messages: PhantomData }
     }
 
-    pub(super) fn server_codec<S, R>(self) -> SizedCodec<S, R> {
-        SizedCodec { sent: self.responses, received: self.requests, messages: PhantomData }
+    pub(super) fn server_codec<S, R>(
+        self,
+        path: Option<&PathAndQuery>,
+        limit: Option<DecodedLimit>,
+    ) -> SizedCodec<S, R> {
+        let limit = limit.zip(path).map(|(limit, path)| MethodLimit {
+            limit,
+            path: path.clone(),
+            direction: Direction::Request,
+        });
+        SizedCodec { sent: self.responses, received: self.requests, limit, messages: PhantomData }
     }
 }
 
@@ -64,13 +101,31 @@ impl<S: Message + 'static, R: Message + Default + 'static> Codec for SizedCodec<
     type Encode = S;
     type Decode = R;
     type Encoder = ProstEncoder<S>;
-    type Decoder = ProstDecoder<R>;
+    type Decoder = LimitedDecoder<R>;
 
     fn encoder(&mut self) -> ProstEncoder<S> {
         ProstEncoder::new(self.sent.buffer())
     }
 
-    fn decoder(&mut self) -> ProstDecoder<R> {
-        ProstDecoder::new(self.received.buffer())
+    fn decoder(&mut self) -> LimitedDecoder<R> {
+        let decoder = ProstDecoder::new(self.received.buffer());
+        LimitedDecoder { decoder, limit: self.limit.clone() }
+    }
+}
+
+impl<R: Message + Default> Decoder for LimitedDecoder<R> {
+    type Item = R;
+    type Error = Status;
+
+    fn decode(&mut self, buffer: &mut DecodeBuf<'_>) -> Result<Option<R>, Status> {
+        if let Some(MethodLimit { limit, path, direction }) = &self.limit {
+            // tonic has the whole message in one piece.
+            limit.check(path.path(), *direction, buffer.chunk())?;
+        }
+        self.decoder.decode(buffer)
+    }
+
+    fn buffer_settings(&self) -> BufferSettings {
+        self.decoder.buffer_settings()
     }
 }

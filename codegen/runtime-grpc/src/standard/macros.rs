@@ -218,11 +218,11 @@ macro_rules! routes {
 }
 
 /// Declares `Client` with its constructors and settings. With published versions, the constructors
-/// take one.
+/// take one. `, with_decoded_limit by SIZES` limits decoded responses, and names the setter.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! standard_client {
-    ($(#[$docs:meta])* Client $(for $current:path)?) => {
+    ($(#[$docs:meta])* Client $(for $current:path)? $(, $set_limit:ident by $sizes:path)?) => {
         $(#[$docs])*
         #[derive(Debug, Clone)]
         pub struct Client<T = $crate::standard::Channel>($crate::standard::__private::Client<T>);
@@ -230,12 +230,14 @@ macro_rules! standard_client {
         impl<T: $crate::standard::Transport> Client<T> {
             /// Creates a client that sends its requests over a channel, or over another transport.
             pub fn new(transport: T $(, _version: impl $current)?) -> Self {
-                Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default()))
+                Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default())
+                    $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
             }
 
             /// Like `new`, for a transport that needs the scheme and authority in each request.
             pub fn with_origin(transport: T, origin: $crate::standard::__private::Uri $(, _version: impl $current)?) -> Self {
-                Self($crate::standard::__private::Client::new(transport, origin))
+                Self($crate::standard::__private::Client::new(transport, origin)
+                    $(.with_decoded_limit(&$sizes, ::core::option::Option::None))?)
             }
 
             /// Returns a client whose calls, streams included, end after this time. `Duration::MAX`
@@ -285,6 +287,16 @@ macro_rules! standard_client {
                 self.0.grpc = self.0.grpc.max_decoding_message_size(limit);
                 self
             }
+
+            $(
+                /// Limits the memory for the lists, maps and boxes of a received message, in bytes.
+                /// A larger one fails with `OUT_OF_RANGE` before it is decoded. The default is
+                /// 128 MiB.
+                #[must_use]
+                pub fn $set_limit(self, bytes: usize) -> Self {
+                    Self(self.0.with_decoded_limit(&$sizes, ::core::option::Option::Some(bytes)))
+                }
+            )?
 
             /// Limits the size of a sent message, in bytes. By default there is no limit.
             #[must_use]

@@ -24,6 +24,7 @@ mod client;
 mod codec;
 #[cfg(any(feature = "client", feature = "server"))]
 mod connection;
+mod decoded_size;
 mod error;
 mod macros;
 mod server;
@@ -52,6 +53,7 @@ pub mod __private {
     pub use tonic::codegen::http::Uri;
 
     pub use super::client::{Client, Method};
+    pub use super::decoded_size::MessageSizes;
     pub use super::error::{Candidate, Declared, Identity, recognize};
     pub use super::server::{Exchange, ResponseFuture, Routes, unimplemented};
 }

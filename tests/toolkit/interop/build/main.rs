@@ -46,6 +46,7 @@ fn grpc() {
         .name("library")
         .compile();
     Build::new("../grpc/desk/desk.proto").interface(Interface::V3).compile();
+    Build::new("../grpc/sizes/sizes.proto").interface(Interface::V4).compile();
 }
 
 /// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which

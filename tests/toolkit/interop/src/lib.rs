@@ -19,6 +19,8 @@ pub mod office;
 pub mod progenitor;
 #[cfg(not(test))]
 pub mod services;
+#[cfg(not(test))]
+pub mod sizes;
 pub mod spector;
 pub mod stripe;
 #[cfg(not(test))]

@@ -3,11 +3,17 @@
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
+use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::rpc::descriptors::message_sizes;
 
-pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+pub(super) fn client_sheet(
+    input: Input<'_>,
+    service: &StandardService,
+    interface: Interface,
+) -> Sheet {
     let mut sheet = sheet(input, &format!("Client of the service `{}`.", service.name.wire));
     shared_uses(input, service).print(&mut sheet);
     sheet.open("counterpart_grpc::standard_client! {");
@@ -15,17 +21,26 @@ pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet
         &Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire))
             .and_docs(&service.docs),
     );
-    sheet.line(if input.options.evolution.is_some() {
-        "Client for version::Current"
-    } else {
-        "Client"
-    });
+    let version = if input.options.evolution.is_some() { " for version::Current" } else { "" };
+    let limit = message_sizes(interface)
+        .map(|sizes| format!(", {} by {sizes}", limit_setter(service)))
+        .unwrap_or_default();
+    sheet.line(format!("Client{version}{limit}"));
     sheet.close("}");
     sheet.blank();
     sheet.open("impl<T: grpc::Transport> Client<T> {");
     service.methods.iter().for_each(|method| print_method(service, method, &mut sheet));
     sheet.close("}");
     sheet
+}
+
+/// A method of the service keeps its name, which it also has in other interfaces.
+fn limit_setter(service: &StandardService) -> String {
+    let mut name = "with_decoded_limit".to_owned();
+    while service.methods.iter().any(|method| method.client_function == name) {
+        name.push('_');
+    }
+    name
 }
 
 fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {

@@ -27,7 +27,7 @@ pub(super) fn service_files(
     let sides = input.options.sides;
     let sheets = [
         ("mod.rs", Some(root_sheet(input, service))),
-        ("client.rs", sides.client().then(|| client::client_sheet(input, service))),
+        ("client.rs", sides.client().then(|| client::client_sheet(input, service, interface))),
         ("server.rs", sides.server().then(|| server::server_sheet(input, service, interface))),
     ];
     let folder = file_stem(&service.name.rust);

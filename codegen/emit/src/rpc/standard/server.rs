@@ -8,6 +8,7 @@ use crate::interface::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::rpc::descriptors::message_sizes;
 use crate::rpc::validation::RequestCheck;
 
 pub(super) fn server_sheet(
@@ -39,7 +40,7 @@ pub(super) fn server_sheet(
     if interface.has(Difference::HandlersInArc) {
         print_forwarding(input, "::std::sync::Arc<H>", "&**self", &handlers, &mut sheet);
     }
-    print_routes(input, service, &mut sheet);
+    print_routes(input, service, interface, &mut sheet);
     sheet
 }
 
@@ -176,13 +177,21 @@ fn print_version(input: Input<'_>, service: &StandardService, sheet: &mut Sheet)
     }
 }
 
-fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+fn print_routes(
+    input: Input<'_>,
+    service: &StandardService,
+    interface: Interface,
+    sheet: &mut Sheet,
+) {
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(
         "Creates a service for `grpc::server().add_service(…)`, or for a client in a test.",
     ));
     sheet.open("pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {");
     sheet.line("grpc::Server::new(Routes(handlers))");
+    if let Some(sizes) = message_sizes(interface) {
+        sheet.line(format!("    .with_message_sizes(&{sizes})"));
+    }
     sheet.close("}");
     sheet.blank();
     sheet.open("counterpart_grpc::routes! {");

@@ -25,6 +25,7 @@ pub use self::messages::Messages;
 use self::observed::{Observed, Oversize};
 use super::MethodError;
 use super::codec::Shape;
+use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
 use crate::interruption::CancelOnDrop;
 use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
@@ -70,6 +71,7 @@ pub struct Client<T> {
     pub timeout: Option<Duration>,
     /// Set if `grpc` limits the size of requests.
     pub has_request_limit: bool,
+    decoded_limit: Option<DecodedLimit>,
     metadata: Vec<(AsciiMetadataKey, AsciiMetadataValue)>,
     /// Names the server in spans. It is empty for a channel, which does not reveal its address.
     origin: Uri,
@@ -79,7 +81,21 @@ impl<T: Transport> Client<T> {
     /// A client without a timeout and without metadata.
     pub fn new(transport: T, origin: Uri) -> Self {
         let grpc = Grpc::with_origin(Observed(transport), origin.clone());
-        Self { grpc, timeout: None, has_request_limit: false, metadata: Vec::new(), origin }
+        Self {
+            grpc,
+            timeout: None,
+            has_request_limit: false,
+            decoded_limit: None,
+            metadata: Vec::new(),
+            origin,
+        }
+    }
+
+    /// Limits the memory of each decoded response, by default if `bytes` is `None`.
+    #[must_use]
+    pub fn with_decoded_limit(self, sizes: &'static MessageSizes, bytes: Option<usize>) -> Self {
+        let limit = DecodedLimit { sizes, bytes: bytes.unwrap_or(DEFAULT_LIMIT) };
+        Self { decoded_limit: Some(limit), ..self }
     }
 
     /// Sends a value with every request that has none for this key.
@@ -114,7 +130,7 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let mut limits = self.prepare(method, &mut request);
-        let codec = Shape::UNARY.client_codec();
+        let codec = Shape::UNARY.client_codec(method.path, self.decoded_limit);
         let call = pin!(async { self.ready().await?.unary(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;
         limits.span.end(Code::Ok);
@@ -134,7 +150,7 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, &mut request);
         let _requests = CancelOnDrop::new(&mut request);
-        let codec = Shape::CLIENT_STREAM.client_codec();
+        let codec = Shape::CLIENT_STREAM.client_codec(method.path, self.decoded_limit);
         let call = pin!(async {
             self.ready().await?.client_streaming(request, method.path(), codec).await
         });
@@ -155,7 +171,7 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let mut limits = self.prepare(method, &mut request);
-        let codec = Shape::SERVER_STREAM.client_codec();
+        let codec = Shape::SERVER_STREAM.client_codec(method.path, self.decoded_limit);
         let call = pin!(async {
             self.ready().await?.server_streaming(request, method.path(), codec).await
         });
@@ -176,7 +192,7 @@ impl<T: Transport> Client<T> {
     {
         let mut limits = self.prepare(method, &mut request);
         let requests = CancelOnDrop::new(&mut request);
-        let codec = Shape::DUPLEX.client_codec();
+        let codec = Shape::DUPLEX.client_codec(method.path, self.decoded_limit);
         let call =
             pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;

@@ -161,8 +161,9 @@ impl Exchange {
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
         let Self { request, settings } = self;
-        let mut grpc = settings.apply(Grpc::new(shape.server_codec::<R, Q>()));
         let uri = request.uri().clone();
+        let codec = shape.server_codec::<R, Q>(uri.path_and_query(), settings.decoded_limit);
+        let mut grpc = settings.apply(Grpc::new(codec));
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();

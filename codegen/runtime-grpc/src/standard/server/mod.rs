@@ -30,6 +30,7 @@ pub use self::failure::{Failure, Internal, unimplemented};
 pub use self::shared::SharedHandlers;
 pub use self::streams::{Interrupted, Receiver, Sender};
 use super::StatusError;
+use super::decoded_size::{DEFAULT_LIMIT, DecodedLimit, MessageSizes};
 
 /// The generated choice of a handler for each method of a service.
 pub trait Routes: Send + Sync + 'static {
@@ -63,6 +64,7 @@ struct Settings {
     sent_encodings: Vec<CompressionEncoding>,
     max_request_size: Option<usize>,
     max_response_size: Option<usize>,
+    decoded_limit: Option<DecodedLimit>,
 }
 
 impl<R: Routes> Server<R> {
@@ -70,6 +72,14 @@ impl<R: Routes> Server<R> {
     pub fn new(routes: R) -> Self {
         let settings = Settings { routes_type: server_type(&routes), ..Settings::default() };
         Self { routes: Arc::new(routes), settings: Arc::new(settings) }
+    }
+
+    /// Gives [`decoded_limit`](Self::decoded_limit) its default. Generated code calls this.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_message_sizes(self, sizes: &'static MessageSizes) -> Self {
+        let limit = DecodedLimit { sizes, bytes: DEFAULT_LIMIT };
+        self.with(|settings| settings.decoded_limit = Some(limit))
     }
 
     /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`],
@@ -121,6 +131,21 @@ impl<R: Routes> Server<R> {
     #[must_use]
     pub fn max_decoding_message_size(self, limit: usize) -> Self {
         self.with(|settings| settings.max_request_size = Some(limit))
+    }
+
+    /// Limits the memory for the lists, maps and boxes of a received message, in bytes. A larger
+    /// one gets `OUT_OF_RANGE` before it is decoded. The default is 128 MiB.
+    ///
+    /// Code that is generated for an interface before `v4` has no such limit.
+    #[must_use]
+    pub fn decoded_limit(self, bytes: usize) -> Self {
+        self.with(|settings| {
+            if let Some(limit) = &mut settings.decoded_limit {
+                limit.bytes = bytes;
+            } else {
+                tracing::warn!("`decoded_limit` has no effect before the interface `v4`");
+            }
+        })
     }
 
     /// Limits the size of a sent message, in bytes. By default there is no limit.

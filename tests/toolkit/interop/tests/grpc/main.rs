@@ -8,6 +8,7 @@ mod client_failures;
 mod connections;
 mod coverage;
 mod declarations;
+mod decoded_size;
 mod desk;
 mod drift;
 mod errors;

@@ -13,7 +13,7 @@ use tokio::net::TcpStream;
 use tokio::time::Instant;
 
 const SHORTEST: u32 = 64 << 10;
-/// The lengths from which a download loses no throughput. HTTP/2 writes in smaller pieces.
+/// Longer queues gained no throughput. HTTP/2 needs more, since it writes in smaller pieces.
 pub(super) const LONGEST_FOR_HTTP_1: u32 = 512 << 10;
 pub(super) const LONGEST_FOR_HTTP_2: u32 = 2 << 20;
 /// A write that has to wait for this long shows that a shorter queue suffices.

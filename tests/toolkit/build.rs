@@ -74,6 +74,8 @@ fn paging(name: &str, interface: Interface) -> Build {
         PageRule::page_number("index").items("/result/rows").page_count("/pages"),
         PageRule::offset("$skip").first(0).more("/more").total("/total").limit("top"),
         PageRule::offset("startIndex").total("/totalResults"),
+        PageRule::header_cursor("x-continuation", "X-Continuation").ends_with_repeated_cursor(),
+        PageRule::header_url("next-page").ends_with_empty_page(),
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];

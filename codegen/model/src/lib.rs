@@ -76,7 +76,7 @@ pub use operation::{
     Part, PathPart, PathSegment, PathTemplate, RequestBody, Response, Served, Status,
 };
 pub use own::{Choices, Import, OwnType, Via};
-pub use paging::{PageBody, PageInput, Paging, PagingStyle, PropertyPath};
+pub use paging::{ListEnd, PageBody, PageInput, Paging, PagingStyle, PropertyPath};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;
 pub use policy::{

@@ -13,6 +13,8 @@ pub type PropertyPath = Vec<String>;
 /// The way from one page of an operation's list to the next.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Paging {
+    /// The number of the user's rule, from 1.
+    pub rule: usize,
     pub style: PagingStyle,
     /// The array in the [body of a page](Operation::page_body).
     pub items: PropertyPath,
@@ -28,6 +30,18 @@ pub struct Paging {
     pub page_count: Option<PropertyPath>,
     /// The parameter for the page size, if a page with fewer items ends the list.
     pub limit: Option<PageInput>,
+    /// The sign of the last page, if that still has a cursor or a URL.
+    pub end: Option<ListEnd>,
+    /// The query parameters that are repeated if the URL of the next page lacks them.
+    pub required_query: Vec<String>,
+}
+
+/// The end of a list whose last page still has a cursor or a URL.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ListEnd {
+    EmptyPage,
+    /// The page has the cursor or the URL by which it was requested.
+    RepeatedCursor,
 }
 
 /// The source of the next page's position.
@@ -36,6 +50,10 @@ pub enum PagingStyle {
     Cursor {
         input: PageInput,
         next: PropertyPath,
+    },
+    HeaderCursor {
+        input: PageInput,
+        header: String,
     },
     LastItem {
         input: PageInput,
@@ -55,12 +73,30 @@ pub enum PagingStyle {
     NextUrl {
         next: PropertyPath,
     },
+    HeaderUrl {
+        header: String,
+    },
+}
+
+impl PagingStyle {
+    /// The place of the position in a request; `None` if the server names URLs.
+    pub fn input(&self) -> Option<&PageInput> {
+        match self {
+            Self::Cursor { input, .. }
+            | Self::HeaderCursor { input, .. }
+            | Self::LastItem { input }
+            | Self::PageNumber { input, .. }
+            | Self::Offset { input, .. } => Some(input),
+            Self::Link | Self::NextUrl { .. } | Self::HeaderUrl { .. } => None,
+        }
+    }
 }
 
 /// A place in a request that selects a page or its size.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PageInput {
     Query(String),
+    Header(String),
     Body(PropertyPath),
 }
 

@@ -150,6 +150,25 @@ paths:
           description: A page.
           headers: { Link: { schema: { type: string } } }
           content: { application/json: { schema: { $ref: '#/components/schemas/Pets' } } }
+  /continuation:
+    get:
+      operationId: byHeader
+      parameters: [{ name: X-Continuation, in: header, schema: { type: string } }]
+      responses:
+        '200':
+          description: A page.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pets' } } }
+  /versioned:
+    get:
+      operationId: byHeaderUrl
+      parameters:
+        - { name: api-version, in: query, required: true, schema: { type: string } }
+        - { name: q, in: query, schema: { type: string } }
+      responses:
+        '200':
+          description: A page.
+          headers: { Next-Page: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pets' } } }
   /url:
     get:
       operationId: byUrl

@@ -215,7 +215,8 @@ fn nothing_is_suggested_without_a_client_that_has_pagers() {
 
 #[test]
 fn tags_and_names_limit_a_rule_and_names_vouch_for_an_operation() {
-    let cases: [(&str, &[&str]); 4] = [
+    let cases: [(&str, &[&str]); 5] = [
+        ("style = 'page-number', parameter = 'page', except = 'listCats'", &["list_dogs"]),
         ("style = 'page-number', parameter = 'page', tag = 'cats'", &["list_cats"]),
         (
             "style = 'page-number', parameter = 'page', operation = ['feedCats', 'list_dogs']",
@@ -262,6 +263,13 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
         ("style = 'cursor', parameter = 'page'", "its style needs the key `next`"),
         ("style = 'link', first = 0", "`first` has no effect on its style"),
         ("style = 'link', items = 'data'", "`data` in `items` is not a JSON pointer"),
+        ("style = 'offset', parameter = 'page', end = 'empty-page'", "`end` has no effect"),
+        ("style = 'link', end = 'empty'", "expected `empty-page` or `repeated-cursor`"),
+        ("style = 'next-url', next = 'Next-Page'", "a header field is named in `next-header`"),
+        ("style = 'next-url', next-header = 'Next-Page'", "it documents no header `Next-Page`"),
+        ("style = 'next-url', next-header = '/next'", "is not the name of a header field"),
+        ("style = 'next-url', next = '/a', next-header = 'a'", "both `next` and `next-header`"),
+        ("style = 'link', except = 'listCat'", "did you mean `listCats`?"),
         ("style = 'link', size = 9", "unknown field `size`"),
         (
             "style = 'link', parameter = 'page' }, { style = 'offset', parameter = 'page'",
@@ -321,6 +329,77 @@ fn a_first_that_contradicts_the_document_needs_the_name_of_the_operation() {
     let named = format!("{rule}\noperation = 'list0'");
     let printed = run(&lists("pages-contrary", &named, &list), &["generate"], 0);
     assert!(!printed.contains("CP1570"), "{printed}");
+}
+
+#[test]
+fn a_first_below_the_minimum_is_reported() {
+    let list = [("name: start, schema: { type: integer, minimum: 1 }", "")];
+    for (first, is_reported) in [(0, true), (1, false)] {
+        let rule = format!("[[pages]]\nstyle = 'offset'\nparameter = 'start'\nfirst = {first}");
+        let printed = run(&lists("pages-minimum", &rule, &list), &["generate"], 0);
+        assert_eq!(printed.contains("but the minimum is 1 for `list0`"), is_reported, "{printed}");
+    }
+}
+
+/// The output of `check` for a list whose document is changed by replacing texts.
+fn suggested(name: &str, all: &[(&str, &str)], replacements: &[(&str, &str)]) -> String {
+    let folder = lists(name, "", all);
+    let document = fs::read_to_string(folder.join("openapi.yaml")).unwrap();
+    let replace = |document: String, (old, new): &(&str, &str)| document.replace(old, new);
+    fs::write(folder.join("openapi.yaml"), replacements.iter().fold(document, replace)).unwrap();
+    run(&folder, &["check"], 0)
+}
+
+#[test]
+fn the_items_of_scim_are_its_resources() {
+    let list = ("name: startIndex, schema: { type: integer }", "schemas: { type: array }");
+    let scim = [("data:", "Resources:"), ("application/json", "application/scim+json")];
+    let printed = suggested("pages-scim", &[list], &scim);
+    assert!(printed.contains("parameter = \"startIndex\"\nitems = \"/Resources\""), "{printed}");
+}
+
+#[test]
+fn documented_header_fields_are_suggested() {
+    let token = "name: continuationToken, schema: { type: string }";
+    for (header, keywords, expected) in [
+        ("x-ms-continuationtoken", "", Some("parameter = \"continuationToken\"\nnext-header")),
+        ("Next-Page", "format: uri", Some("style = \"next-url\"\nnext-header = \"Next-Page\"")),
+        ("X-Next-Page", "", None),
+    ] {
+        let headers = format!(
+            "headers: {{ {header}: {{ schema: {{ type: string, {keywords} }} }} }}, content:"
+        );
+        let printed = suggested("pages-headers", &[(token, "")], &[("content:", &headers)]);
+        assert_eq!(printed.contains("[[pages]]"), expected.is_some(), "{header}: {printed}");
+        assert!(printed.contains(expected.unwrap_or_default()), "{header}: {printed}");
+    }
+}
+
+#[test]
+fn nothing_is_suggested_for_what_only_looks_like_a_list() {
+    let page = "name: page, schema: { type: integer }";
+    let link = ("content:", "headers: { Link: { schema: { type: string } } }, content:");
+    let token = ("parameters: [", "parameters: [{ name: PageToken, in: query, schema: {} }, ");
+    for (list, replacements) in [
+        (
+            ("name: offset, description: Identifier of an update., schema: { type: integer }", ""),
+            &[][..],
+        ),
+        (
+            ("name: after, schema: { type: string, format: date-time }", "next: { type: string }"),
+            &[],
+        ),
+        (("name: fields, schema: { type: string }", ""), &[link]),
+        ((page, ""), &[token]),
+        ((page, ""), &[("data:", "warnings:")]),
+    ] {
+        let printed = suggested("pages-look-alikes", &[list], replacements);
+        assert!(!printed.contains("[[pages]]"), "{list:?} {replacements:?}: {printed}");
+    }
+
+    let all = [(page, ""), (page, ""), ("name: fields, schema: { type: string }", "")];
+    let printed = suggested("pages-look-alikes", &all, &[link]);
+    assert!(printed.contains("style = \"link\"\nexcept = [\"list2\"]"), "{printed}");
 }
 
 #[test]

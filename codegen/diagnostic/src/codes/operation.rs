@@ -534,7 +534,8 @@ crate::code::codes! {
     /// Without the number, the interface `v4` generates nothing. Earlier ones guess it, and warn.
     ///
     /// A document shows the number by a `default` of 0 or 1, or for pages by `minimum: 1`. There is
-    /// also a warning if the rule's `first` differs from that, unless the rule names the operation
-    /// in `operation`.
+    /// also a warning if the rule's `first` differs from that or is below the `minimum`, unless the
+    /// rule names the operation in `operation`. `counterpart conform URL --pages counterpart.toml`
+    /// finds the number on a running server.
     FIRST_POSITION = "CP1570" "uncertain first page or offset";
 }

@@ -1,6 +1,6 @@
 //! The methods `items` and `pages` of a call whose operation returns a list in pages.
 
-use counterpart_model::{Operation, Page, PageInput, Paging, PagingStyle, Place, Type};
+use counterpart_model::{ListEnd, Operation, Page, PageInput, Paging, PagingStyle, Place, Type};
 
 use crate::decoding::decode_value;
 use crate::print::Sheet;
@@ -86,6 +86,9 @@ pub(super) fn description(paging: &Paging, accept: Option<&str>, scope: &mut Sco
         PagingStyle::Cursor { input, next } => {
             format!("cursor({}, {})", place(input, scope), path(next))
         }
+        PagingStyle::HeaderCursor { input, header } => {
+            format!("header_cursor({}, {})", place(input, scope), string(header))
+        }
         PagingStyle::LastItem { input } => format!("last_item({})", place(input, scope)),
         PagingStyle::PageNumber { input, first, is_stated } => {
             let constructor = if *is_stated { "pages_from" } else { "page_number" };
@@ -97,7 +100,9 @@ pub(super) fn description(paging: &Paging, accept: Option<&str>, scope: &mut Sco
         PagingStyle::Offset { input, first: None } => format!("offset({})", place(input, scope)),
         PagingStyle::Link => "link()".to_owned(),
         PagingStyle::NextUrl { next } => format!("next_url({})", path(next)),
+        PagingStyle::HeaderUrl { header } => format!("header_url({})", string(header)),
     };
+    let ends_with = |end: ListEnd| (paging.end == Some(end)).then(String::new);
     let unless_empty = |names: &[String]| (!names.is_empty()).then(|| path(names));
     let options = [
         ("items", unless_empty(&paging.items)),
@@ -107,6 +112,9 @@ pub(super) fn description(paging: &Paging, accept: Option<&str>, scope: &mut Sco
         ("total", paging.total.as_deref().map(path)),
         ("page_count", paging.page_count.as_deref().map(path)),
         ("limit", paging.limit.as_ref().map(|input| place(input, scope))),
+        ("ends_with_empty_page", ends_with(ListEnd::EmptyPage)),
+        ("ends_with_repeated_cursor", ends_with(ListEnd::RepeatedCursor)),
+        ("required_query", unless_empty(&paging.required_query)),
         ("accept", accept.map(string)),
     ];
     let calls: String = options
@@ -120,6 +128,7 @@ fn place(input: &PageInput, scope: &mut Scope<'_>) -> String {
     let ty = scope.import("counterpart::client::PageInput");
     match input {
         PageInput::Query(name) => format!("{ty}::Query({})", string(name)),
+        PageInput::Header(name) => format!("{ty}::Header({})", string(name)),
         PageInput::Body(names) => format!("{ty}::Body({})", path(names)),
     }
 }

@@ -108,6 +108,10 @@ pub use {
     wait::Polling,
 };
 
+// Only `counterpart conform` uses these.
+#[doc(hidden)]
+pub use paging::{ListStart, ListWalk};
+
 #[doc(hidden)]
 pub use crate::legacy::client::*;
 

@@ -5,14 +5,16 @@
 
 use super::conventions::folded;
 use super::first::Hints;
-use super::fit::declaration;
-use counterpart_model::{Format, Operation, PageInput, Paging, PagingStyle, Type, Types};
+use super::fit::{declaration, response_header};
+use counterpart_model::{Format, Operation, PageInput, Paging, PagingStyle, Text, Type, Types};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Number,
     Text,
     Url,
+    /// A date or a time, which filters a list as often as it continues one.
+    Time,
     Other,
     /// The value has no schema.
     Unknown,
@@ -28,6 +30,8 @@ pub(super) fn types_agree(paging: &Paging, operation: &Operation, types: &Types)
     };
     match &paging.style {
         PagingStyle::Cursor { input, next } => accepts(input, &kinds(types, body.ty, next)),
+        PagingStyle::HeaderCursor { input, header } => response_header(operation, header)
+            .is_some_and(|header| accepts(input, &kinds(types, &header.ty, &[]))),
         PagingStyle::LastItem { input } => types
             .item_at(body.ty, &paging.items)
             .is_some_and(|item| accepts(input, &kinds(types, item, &paging.id))),
@@ -36,14 +40,14 @@ pub(super) fn types_agree(paging: &Paging, operation: &Operation, types: &Types)
                 || Hints::of(input, operation, types).has_numeric_default()
                 || is_named_as_number(input)
         }
-        PagingStyle::Link | PagingStyle::NextUrl { .. } => true,
+        PagingStyle::Link | PagingStyle::NextUrl { .. } | PagingStyle::HeaderUrl { .. } => true,
     }
 }
 
 /// Some documents declare every parameter as a string, even `page_number`.
 fn is_named_as_number(input: &PageInput) -> bool {
     let name = match input {
-        PageInput::Query(name) => Some(name),
+        PageInput::Query(name) | PageInput::Header(name) => Some(name),
         PageInput::Body(path) => path.last(),
     };
     name.is_some_and(|name| ["pagenumber", "pageno"].contains(&folded(name).as_str()))
@@ -59,6 +63,7 @@ fn kinds(types: &Types, ty: &Type, path: &[String]) -> Vec<Kind> {
         Type::Json => Kind::Unknown,
         Type::Integer(_) | Type::Number(_) => Kind::Number,
         _ if has_url_format(ty) => Kind::Url,
+        Type::Text(Text { format: Some(Format::Date | Format::DateTime), .. }) => Kind::Time,
         Type::Text(_) | Type::Cursor(_) => Kind::Text,
         _ => Kind::Other,
     };

@@ -5,9 +5,9 @@
 
 use super::agreement::has_url_format;
 use super::extensions::property;
-use super::fit::{json_request, query};
+use super::fit::{json_request, query, response_headers};
 use super::rule::PageRule;
-use counterpart_model::{Docs, Operation, Type, Types};
+use counterpart_model::{Docs, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.
 const ENVELOPES: &[&str] = &[
@@ -61,6 +61,16 @@ const CURSORS: &[&str] = &[
     "iterator",
     "pagetoken",
 ];
+/// The ends of the names of header fields, as in `x-ms-continuationtoken`.
+const HEADER_CURSORS: &[&str] = &[
+    "nextcursor",
+    "nextpagetoken",
+    "nexttoken",
+    "nextmarker",
+    "continuationtoken",
+    "continuation",
+];
+const HEADER_URLS: &[&str] = &["nextlink", "nexturl", "nextpageurl"];
 const LAST_ITEM_PARAMETERS: &[&str] = &["startingafter", "afterid", "after"];
 const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
 const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat", "startindex"];
@@ -69,7 +79,7 @@ const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
 const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
-const ITEMS: &[&str] = &["data", "items", "entries", "results", "value"];
+const ITEMS: &[&str] = &["data", "items", "entries", "results", "value", "resources"];
 
 /// A parameter or a property.
 struct Named<'t> {
@@ -89,11 +99,8 @@ impl Named<'_> {
     /// Many documents give a URL no format, and only describe it as one.
     fn is_url(&self, types: &Types) -> bool {
         let description = self.docs.description.as_deref().unwrap_or_default();
-        let mentions = |names: &[&str]| {
-            let mut words = description.split(|letter: char| !letter.is_ascii_alphabetic());
-            words.any(|word| names.iter().any(|name| word.eq_ignore_ascii_case(name)))
-        };
-        let is_described = mentions(&["url", "uri"]) && !mentions(&["cursor", "token"]);
+        let is_described =
+            mentions(description, &["url", "uri"]) && !mentions(description, &["cursor", "token"]);
         types.values_at(self.ty, &[]).into_iter().any(has_url_format)
             || is_described && self.is_text(types)
     }
@@ -124,6 +131,7 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
     rules.extend(offset_cursor.map(by_cursor));
     rules.extend(url.map(|url| PageRule::next_url(&url.written)));
     rules.extend(cursor.map(by_cursor));
+    rules.extend(header_rule(operation, input(CURSOR_PARAMETERS), types));
     // Without the flag, `after` is as likely a time or a cursor from elsewhere.
     let last_item = input(LAST_ITEM_PARAMETERS).filter(|_| more.is_some());
     rules.extend(last_item.map(|parameter| PageRule::last_item(&parameter.written, "/id")));
@@ -140,6 +148,38 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
         [rule.clone(), PageRule { items: written(ITEMS), ..rule }]
     };
     rules.into_iter().flat_map(with_items).collect()
+}
+
+/// The rule for a documented header field that has a cursor or the URL of the next page.
+fn header_rule(
+    operation: &Operation,
+    parameter: Option<&Named<'_>>,
+    types: &Types,
+) -> Option<PageRule> {
+    response_headers(operation).find_map(|header| {
+        let name = &header.name.wire;
+        let field = Named {
+            written: name.clone(),
+            folded: folded(name),
+            ty: &header.ty,
+            docs: &header.docs,
+        };
+        let ends_with = |ends: &[&str]| ends.iter().any(|end| field.folded.ends_with(end));
+        if ends_with(HEADER_URLS) || ends_with(&["next", "nextpage"]) && field.is_url(types) {
+            return Some(PageRule::header_url(name));
+        }
+
+        let mut sent = operation.parameters.iter().filter(|one| one.place == Place::Header);
+        let is_sent_back = sent.any(|one| one.name.wire.eq_ignore_ascii_case(name));
+        let parameter = if is_sent_back { name } else { &parameter?.written };
+        ends_with(HEADER_CURSORS).then(|| PageRule::header_cursor(parameter, name))
+    })
+}
+
+/// Returns true if a text has one of these words.
+pub(super) fn mentions(text: &str, names: &[&str]) -> bool {
+    let mut words = text.split(|letter: char| !letter.is_ascii_alphabetic());
+    words.any(|word| names.iter().any(|name| word.eq_ignore_ascii_case(name)))
 }
 
 fn inputs<'t>(operation: &'t Operation, types: &'t Types) -> Vec<Named<'t>> {

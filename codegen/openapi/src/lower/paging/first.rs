@@ -46,6 +46,11 @@ impl Hints {
         }
     }
 
+    /// The minimum of the parameter, if it does not allow `first`.
+    fn minimum_above(self, first: u64) -> Option<i128> {
+        self.minimum.filter(|minimum| *minimum > i128::from(first))
+    }
+
     pub(super) fn has_numeric_default(self) -> bool {
         self.default.is_some()
     }
@@ -100,11 +105,14 @@ pub(super) fn warning(
     let input = rule.numbered_input()?;
     let documented =
         |operation: &Operation| Hints::of(&input, operation, types).documented(rule.style);
+    let violated_minimum =
+        |operation: &Operation| Hints::of(&input, operation, types).minimum_above(rule.first?);
     let is_doubtful = |operation: &&Operation| match (rule.first, documented(operation)) {
         (None, shown) => shown.is_none(),
         // A rule that names its operations is meant to correct their document.
         (Some(first), shown) => {
-            rule.operations.is_empty() && shown.is_some_and(|shown| shown != first)
+            let differs = shown.is_some_and(|shown| shown != first);
+            rule.operations.is_empty() && (differs || violated_minimum(operation).is_some())
         }
     };
     let doubtful: Vec<&Operation> = covered.iter().copied().filter(is_doubtful).collect();
@@ -112,12 +120,20 @@ pub(super) fn warning(
 
     let name = &operation.names.wire;
     let title = format!("rule {number} for pages");
-    let (message, help) = if let Some((first, shown)) = rule.first.zip(documented(operation)) {
+    let contradicted = rule.first.zip(documented(operation)).filter(|(own, shown)| own != shown);
+    let (message, help) = if let Some((first, shown)) = contradicted {
         (
             format!("{title} has `first = {first}`, but the document has {shown} for `{name}`"),
             format!(
                 "remove `first`, or set it to {shown}; if the document is wrong, name the operation in `operation`"
             ),
+        )
+    } else if let Some((first, minimum)) = rule.first.zip(violated_minimum(operation)) {
+        (
+            format!("{title} has `first = {first}`, but the minimum is {minimum} for `{name}`"),
+            "the first request has this number, so the server may refuse it; correct `first`, or \
+             name the operation in `operation` if the document is wrong"
+                .to_owned(),
         )
     } else {
         let assumed = match operation.policy.paging.as_ref()?.style {

@@ -6,8 +6,8 @@ use super::rule::{PageRule, Style};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
 use counterpart_model::{
-    Content, Media, Method, Operation, Origin, PageInput, Paging, PagingStyle, Parameter, Place,
-    Presence, PropertyPath, Type, Types,
+    Content, Docs, HeaderField, Media, Member, Method, Operation, Origin, PageInput, Paging,
+    PagingStyle, Parameter, Place, Presence, PropertyPath, Type, Types,
 };
 use std::collections::BTreeSet;
 
@@ -79,6 +79,8 @@ impl Expected {
 /// An operation, and the rule that it is compared with.
 pub(super) struct Trial<'a> {
     pub(super) rule: &'a PageRule,
+    /// The number of the rule, from 1.
+    pub(super) number: usize,
     pub(super) operation: &'a Operation,
     pub(super) types: &'a Types,
     /// True if the rule names the operation. The user then vouches for what the document does not
@@ -89,12 +91,7 @@ pub(super) struct Trial<'a> {
 impl Trial<'_> {
     pub(super) fn paging(&self) -> Result<Paging, Misfit> {
         let rule = self.rule;
-        let expected = if matches!(rule.style, Style::PageNumber | Style::Offset) {
-            Expected::Integer
-        } else {
-            Expected::Any
-        };
-        let input = rule.parameter.as_deref().map(|name| self.input(name, expected)).transpose()?;
+        let input = rule.parameter.as_deref().map(|name| self.position(name)).transpose()?;
         self.check_request(input.as_ref())?;
         let body = self
             .operation
@@ -120,7 +117,12 @@ impl Trial<'_> {
         };
         let limit =
             rule.limit.as_deref().map(|name| self.input(name, Expected::Integer)).transpose();
+        let required = query(self.operation).filter(|one| one.presence == Presence::Required);
+        let required_query = required.filter(|_| style.input().is_none());
         Ok(Paging {
+            rule: self.number,
+            end: rule.end.map(Into::into),
+            required_query: required_query.map(|one| one.name.wire.clone()).collect(),
             style,
             items,
             id: id.transpose()?.unwrap_or_default(),
@@ -129,6 +131,20 @@ impl Trial<'_> {
             total: end(rule.total.as_deref(), Expected::Count)?,
             page_count: end(rule.page_count.as_deref(), Expected::Count)?,
             limit: limit.map_err(|misfit| Stage::Details.misfit(misfit.reason))?,
+        })
+    }
+
+    /// Finds the `parameter` of the rule. A cursor from a header field may go back in one.
+    fn position(&self, name: &str) -> Result<PageInput, Misfit> {
+        let is_from_header = self.rule.next_header.is_some();
+        let expected = match self.rule.style {
+            Style::PageNumber | Style::Offset => Expected::Integer,
+            Style::Cursor if is_from_header => Expected::String,
+            _ => Expected::Any,
+        };
+        self.input(name, expected).or_else(|misfit| {
+            let header = request_header(self.operation, name).filter(|_| is_from_header);
+            header.map(|header| PageInput::Header(header.name.wire.clone())).ok_or(misfit)
         })
     }
 
@@ -200,15 +216,25 @@ impl Trial<'_> {
         let next = self.rule.next.as_deref().unwrap_or_default();
         // Without this, a rule with URLs would fit every list and every response without a schema.
         let is_vouched_for = self.is_named || input.is_some();
+        let check_header = |name: &str| {
+            if is_vouched_for || response_header(self.operation, name).is_some() {
+                return Ok(());
+            }
+            Err(Stage::Position.misfit(format!(
+                "it documents no header `{name}`; name a `parameter` of the operations that \
+                 send one"
+            )))
+        };
+        if let Some(header) = self.rule.next_header.clone() {
+            check_header(&header)?;
+            return Ok(match input.filter(|_| self.rule.style == Style::Cursor) {
+                Some(input) => PagingStyle::HeaderCursor { input, header },
+                None => PagingStyle::HeaderUrl { header },
+            });
+        }
+
         match (self.rule.style, input) {
-            (Style::Link, _) if is_vouched_for || documents_link(self.operation) => {
-                Ok(PagingStyle::Link)
-            }
-            (Style::Link, _) => {
-                let reason = "it documents no header `Link`; name a `parameter` of the operations \
-                              that send one";
-                Err(Stage::Position.misfit(reason))
-            }
+            (Style::Link, _) => check_header("Link").map(|()| PagingStyle::Link),
             (Style::NextUrl, _) => {
                 let path = self.in_response(body, next, Expected::String, Stage::Position)?;
                 if !is_vouched_for
@@ -302,8 +328,9 @@ impl Trial<'_> {
     }
 }
 
-/// A query parameter, or a property of the request body.
+/// A parameter, or a property of the request body.
 pub(super) struct Declaration<'a> {
+    pub(super) docs: &'a Docs,
     pub(super) ty: &'a Type,
     pub(super) presence: &'a Presence,
     pub(super) origin: &'a Origin,
@@ -315,17 +342,24 @@ pub(super) fn declaration<'a>(
     operation: &'a Operation,
     types: &'a Types,
 ) -> Option<Declaration<'a>> {
+    let of_parameter = |Parameter { docs, ty, presence, origin, .. }: &'a Parameter| Declaration {
+        docs,
+        ty,
+        presence,
+        origin,
+    };
     match input {
         PageInput::Query(name) => {
-            let found = query(operation).find(|parameter| parameter.name.wire == *name)?;
-            Some(Declaration { ty: &found.ty, presence: &found.presence, origin: &found.origin })
+            query(operation).find(|parameter| parameter.name.wire == *name).map(of_parameter)
         }
+        PageInput::Header(name) => request_header(operation, name).map(of_parameter),
         PageInput::Body(path) => {
             let (name, outer) = path.split_last()?;
             let objects = types.values_at(json_request(operation)?, outer);
             let mut members = objects.into_iter().flat_map(|object| types.properties_of(object));
-            let found = members.find(|member| member.name.wire == *name)?;
-            Some(Declaration { ty: &found.ty, presence: &found.presence, origin: &found.origin })
+            let Member { docs, ty, presence, origin, .. } =
+                members.find(|member| member.name.wire == *name)?;
+            Some(Declaration { docs, ty, presence, origin })
         }
     }
 }
@@ -348,9 +382,17 @@ fn is_array(types: &Types, ty: &Type) -> bool {
     !values.is_empty() && values.iter().all(|value| matches!(value, Type::Array(_)))
 }
 
-fn documents_link(operation: &Operation) -> bool {
-    let mut headers = operation.responses.iter().flat_map(|response| &response.headers);
-    headers.any(|header| header.name.wire.eq_ignore_ascii_case("link"))
+pub(super) fn response_headers(operation: &Operation) -> impl Iterator<Item = &HeaderField> {
+    operation.responses.iter().flat_map(|response| &response.headers)
+}
+
+pub(super) fn response_header<'o>(operation: &'o Operation, name: &str) -> Option<&'o HeaderField> {
+    response_headers(operation).find(|header| header.name.wire.eq_ignore_ascii_case(name))
+}
+
+fn request_header<'o>(operation: &'o Operation, name: &str) -> Option<&'o Parameter> {
+    let mut headers = operation.parameters.iter().filter(|one| one.place == Place::Header);
+    headers.find(|header| header.name.wire.eq_ignore_ascii_case(name))
 }
 
 pub(super) fn query(operation: &Operation) -> impl Iterator<Item = &Parameter> {

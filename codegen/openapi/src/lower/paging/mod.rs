@@ -5,6 +5,7 @@ mod conventions;
 mod extensions;
 mod first;
 mod fit;
+mod look_alikes;
 mod rule;
 mod suggest;
 
@@ -84,7 +85,7 @@ pub(super) fn apply(
     let mut report = PageReport::default();
     for (index, rule) in options.rules.iter().enumerate() {
         let number = index + 1;
-        match apply_rule(rule, &sites, contract) {
+        match apply_rule(rule, number, &sites, contract) {
             Ok(covered) => {
                 let covered = covered.into_iter().filter_map(|at| contract.operations.get(at));
                 let covered: Vec<&Operation> =
@@ -114,9 +115,10 @@ pub(super) fn apply(
         report.suggestions = suggest::suggestions(unpaged.collect(), &contract.types);
     }
     if options.suggestions == Suggestions::Applied {
-        for suggestion in &report.suggestions {
+        for (suggestion, number) in report.suggestions.iter().zip(options.rules.len() + 1..) {
             let rule = suggest::with_any_first(&suggestion.rule);
-            report.errors.extend(apply_rule(&rule, &sites, contract).err().unwrap_or_default());
+            let errors = apply_rule(&rule, number, &sites, contract).err();
+            report.errors.extend(errors.unwrap_or_default());
         }
     }
     report
@@ -126,12 +128,15 @@ pub(super) fn apply(
 /// reasons why the rule is wrong.
 fn apply_rule(
     rule: &PageRule,
+    number: usize,
     sites: &Sites<'_, '_>,
     contract: &mut Contract,
 ) -> Result<Vec<usize>, Vec<String>> {
     let scope = Selection { tags: rule.tags.clone(), operations: rule.operations.clone() };
     let named = Selection { tags: Vec::new(), operations: rule.operations.clone() };
-    let mut errors = [rule.faults(), scope.unknown(sites.all, &[])].concat();
+    let excepted = Selection { tags: Vec::new(), operations: rule.except.clone() };
+    let unknown = [&scope, &excepted].map(|selection| selection.unknown(sites.all, &[]));
+    let mut errors = [rule.faults(), unknown.concat()].concat();
     if !errors.is_empty() {
         return Err(errors);
     }
@@ -141,9 +146,13 @@ fn apply_rule(
     for (index, operation) in contract.operations.iter_mut().enumerate() {
         let site = sites.by_name.get(operation.names.wire.as_str());
         let Some(site) = site.filter(|site| scope.contains(site)) else { continue };
+        if !excepted.is_empty() && excepted.contains(site) {
+            continue;
+        }
+
         let name = site.names.wire.as_str();
         let is_named = !named.is_empty() && named.contains(site);
-        let outcome = Trial { rule, operation, types: &contract.types, is_named }.paging();
+        let outcome = Trial { rule, number, operation, types: &contract.types, is_named }.paging();
         match outcome {
             Ok(_) if operation.policy.paging.is_some() => shadowed += 1,
             Ok(paging) => {

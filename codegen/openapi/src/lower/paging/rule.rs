@@ -2,7 +2,7 @@
 
 use super::fit::path_of;
 use counterpart_formats::json_pointer::is_json_pointer;
-use counterpart_model::PageInput;
+use counterpart_model::{ListEnd, PageInput};
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of
@@ -24,6 +24,7 @@ pub struct PageRule {
     pub(super) style: Style,
     pub(super) parameter: Option<String>,
     pub(super) next: Option<String>,
+    pub(super) next_header: Option<String>,
     pub(super) first: Option<u64>,
     pub(super) items: Option<String>,
     pub(super) id: Option<String>,
@@ -32,6 +33,7 @@ pub struct PageRule {
     pub(super) total: Option<String>,
     pub(super) page_count: Option<String>,
     pub(super) limit: Option<String>,
+    pub(super) end: Option<End>,
     #[serde(
         rename = "tag",
         default,
@@ -46,6 +48,8 @@ pub struct PageRule {
         skip_serializing_if = "Vec::is_empty"
     )]
     pub(super) operations: Vec<String>,
+    #[serde(default, deserialize_with = "names", skip_serializing_if = "Vec::is_empty")]
+    pub(super) except: Vec<String>,
 }
 
 /// The styles in the order of preference: a position from the server is safer than one that the
@@ -59,6 +63,22 @@ pub(super) enum Style {
     LastItem,
     PageNumber,
     Offset,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum End {
+    EmptyPage,
+    RepeatedCursor,
+}
+
+impl From<End> for ListEnd {
+    fn from(end: End) -> Self {
+        match end {
+            End::EmptyPage => Self::EmptyPage,
+            End::RepeatedCursor => Self::RepeatedCursor,
+        }
+    }
 }
 
 fn names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
@@ -80,6 +100,7 @@ impl PageRule {
             style,
             parameter: None,
             next: None,
+            next_header: None,
             first: None,
             items: None,
             id: None,
@@ -88,14 +109,22 @@ impl PageRule {
             total: None,
             page_count: None,
             limit: None,
+            end: None,
             tags: Vec::new(),
             operations: Vec::new(),
+            except: Vec::new(),
         }
     }
 
     /// The response has a cursor at `next`, which the next request sends as `parameter`.
     pub fn cursor(parameter: impl Into<String>, next: impl Into<String>) -> Self {
         Self { next: Some(next.into()), ..Self::new(Style::Cursor).parameter(parameter) }
+    }
+
+    /// Like [`cursor`](Self::cursor), for a cursor in a header field of the response. `parameter`
+    /// may be a header field too.
+    pub fn header_cursor(parameter: impl Into<String>, header: impl Into<String>) -> Self {
+        Self { next_header: Some(header.into()), ..Self::new(Style::Cursor).parameter(parameter) }
     }
 
     /// The next request sends the id of the last item as `parameter`. `id` points into an item.
@@ -123,6 +152,12 @@ impl PageRule {
     /// The response has the URL of the next page at `next`.
     pub fn next_url(next: impl Into<String>) -> Self {
         Self { next: Some(next.into()), ..Self::new(Style::NextUrl) }
+    }
+
+    /// A header field has the URL of the next page, and nothing else. As for [`link`](Self::link),
+    /// the operation has to document it, unless the rule has a parameter or names the operation.
+    pub fn header_url(header: impl Into<String>) -> Self {
+        Self { next_header: Some(header.into()), ..Self::new(Style::NextUrl) }
     }
 
     /// Limits a rule with URLs to the operations that have this parameter.
@@ -177,6 +212,17 @@ impl PageRule {
         Self { limit: Some(parameter.into()), ..self }
     }
 
+    /// Ends the list at an empty page, for a server that always sends a cursor or a URL. Items are
+    /// lost if it also sends empty pages before the end.
+    pub fn ends_with_empty_page(self) -> Self {
+        Self { end: Some(End::EmptyPage), ..self }
+    }
+
+    /// Ends the list at a page that has the cursor or the URL by which it was requested.
+    pub fn ends_with_repeated_cursor(self) -> Self {
+        Self { end: Some(End::RepeatedCursor), ..self }
+    }
+
     /// Limits the rule to the operations with this tag, and to those that further calls select.
     pub fn tag(mut self, tag: impl Into<String>) -> Self {
         self.tags.push(tag.into());
@@ -186,6 +232,12 @@ impl PageRule {
     /// Like [`tag`](Self::tag), for one operation: its `operationId`, or the name of its method.
     pub fn operation(mut self, name: impl Into<String>) -> Self {
         self.operations.push(name.into());
+        self
+    }
+
+    /// Keeps the rule from an operation that fits it, so that a later rule or none applies.
+    pub fn except(mut self, name: impl Into<String>) -> Self {
+        self.except.push(name.into());
         self
     }
 
@@ -200,10 +252,15 @@ impl PageRule {
         })
     }
 
-    /// The names of the keys that the rule has, apart from `style`, `tag` and `operation`.
+    /// The names of the keys that the rule has, apart from `style` and its selection.
     pub(super) fn keys(&self) -> impl Iterator<Item = &'static str> {
         let texts = self.texts().into_iter().filter_map(|(key, text)| text.map(|_| key));
-        texts.chain(self.first.map(|_| "first"))
+        let others = [
+            self.next_header.as_ref().map(|_| "next-header"),
+            self.first.map(|_| "first"),
+            self.end.map(|_| "end"),
+        ];
+        texts.chain(others.into_iter().flatten())
     }
 
     fn texts(&self) -> [(&'static str, Option<&str>); 9] {
@@ -223,7 +280,10 @@ impl PageRule {
     /// A sentence for each key that is missing, has no effect, or has no valid pointer.
     pub(super) fn faults(&self) -> Vec<String> {
         let Keys { required, optional } = self.style.keys();
-        let missing = required.iter().filter(|key| self.keys().all(|given| given != **key));
+        let has = |key: &str| {
+            self.keys().any(|given| given == key || (key, given) == ("next", "next-header"))
+        };
+        let missing = required.iter().filter(|key| !has(key));
         let mut faults: Vec<String> =
             missing.map(|key| format!("its style needs the key `{key}`")).collect();
         let has_effect = |key: &&str| {
@@ -231,17 +291,32 @@ impl PageRule {
         };
         let useless = self.keys().filter(|key| !has_effect(key));
         faults.extend(useless.map(|key| format!("`{key}` has no effect on its style; remove it")));
+
+        if self.next.is_some() && self.next_header.is_some() {
+            faults.push("it has both `next` and `next-header`; remove one".to_owned());
+        }
+        if let Some(name) = self.next_header.as_deref().filter(|name| !is_header_name(name)) {
+            faults.push(format!("`{name}` in `next-header` is not the name of a header field"));
+        }
         for (key, text) in self.texts() {
             let is_name =
                 |text: &str| ["parameter", "limit"].contains(&key) && !text.starts_with('/');
             if let Some(text) = text.filter(|text| !is_name(text) && !is_json_pointer(text)) {
+                let other =
+                    if key == "next" { "; a header field is named in `next-header`" } else { "" };
                 faults.push(format!(
-                    "`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`"
+                    "`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`{other}"
                 ));
             }
         }
         faults
     }
+}
+
+/// Returns true for a token of RFC 9110.
+fn is_header_name(name: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
+    !name.is_empty() && name.bytes().all(is_allowed)
 }
 
 /// The keys that a style has in addition to those of all styles.
@@ -253,9 +328,13 @@ struct Keys {
 impl Style {
     fn keys(self) -> Keys {
         match self {
-            Self::Link => Keys { required: &[], optional: &["parameter"] },
-            Self::NextUrl => Keys { required: &["next"], optional: &["parameter"] },
-            Self::Cursor => Keys { required: &["parameter", "next"], optional: &[] },
+            Self::Link => Keys { required: &[], optional: &["parameter", "end"] },
+            Self::NextUrl => {
+                Keys { required: &["next"], optional: &["parameter", "next-header", "end"] }
+            }
+            Self::Cursor => {
+                Keys { required: &["parameter", "next"], optional: &["next-header", "end"] }
+            }
             Self::LastItem => Keys { required: &["parameter", "id"], optional: &["limit"] },
             Self::PageNumber => Keys {
                 required: &["parameter"],

@@ -5,6 +5,7 @@ use super::conventions::candidates;
 use super::extensions::extension;
 use super::first;
 use super::fit::Trial;
+use super::look_alikes::is_look_alike;
 use super::rule::PageRule;
 use counterpart_document::load::Node;
 use counterpart_model::{Operation, Paging, Types};
@@ -77,8 +78,12 @@ fn suggestion(
     let operations: Vec<String> =
         covered.iter().map(|operation| operation.names.wire.clone()).collect();
 
-    // A pasted rule would also apply to the operations whose types disagree with it.
-    if unpaged.iter().any(|one| paging(&rule, one.operation, types).is_some()) {
+    // A pasted rule would also apply to the operations that fit, but for which it is not suitable.
+    let unsuitable = unpaged.iter().filter(|one| paging(&rule, one.operation, types).is_some());
+    let unsuitable: Vec<String> = unsuitable.map(|one| one.operation.names.wire.clone()).collect();
+    if unsuitable.len() < operations.len() {
+        rule.except = unsuitable;
+    } else {
         rule.operations.clone_from(&operations);
     }
 
@@ -102,10 +107,12 @@ fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
 }
 
 fn is_suitable(rule: &PageRule, operation: &Operation, types: &Types) -> bool {
-    paging(rule, operation, types).is_some_and(|paging| types_agree(&paging, operation, types))
+    paging(rule, operation, types).is_some_and(|paging| {
+        types_agree(&paging, operation, types) && !is_look_alike(&paging, operation, types)
+    })
 }
 
 fn paging(rule: &PageRule, operation: &Operation, types: &Types) -> Option<Paging> {
     let rule = &with_any_first(rule);
-    Trial { rule, operation, types, is_named: false }.paging().ok()
+    Trial { rule, number: 0, operation, types, is_named: false }.paging().ok()
 }

@@ -12,6 +12,7 @@
 //! |---|---|
 //! | `rule.rs` | the rule, as generated code states it |
 //! | `stream.rs` | makes the calls, and yields items or pages |
+//! | `walk.rs` | the same steps without a client, for `counterpart conform` |
 //! | `page.rs` | takes the items from a response |
 //! | `progress.rs` | reads each response, and decides what to request next |
 //! | `numbering.rs` | counts pages and offsets, and notices if the server counts in another way |
@@ -30,6 +31,7 @@ mod progress;
 mod rule;
 pub(crate) mod seen;
 mod stream;
+mod walk;
 
 pub use error::{PageError, PageErrorKind};
 pub use input::PageInput;
@@ -37,6 +39,7 @@ pub use page::Page;
 pub(crate) use progress::{Next, Progress};
 pub use rule::Paging;
 pub use stream::{ListItems, ListPages};
+pub use walk::{ListStart, ListWalk};
 
 use self::omitted::Declarations;
 use super::Client;

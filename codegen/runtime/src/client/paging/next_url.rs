@@ -20,6 +20,8 @@ pub(super) struct Surroundings<'a> {
     /// The caller's parameters in `sent_query`. Its other pairs are credentials, and constants of
     /// the contract.
     pub(super) parameters: &'a str,
+    /// The names of the parameters without which the operation refuses a request.
+    pub(super) required: &'a [&'a str],
 }
 
 impl Surroundings<'_> {
@@ -82,15 +84,32 @@ impl Surroundings<'_> {
     }
 
     /// Adds credentials and constants to the query of a URL. They replace pairs with the same name,
-    /// which the server may have masked.
+    /// which the server may have masked. Required parameters are only added if the URL lacks them,
+    /// as those of Azure may lack `api-version`.
     fn completed(&self, query: &str) -> String {
         let is_parameter = |pair: &str| pairs(self.parameters).any(|parameter| parameter == pair);
         let added: Vec<&str> = pairs(self.sent_query).filter(|pair| !is_parameter(pair)).collect();
         let is_added = |pair: &str| added.iter().any(|own| name_of(own) == name_of(pair));
-        let all: Vec<&str> =
-            pairs(query).filter(|pair| !is_added(pair)).chain(added.iter().copied()).collect();
+        let given = pairs(query).filter(|pair| !is_added(pair));
+
+        let is_lacking = |name: &str| pairs(query).all(|pair| !belongs_to(pair, name));
+        let lacking: Vec<&str> =
+            self.required.iter().copied().filter(|name| is_lacking(name)).collect();
+        let repeated =
+            pairs(self.parameters).filter(|pair| lacking.iter().any(|name| belongs_to(pair, name)));
+
+        let all: Vec<&str> = given.chain(repeated).chain(added.iter().copied()).collect();
         all.join("&")
     }
+}
+
+/// Servers write the parameter `ids` back as `ids[0]` or `IDs`, too.
+fn belongs_to(pair: &str, parameter: &str) -> bool {
+    let name = name_of(pair);
+    let is_part = |rest: &str| rest.is_empty() || rest.starts_with('[');
+    let parameter = parameter.trim_end_matches("[]");
+    name.split_at_checked(parameter.len())
+        .is_some_and(|(start, rest)| start.eq_ignore_ascii_case(parameter) && is_part(rest))
 }
 
 const INVALID: &str = "is invalid";
@@ -140,8 +159,13 @@ mod tests {
 
     fn target(base: Option<&'static str>, url: &str) -> String {
         let base = base.map(Uri::from_static);
-        let surroundings =
-            Surroundings { base: base.as_ref(), path: "/a/pets", sent_query: "", parameters: "" };
+        let surroundings = Surroundings {
+            base: base.as_ref(),
+            path: "/a/pets",
+            sent_query: "",
+            parameters: "",
+            required: &[],
+        };
         surroundings.target(url).map_or_else(|reason| reason, |target| target.to_string())
     }
 
@@ -203,8 +227,28 @@ mod tests {
             path: "/pets",
             sent_query: "beta=true&page=1&key=k",
             parameters: "page=1",
+            required: &[],
         };
         let target = surroundings.target("?key=hidden&after=7").unwrap();
         assert_eq!(target.to_string(), "/pets?after=7&beta=true&key=k");
+    }
+
+    #[test]
+    fn required_parameters_are_repeated_if_the_url_lacks_them() {
+        let query = "api-version=7&ids=1&ids=2&f%5Ba%5D=b&top=5";
+        let surroundings = Surroundings {
+            base: None,
+            path: "/pets",
+            sent_query: query,
+            parameters: query,
+            required: &["api-version", "ids", "f"],
+        };
+        for (url, added) in [
+            ("?skip=5", "&api-version=7&ids=1&ids=2&f%5Ba%5D=b"),
+            ("?API-Version=8&ids%5B0%5D=1&filter=x", "&f%5Ba%5D=b"),
+            ("?api-version=7&ids=2&f%5Bc%5D=d", ""),
+        ] {
+            assert_eq!(surroundings.target(url).unwrap().to_string(), format!("/pets{url}{added}"));
+        }
     }
 }

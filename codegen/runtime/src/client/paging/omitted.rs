@@ -11,16 +11,18 @@ use crate::message::{Read, Reader, Response};
 use bytes::Bytes;
 use http::HeaderMap;
 
-/// Tells which properties the response of an operation declares, by decoding one at a time.
+/// Tells which properties the response of an operation declares.
 #[derive(Clone, Copy)]
-pub(super) struct Declarations {
-    expected: ExpectedResponses,
-    count_undeclared: fn(&mut Reader<'_>) -> Option<u32>,
+pub(super) enum Declarations {
+    /// A generated type knows them, and is asked by decoding one property at a time.
+    Decoded { expected: ExpectedResponses, count_undeclared: fn(&mut Reader<'_>) -> Option<u32> },
+    /// `None` if the response may have any property.
+    Listed(Option<&'static [&'static str]>),
 }
 
 impl Declarations {
     pub(super) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
-        Self {
+        Self::Decoded {
             expected: ExpectedResponses::of::<R, E>(mode),
             count_undeclared: |reader| R::read(reader).map(|_| reader.take_undeclared()),
         }
@@ -28,14 +30,19 @@ impl Declarations {
 
     /// A property that is refused has a declared type, or the response has required properties.
     fn is_undeclared(self, name: &str, headers: &HeaderMap) -> bool {
+        let (expected, count_undeclared) = match self {
+            Self::Decoded { expected, count_undeclared } => (expected, count_undeclared),
+            Self::Listed(names) => return names.is_some_and(|names| !names.contains(&name)),
+        };
+
         let mut response = http::Response::new(Body::empty());
         response.headers_mut().clone_from(headers);
-        let Arrived::Awaited(awaited, _) = arrived(response, self.expected, false) else {
+        let Arrived::Awaited(awaited, _) = arrived(response, expected, false) else {
             return false;
         };
         let body = JsonObject::from_members([(name.to_owned(), Json::of(&0_u64))]).into_json();
         awaited.with(Bytes::from(body.as_raw().to_owned())).is_ok_and(|incoming| {
-            let undeclared = incoming.message.read(Mode::Response, self.count_undeclared);
+            let undeclared = incoming.message.read(Mode::Response, count_undeclared);
             undeclared.is_ok_and(|nodes| nodes > 0)
         })
     }

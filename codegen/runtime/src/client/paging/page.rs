@@ -1,6 +1,6 @@
 //! One page of a list.
 
-use super::error::{PageError, PageErrorKind};
+use super::error::PageError;
 use super::numbering::Treatment;
 use super::progress::{Progress, RawPage};
 use crate::client::Reply;
@@ -23,19 +23,13 @@ impl<R, I> Page<R, I> {
         mode: Mode,
         read_item: fn(Value<'_>) -> Option<I>,
     ) -> Result<Option<Self>, PageError> {
-        let is_optional = progress.is_optional();
         let mut items = Vec::new();
         let raw = RawPage { status: reply.status(), headers: reply.headers(), body: reply.body() };
         let treatment = progress.receive(&raw, mode, &mut |array| {
             items = array.array(0, usize::MAX, read_item)?;
             Some(())
-        });
-
-        match treatment {
-            Ok(treatment) => Ok((treatment == Treatment::Deliver).then_some(Self { items, reply })),
-            Err(error) if is_optional && error.kind() != PageErrorKind::Miscounted => Ok(None),
-            Err(error) => Err(error),
-        }
+        })?;
+        Ok((treatment == Treatment::Deliver).then_some(Self { items, reply }))
     }
 
     /// The items of the page.

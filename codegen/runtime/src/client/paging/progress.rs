@@ -8,7 +8,7 @@ use super::link::next_link;
 use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
 use super::omitted::{Declarations, check_empty_page};
-use super::rule::{Paging, Path, Style, Unit};
+use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
 use crate::json::{Decode, Json, Kind, Mode, Value};
@@ -17,7 +17,7 @@ use crate::message::received::Received;
 use crate::message::{Draft, Format, Media, RequestSpec};
 use bytes::Bytes;
 use http::header::{ACCEPT, CONTENT_TYPE};
-use http::{HeaderMap, StatusCode};
+use http::{HeaderMap, StatusCode, Uri};
 
 pub(crate) struct Progress {
     spec: &'static RequestSpec,
@@ -34,6 +34,10 @@ pub(crate) struct Progress {
     path: Option<String>,
     /// The cursors or URLs that the server has sent. For styles without them, the pages.
     seen: Seen,
+    /// The cursor or the URL in the current request.
+    cursor: Option<String>,
+    /// A fingerprint of the previous page, if a repeated cursor ends the list.
+    previous_page: Option<u64>,
 }
 
 /// The next step of a pager.
@@ -67,9 +71,11 @@ impl Progress {
 
         let mut seen = Seen::default();
         let mut numbering = None;
+        let mut cursor = None;
         match paging.style {
             Style::Cursor { input, .. } => {
-                seen.is_new(&input.get(&draft).unwrap_or_default());
+                cursor = input.get(&draft);
+                seen.is_new(&cursor.clone().unwrap_or_default());
             }
             Style::Numbered { unit, input, first } => {
                 numbering = Some(Numbering::new(unit, input, first, spec, &mut draft));
@@ -78,8 +84,19 @@ impl Progress {
         }
 
         let limit = paging.limit.and_then(|input| input.number(&draft));
-        let next = Next::Draft;
-        Self { spec, paging, draft, next, declarations, numbering, limit, path: None, seen }
+        Self {
+            spec,
+            paging,
+            draft,
+            next: Next::Draft,
+            declarations,
+            numbering,
+            limit,
+            path: None,
+            seen,
+            cursor,
+            previous_page: None,
+        }
     }
 
     /// Takes the next step. The list ends unless a page is [received](Self::receive) afterwards.
@@ -112,23 +129,49 @@ impl Progress {
         // An invalid request fails when it is awaited.
         let Ok(outgoing) = &mut call.outgoing else { return Ok(()) };
         let base = call.client.0.transport.base_url();
-        let target = &mut outgoing.uri;
-        let path = self.path.as_deref().unwrap_or(target.path());
-        let sent_query = target.query().unwrap_or_default();
-        let next =
-            Surroundings { base: base.as_ref(), path, sent_query, parameters: &self.draft.query }
-                .target(url);
-        let refused = |reason| {
-            self.error(PageErrorKind::ForeignUrl, format!("the URL of the next page {reason}"))
-        };
-        *target = next.map_err(refused)?;
-        self.path = Some(target.path().to_owned());
+        outgoing.uri = self.resolve(url, base.as_ref(), &outgoing.uri)?;
         Ok(())
+    }
+
+    /// The target for a URL. `first` is that of the first page.
+    pub(super) fn resolve(
+        &mut self,
+        url: &str,
+        base: Option<&Uri>,
+        first: &Uri,
+    ) -> Result<Uri, PageError> {
+        let surroundings = Surroundings {
+            base,
+            path: self.path.as_deref().unwrap_or(first.path()),
+            sent_query: first.query().unwrap_or_default(),
+            parameters: &self.draft.query,
+            required: self.paging.required_query,
+        };
+        let target = surroundings.target(url).map_err(|reason| {
+            self.error(PageErrorKind::ForeignUrl, format!("the URL of the next page {reason}"))
+        })?;
+        self.path = Some(target.path().to_owned());
+        Ok(target)
     }
 
     /// Passes the array of items to `read`, and decides on the next step. After an error, the items
     /// must be dropped.
     pub(super) fn receive(
+        &mut self,
+        page: &RawPage<'_>,
+        mode: Mode,
+        read: &mut dyn FnMut(Value<'_>) -> Option<()>,
+    ) -> Result<Treatment, PageError> {
+        let is_optional = self.is_optional();
+        match self.examine(page, mode, read) {
+            Err(error) if is_optional && error.kind() != PageErrorKind::Miscounted => {
+                Ok(Treatment::Discard)
+            }
+            outcome => outcome,
+        }
+    }
+
+    fn examine(
         &mut self,
         page: &RawPage<'_>,
         mode: Mode,
@@ -195,6 +238,10 @@ impl Progress {
         if let Some(numbering) = &mut self.numbering {
             numbering.count(&summary);
         }
+        if self.ends_by_repetition(root, page.headers, &items, &summary)? {
+            return Ok(Treatment::Deliver);
+        }
+
         let last = items.last().copied();
         self.next = if self.is_last(&summary) {
             self.end(&summary)
@@ -213,14 +260,18 @@ impl Progress {
         let compares_items =
             matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. });
         let compared = if compares_items { items } else { &[] };
-        let ids = compared.iter().map(|item| at(*item, self.paging.id).unwrap_or(*item));
         Summary {
-            items: ids.map(|id| fingerprint(id.tape.raw(id.node))).collect(),
+            items: compared.iter().map(|item| self.fingerprint_of(*item)).collect(),
             length: items.len() as u64,
             flag: has_more.map(|has_more| if has_more { Flag::More } else { Flag::Last }),
             page_count: count(root, self.paging.page_count),
             total: count(root, self.paging.total),
         }
+    }
+
+    fn fingerprint_of(&self, item: Value<'_>) -> u64 {
+        let id = at(item, self.paging.id).unwrap_or(item);
+        fingerprint(id.tape.raw(id.node))
     }
 
     /// Judges a response without the array of items. `{}` is how many servers write an empty page.
@@ -245,7 +296,7 @@ impl Progress {
     }
 
     /// Returns true if the list seems complete, and the current request only makes sure of that.
-    pub(super) fn is_optional(&self) -> bool {
+    fn is_optional(&self) -> bool {
         self.numbering.as_ref().is_some_and(Numbering::is_optional)
     }
 
@@ -269,12 +320,57 @@ impl Progress {
         Err(self.error(PageErrorKind::Repeated, reason))
     }
 
+    /// Returns true if the rule ends the list at this page, because it has the cursor of its own
+    /// request. A server that ignores the cursor repeats it too, but with the same items.
+    fn ends_by_repetition(
+        &mut self,
+        root: Value<'_>,
+        headers: &HeaderMap,
+        items: &[Value<'_>],
+        page: &Summary,
+    ) -> Result<bool, PageError> {
+        if self.paging.end != Some(End::RepeatedCursor) {
+            return Ok(false);
+        }
+        let this_page =
+            items.iter().map(|item| self.fingerprint_of(*item)).reduce(u64::wrapping_add);
+        let previous_page = std::mem::replace(&mut self.previous_page, this_page);
+
+        let next = self.next_cursor(root, headers).map(|cursor| text(&cursor));
+        if next.is_none() || next != self.cursor {
+            return Ok(false);
+        }
+        if this_page.is_some() && this_page == previous_page {
+            let reason = "the server sent the same page for the second time, so it may ignore the \
+                          cursor in the request";
+            return Err(self.error(PageErrorKind::Repeated, reason));
+        }
+        Ok(page.flag != Some(Flag::More))
+    }
+
+    /// The cursor or the URL in a response, for the styles that have one.
+    fn next_cursor(&self, root: Value<'_>, headers: &HeaderMap) -> Option<Json> {
+        match self.paging.style {
+            Style::Cursor { next, .. } | Style::NextUrl { next } => match next {
+                Output::Body(path) => position(root, path),
+                Output::Header(name) => {
+                    let value = String::from_utf8_lossy(headers.get(name)?.as_bytes());
+                    (!value.is_empty()).then(|| Json::of(&value.into_owned()))
+                }
+            },
+            Style::Link => next_link(headers).map(|url| Json::of(&url)),
+            Style::LastItem { .. } | Style::Numbered { .. } => None,
+        }
+    }
+
     /// A flag takes precedence over a count, and a count over the size of the page. Without any of
     /// them the list goes on, since a needless request is better than lost items.
     fn is_last(&self, page: &Summary) -> bool {
         let by_flag = page.flag.map(|flag| flag == Flag::Last);
         let by_count = || self.numbering.as_ref()?.is_last(page);
-        by_flag.or_else(by_count).unwrap_or(self.limit.is_some_and(|limit| page.length < limit))
+        let by_size = self.limit.is_some_and(|limit| page.length < limit)
+            || self.paging.end == Some(End::EmptyPage) && page.length == 0;
+        by_flag.or_else(by_count).unwrap_or(by_size)
     }
 
     /// Ends the list, unless its last page shows that items are left.
@@ -297,8 +393,8 @@ impl Progress {
         page: &Summary,
     ) -> Option<Next> {
         match self.paging.style {
-            Style::Cursor { input, next } => {
-                position(root, next).map(|cursor| self.turn_to_cursor(input, &cursor))
+            Style::Cursor { input, .. } => {
+                self.next_cursor(root, headers).map(|cursor| self.turn_to_cursor(input, &cursor))
             }
             Style::LastItem { input } => last.map(|last| match position(last, self.paging.id) {
                 Some(id) => self.turn_to(input, &id),
@@ -311,8 +407,9 @@ impl Progress {
                 let is_counted = unit == Unit::Pages && page.page_count.is_some();
                 (last.is_some() || is_counted).then(|| self.turn_to_number())
             }
-            Style::Link => next_link(headers).map(|url| self.turn_to_url(url)),
-            Style::NextUrl { next } => position(root, next).map(|url| self.turn_to_url(text(&url))),
+            Style::Link | Style::NextUrl { .. } => {
+                self.next_cursor(root, headers).map(|url| self.turn_to_url(text(&url)))
+            }
         }
     }
 
@@ -330,6 +427,7 @@ impl Progress {
 
     fn turn_to_cursor(&mut self, input: PageInput, cursor: &Json) -> Next {
         if self.seen.is_new(&text(cursor)) {
+            self.cursor = Some(text(cursor));
             return self.turn_to(input, cursor);
         }
         Next::Error(self.error(PageErrorKind::Repeated, REPEATED_CURSOR))
@@ -337,6 +435,7 @@ impl Progress {
 
     fn turn_to_url(&mut self, url: String) -> Next {
         if self.seen.is_new(&url) {
+            self.cursor = Some(url.clone());
             return Next::Url(url);
         }
         Next::Error(

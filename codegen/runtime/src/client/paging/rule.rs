@@ -8,11 +8,25 @@ pub(super) type Path = &'static [&'static str];
 /// The source of the next page's position.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Style {
-    Cursor { input: PageInput, next: Path },
+    Cursor { input: PageInput, next: Output },
     LastItem { input: PageInput },
     Numbered { unit: Unit, input: PageInput, first: First },
     Link,
-    NextUrl { next: Path },
+    NextUrl { next: Output },
+}
+
+/// The place of a cursor or a URL in a response.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Output {
+    Body(Path),
+    Header(&'static str),
+}
+
+/// The end of a list whose last page still has a cursor or a URL.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum End {
+    EmptyPage,
+    RepeatedCursor,
 }
 
 /// What the position of a numbered list counts.
@@ -52,6 +66,8 @@ pub struct Paging {
     pub(super) total: Option<Path>,
     pub(super) page_count: Option<Path>,
     pub(super) limit: Option<PageInput>,
+    pub(super) end: Option<End>,
+    pub(super) required_query: &'static [&'static str],
     pub(super) accept: Option<&'static str>,
 }
 
@@ -66,6 +82,8 @@ impl Paging {
             total: None,
             page_count: None,
             limit: None,
+            end: None,
+            required_query: &[],
             accept: None,
         }
     }
@@ -83,7 +101,12 @@ impl Paging {
 
     /// The response has a cursor at `next`.
     pub fn cursor(input: PageInput, next: Path) -> Self {
-        Self::new(Style::Cursor { input, next })
+        Self::new(Style::Cursor { input, next: Output::Body(next) })
+    }
+
+    /// The response has a cursor in a header field.
+    pub fn header_cursor(input: PageInput, header: &'static str) -> Self {
+        Self::new(Style::Cursor { input, next: Output::Header(header) })
     }
 
     /// The [`id`](Self::id) of the last item is the cursor.
@@ -118,7 +141,12 @@ impl Paging {
 
     /// The response has the URL of the next page at `next`.
     pub fn next_url(next: Path) -> Self {
-        Self::new(Style::NextUrl { next })
+        Self::new(Style::NextUrl { next: Output::Body(next) })
+    }
+
+    /// The response has the URL of the next page in a header field.
+    pub fn header_url(header: &'static str) -> Self {
+        Self::new(Style::NextUrl { next: Output::Header(header) })
     }
 
     /// Sets the path of the array of items. Without it, the response itself is the array.
@@ -156,6 +184,21 @@ impl Paging {
         Self { limit: Some(input), ..self }
     }
 
+    /// Ends the list at an empty page, even if that has a cursor or a URL.
+    pub fn ends_with_empty_page(self) -> Self {
+        Self { end: Some(End::EmptyPage), ..self }
+    }
+
+    /// Ends the list at a page that has the cursor or the URL by which it was requested.
+    pub fn ends_with_repeated_cursor(self) -> Self {
+        Self { end: Some(End::RepeatedCursor), ..self }
+    }
+
+    /// Names the query parameters that are repeated if the URL of the next page lacks them.
+    pub fn required_query(self, names: &'static [&'static str]) -> Self {
+        Self { required_query: names, ..self }
+    }
+
     /// Asks for this media type of JSON, if the response has others too.
     pub fn accept(self, media_type: &'static str) -> Self {
         Self { accept: Some(media_type), ..self }
@@ -164,8 +207,9 @@ impl Paging {
     /// Returns true if a path of the rule begins with this property of the response.
     pub(super) fn reads_property(&self, name: &str) -> bool {
         let next = match self.style {
-            Style::Cursor { next, .. } | Style::NextUrl { next } => Some(next),
-            Style::LastItem { .. } | Style::Numbered { .. } | Style::Link => None,
+            Style::Cursor { next: Output::Body(path), .. }
+            | Style::NextUrl { next: Output::Body(path) } => Some(path),
+            _ => None,
         };
         let paths = [Some(self.items), next, self.more, self.done, self.total, self.page_count];
         paths.into_iter().flatten().any(|path| path.first() == Some(&name))

@@ -181,7 +181,8 @@ impl Requests {
         if self.empty_pages > 0 && self.empty_pages >= self.most_empty_pages {
             let reason = format!(
                 "the server sent {} empty pages in a row, and announces more; \
-                 `with_empty_page_limit` raises this limit",
+                 if an empty page is the last one, set `end = \"empty-page\"` in the rule, and \
+                 otherwise raise this limit with `with_empty_page_limit`",
                 self.empty_pages
             );
             return Err(self.progress.error(PageErrorKind::EmptyPages, reason));

@@ -1,5 +1,5 @@
 //! Every style against seeded servers that count from 0 or 1, cap the size, page in another way
-//! without the parameter, send empty pages, and fail with the status 200.
+//! without the parameter, send empty pages, end with a cursor, and fail with the status 200.
 //!
 //! The rules vary with each case, so the pagers come from the runtime, as in generated code.
 
@@ -30,11 +30,30 @@ const FAILURES: &[&str] = &[
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Style {
     Cursor,
+    HeaderCursor,
     Link,
     NextUrl,
+    HeaderUrl,
     LastItem,
     PageNumber,
     Offset,
+}
+
+impl Style {
+    /// Returns true if the response names the next position.
+    fn has_cursor(self) -> bool {
+        !matches!(self, Self::LastItem | Self::PageNumber | Self::Offset)
+    }
+}
+
+/// The end of a list with cursors or URLs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum End {
+    NoCursor,
+    /// Every page has a new cursor.
+    EmptyPage,
+    /// The page after the last one has its own cursor.
+    RepeatedCursor,
 }
 
 /// What the responses tell about the end of the list. The rule reads all of it.
@@ -49,6 +68,7 @@ struct Signs {
 struct Server {
     style: Style,
     signs: Signs,
+    end: End,
     length: usize,
     /// The amount by which `total` is too high.
     overestimate: usize,
@@ -70,9 +90,17 @@ struct Server {
 
 impl Server {
     fn random(random: &mut Random) -> Self {
-        use Style::{Cursor, LastItem, Link, NextUrl, Offset, PageNumber};
-        let style =
-            *random.one(&[Cursor, Link, NextUrl, LastItem, PageNumber, PageNumber, Offset, Offset]);
+        use Style::{Cursor, HeaderCursor, HeaderUrl, LastItem, Link, NextUrl, Offset, PageNumber};
+        let style = if random.percent(50) {
+            *random.one(&[PageNumber, Offset])
+        } else {
+            *random.one(&[Cursor, HeaderCursor, Link, NextUrl, HeaderUrl, LastItem])
+        };
+        let end = if style.has_cursor() {
+            *random.one(&[End::NoCursor, End::EmptyPage, End::RepeatedCursor])
+        } else {
+            End::NoCursor
+        };
         let is_numbered = matches!(style, PageNumber | Offset);
         let signs = Signs {
             more: random.percent(30),
@@ -81,10 +109,11 @@ impl Server {
         };
         // Without a sign, an empty page is how such a list ends. A total may be an estimate.
         let has_sign = signs.more || signs.page_count;
-        let allows_empty_page = has_sign || matches!(style, Cursor | Link | NextUrl);
+        let allows_empty_page = has_sign || style.has_cursor() && end != End::EmptyPage;
         Self {
             style,
             signs,
+            end,
             length: random.below(13),
             overestimate: *random.one(&[0, 0, 1, 3]),
             first: random.below(2),
@@ -136,7 +165,7 @@ impl Server {
         (pages.get(index).cloned().unwrap_or_default(), index + 1 < pages.len())
     }
 
-    fn respond(&self, query: &str) -> (String, Option<String>) {
+    fn respond(&self, query: &str) -> (String, Option<(&'static str, String)>) {
         let request = self.requests.fetch_add(1, Ordering::Relaxed);
         assert!(request < 50, "the pager does not end: {self:?}");
         if let Some((_, body)) = self.failure.filter(|(index, _)| *index == request) {
@@ -154,7 +183,12 @@ impl Server {
         }
 
         let (items, has_more) = self.page(position, size, request);
-        let next = has_more.then(|| position.unwrap_or(0) + 1);
+        let current = position.unwrap_or(0);
+        let next = match self.end {
+            End::NoCursor => has_more.then_some(current + 1),
+            End::EmptyPage => Some(current + 1),
+            End::RepeatedCursor => Some((current + 1).min(self.pages(size).len())),
+        };
         let url = next.map(|next| format!("./model?position={next}&size={size}"));
         let array = if items.is_empty() { self.empty_array.clone() } else { Some(json!(items)) };
         let properties = [
@@ -168,7 +202,13 @@ impl Server {
         let present =
             properties.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?)));
         let body = serde_json::Value::Object(present.collect());
-        (body.to_string(), url.filter(|_| self.style == Style::Link))
+        let header = match self.style {
+            Style::Link => url.map(|url| ("link", format!("<{url}>; rel=next"))),
+            Style::HeaderUrl => url.map(|url| ("x-next", url)),
+            Style::HeaderCursor => next.map(|next| ("x-next", next.to_string())),
+            _ => None,
+        };
+        (body.to_string(), header)
     }
 
     /// The rule for this server, with the `first` that the user states.
@@ -176,13 +216,19 @@ impl Server {
         let first = u64::try_from(first).unwrap();
         let rule = match self.style {
             Style::Cursor => Paging::cursor(POSITION, &["next"]),
+            Style::HeaderCursor => Paging::header_cursor(POSITION, "X-Next"),
+            Style::HeaderUrl => Paging::header_url("X-Next"),
             Style::Link => Paging::link(),
             Style::NextUrl => Paging::next_url(&["url"]),
             Style::LastItem => Paging::last_item(POSITION),
             Style::PageNumber => Paging::pages_from(POSITION, first),
             Style::Offset => Paging::offsets_from(POSITION, first),
         };
-        self.with_signs(rule)
+        self.with_signs(match self.end {
+            End::NoCursor => rule,
+            End::EmptyPage => rule.ends_with_empty_page(),
+            End::RepeatedCursor => rule.ends_with_repeated_cursor(),
+        })
     }
 
     fn with_signs(&self, rule: Paging) -> Paging {
@@ -199,10 +245,10 @@ impl Server {
 
 impl Transport for Server {
     fn send(&self, request: Request<Body>) -> TransportFuture<'_> {
-        let (body, link) = self.respond(request.uri().query().unwrap_or_default());
+        let (body, header) = self.respond(request.uri().query().unwrap_or_default());
         let mut response = Response::builder().header("content-type", "application/json");
-        if let Some(link) = link {
-            response = response.header("link", format!("<{link}>; rel=next"));
+        if let Some((name, value)) = header {
+            response = response.header(name, value);
         }
         Box::pin(std::future::ready(Ok(response.body(Body::from(body)).unwrap())))
     }
@@ -240,8 +286,7 @@ async fn a_right_rule_gives_the_exact_list_or_an_error() {
 
         let case = format!("{server:?} with the size {size:?}: {outcome:?}");
         // These styles have a position after an empty page, so it is no reason to fail.
-        let passes_empty_page =
-            matches!(server.style, Style::Cursor | Style::Link | Style::NextUrl);
+        let passes_empty_page = server.style.has_cursor();
         match outcome {
             Ok(items) => assert_eq!(items, server.items(), "{case}"),
             Err(_) => assert!(

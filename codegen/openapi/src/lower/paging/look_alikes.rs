@@ -1,0 +1,65 @@
+//! Recognizes operations that have the names and types of a paged list, but are none, or are paged
+//! in another way. No rule is suggested for them.
+
+use super::conventions::{folded, mentions};
+use super::fit::{declaration, query};
+use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Types};
+
+/// Arrays that accompany the content of a response.
+const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
+/// Parts of the names of parameters that select a page or its size.
+const PAGE_WORDS: &[&str] = &[
+    "page", "cursor", "token", "marker", "offset", "start", "skip", "after", "since", "limit",
+    "size", "max", "count", "top",
+];
+/// Parameters next to which a page number is only for display, as at Twilio.
+const TOKENS: &[&str] = &["pagetoken", "nextpagetoken", "nexttoken", "continuationtoken"];
+/// What a number can be, other than a count of items or pages.
+const OTHER_NUMBERS: &[&str] = &[
+    "id",
+    "identifier",
+    "token",
+    "timestamp",
+    "byte",
+    "bytes",
+    "seconds",
+    "milliseconds",
+    "minutes",
+    "hours",
+    "timezone",
+    "utc",
+];
+
+pub(super) fn is_look_alike(paging: &Paging, operation: &Operation, types: &Types) -> bool {
+    let parameters: Vec<String> = query(operation).map(|one| folded(&one.name.wire)).collect();
+    let is_other_style = match &paging.style {
+        // Documents also have this header for single resources, which may contain some array.
+        PagingStyle::Link => {
+            let is_for_pages = |name: &String| PAGE_WORDS.iter().any(|word| name.contains(word));
+            !paging.items.is_empty() && !parameters.iter().any(is_for_pages)
+        }
+        PagingStyle::PageNumber { input, .. } => {
+            parameters.iter().any(|name| TOKENS.contains(&name.as_str()))
+                || is_no_count(input, operation, types)
+        }
+        PagingStyle::Offset { input, .. } => is_no_count(input, operation, types),
+        _ => false,
+    };
+    is_other_style || has_only_remarks(paging, operation)
+}
+
+/// Telegram's `offset` is the "identifier of the first update to be returned".
+fn is_no_count(input: &PageInput, operation: &Operation, types: &Types) -> bool {
+    let declared = declaration(input, operation, types);
+    let description = declared.and_then(|declared| declared.docs.description.as_deref());
+    let first_sentence = description.and_then(|text| text.split(['.', '\n']).next());
+    first_sentence.is_some_and(|sentence| mentions(sentence, OTHER_NUMBERS))
+}
+
+/// The array `errors` has the items of `/errors`, but not those of `/orders`.
+fn has_only_remarks(paging: &Paging, operation: &Operation) -> bool {
+    paging.items.last().map(|name| folded(name)).is_some_and(|name| {
+        let subject = name.trim_end_matches('s');
+        REMARKS.contains(&name.as_str()) && !folded(&operation.path.text).contains(subject)
+    })
+}

@@ -302,6 +302,18 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "Debian's package `prometheus-alertmanager`, version 0.25",
     },
     Component {
+        name: "Meilisearch",
+        variable: "COUNTERPART_MEILISEARCH",
+        program: Some("meilisearch"),
+        needs: "conda-forge's package `meilisearch`, version 1.5.1",
+    },
+    Component {
+        name: "Kinto",
+        variable: "COUNTERPART_KINTO",
+        program: None,
+        needs: "the program `pserve` of an environment with `pip install kinto==26.5.0`",
+    },
+    Component {
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,

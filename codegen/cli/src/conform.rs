@@ -1,6 +1,7 @@
 //! `counterpart conform`: compares a running server with an OpenAPI document.
 
 mod accepted;
+mod pages;
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -38,7 +39,11 @@ recognised, and the server may then delete both together. At its end, the run wa
 that it has seen is gone, has changed, or could not be checked. Each failure shows its request as a
 `curl` command and the start of the response, both without credentials.
 
+`--pages` checks the rules for pages of a client instead. It reads each list with two page sizes,
+and reports items that are missing or repeated, with the key to correct.
+
 Examples:
+  counterpart conform http://localhost:8080 --pages api/counterpart.toml
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart conform http://localhost:8080/v1 openapi.yaml --all --value petId=7
   counterpart conform http://localhost:8080 openapi.yaml --all --only pets --skip 'POST /pets/*/mail'
@@ -61,7 +66,13 @@ pub(crate) struct Conform {
     pub(crate) url: String,
     /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for
     /// their REST interface.
-    pub(crate) document: PathBuf,
+    #[arg(required_unless_present = "pages")]
+    pub(crate) document: Option<PathBuf>,
+    /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
+    #[arg(long, value_name = "FILE")]
+    #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
+    #[arg(conflicts_with = "fail_on_untested")]
+    pub(crate) pages: Option<PathBuf>,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     pub(crate) include: Vec<PathBuf>,
@@ -175,11 +186,20 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
         })
 }
 
-fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, Hints), String> {
-    let Conform { document, include: includes, overlay: overlays, .. } = arguments;
-    // The client that fetches a document decompresses nothing.
+/// The client that fetches a document decompresses nothing.
+fn headers_for_document(headers: &[(String, String)]) -> Vec<(String, String)> {
     let mut headers = headers.to_vec();
     headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
+    headers
+}
+
+fn read(
+    arguments: &Conform,
+    document: &Path,
+    headers: &[(String, String)],
+) -> Result<(Document, Hints), String> {
+    let Conform { include: includes, overlay: overlays, .. } = arguments;
+    let headers = headers_for_document(headers);
     let credentials = Some(remote::Credentials { server: &arguments.url, headers: &headers });
     if let Some(loaded) =
         remote::load(&remote::Input { document, includes, overlays, credentials })?
@@ -203,11 +223,15 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         ':',
         "`--header` needs a name, a colon and a value: `X-Api-Key: 123`",
     )?;
-    if Path::new(&arguments.url).is_file() && !arguments.document.exists() {
+    if let Some(file) = &arguments.pages {
+        return pages::run(arguments, file, headers);
+    }
+    let path = arguments.document.as_deref().expect("clap requires a document without `--pages`");
+    if Path::new(&arguments.url).is_file() && !path.exists() {
         return Err(ORDER.to_owned());
     }
-    let (document, hints) = read(arguments, &headers).map_err(|error| {
-        if has_swapped_urls(arguments) { format!("{error}\n{ORDER}") } else { error }
+    let (document, hints) = read(arguments, path, &headers).map_err(|error| {
+        if has_swapped_urls(&arguments.url, path) { format!("{error}\n{ORDER}") } else { error }
     })?;
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
@@ -257,9 +281,8 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
 }
 
 /// Returns true if both arguments are URLs, and the first looks more like that of a document.
-fn has_swapped_urls(arguments: &Conform) -> bool {
-    let (Ok(server), Ok(document)) =
-        (Url::parse(&arguments.url), Url::parse(&arguments.document.to_string_lossy()))
+fn has_swapped_urls(server: &str, document: &Path) -> bool {
+    let (Ok(server), Ok(document)) = (Url::parse(server), Url::parse(&document.to_string_lossy()))
     else {
         return false;
     };
@@ -322,7 +345,7 @@ fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
     Ok(())
 }
 
-fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
+fn options(arguments: &Conform, document: &Document) -> Result<Options, String> {
     let values = pairs(
         &arguments.value,
         '=',
@@ -333,13 +356,17 @@ fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
             "warning: `--value` has no effect, because no parameter or property is named `{name}`"
         );
     }
-    let options = Options {
+    Ok(Options {
         calls: if arguments.all { Calls::All } else { Calls::Reading },
         seed: arguments.seed,
         requests: arguments.requests,
         time: Duration::from_secs(arguments.time),
         values,
-    };
+    })
+}
+
+fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
+    let options = options(arguments, document)?;
     let mut plan = arguments
         .skip
         .iter()

@@ -162,8 +162,11 @@ fn between_layers(
         (Part::Generator("mock" | "openapi"), Part::Generator("conform")) => {
             Some("`counterpart-values` validates and builds values")
         }
-        // A mock checks requests with the code that generated servers run.
-        (Part::Generator("mock"), Part::Runtime) if to_folder == "codegen/runtime" => None,
+        // A mock checks requests with the code that generated servers run, and `conform` follows
+        // pages with that of clients.
+        (Part::Generator("mock" | "conform"), Part::Runtime) if to_folder == "codegen/runtime" => {
+            None
+        }
         // Rules in CEL are compiled by the code that evaluates them.
         (Part::Generator("proto"), Part::Runtime) if to_folder == "codegen/cel" => None,
         (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
@@ -230,7 +233,7 @@ mod tests {
             ("codegen/check", "codegen/emit"),
             ("codegen/document", "codegen/model"),
             ("codegen/runtime", "codegen/model"),
-            ("codegen/conform", "codegen/runtime"),
+            ("codegen/build", "codegen/runtime"),
             ("codegen/formats", "codegen/runtime"),
             ("codegen/values", "codegen/diagnostic"),
             ("codegen/values", "codegen/document"),
@@ -288,6 +291,7 @@ mod tests {
             ("clients/shared", "server/shared/database"),
             ("tests/plugin", "clients/plugin/launcher"),
             ("codegen/mock", "codegen/runtime"),
+            ("codegen/conform", "codegen/runtime"),
             ("tests/compatibility", "server/plugin/sdk"),
             ("generated/provisioner", "codegen/runtime"),
             ("tests/toolkit/fuzz", "generated/provisioner"),

@@ -4,8 +4,10 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod overlay;
+mod pages;
 mod planted;
 mod real;
+mod real_pages;
 mod report;
 mod seeds;
 

@@ -15,6 +15,7 @@ mod look_alikes;
 mod mock;
 mod notes;
 mod overlay;
+mod pages;
 mod report;
 mod requests;
 mod responses;

@@ -156,7 +156,7 @@ fn most_operations_of_chroma_succeed_and_its_data_stays() {
 
 /// Returns its URL. This server computes no embeddings, so it calls no embedding function that a
 /// request names.
-fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
+pub(super) fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
     let address = reserve_address();
     let log = folder.join("log");
     let mut command = Command::new(program);

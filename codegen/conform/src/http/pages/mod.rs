@@ -1,0 +1,179 @@
+//! Checks the rules for pages against a server.
+//!
+//! The server's data is unknown, but a list must be the same for every page size. So each list is
+//! read twice with the steps of a generated client, and the items are compared. Both walks can lose
+//! the same items, as with a `first` that is too high, so further walks with other keys look for
+//! items outside the list. After a fault, rules that differ in one key show which key is wrong.
+//!
+//! | file | job |
+//! |---|---|
+//! | `list.rs` | builds the first request of a list, with a page size |
+//! | `rule.rs` | states a rule for the runtime, and lists the rules that differ in one key |
+//! | `walk.rs` | sends the requests of one walk, within a share of the limits |
+//! | `fault.rs` | compares walks |
+//! | `round.rs` | chooses the page sizes and the walks for one rule |
+//! | `examination.rs` | repeats rounds until a fault is certain, and finds the key to correct |
+
+mod examination;
+mod fault;
+mod list;
+mod round;
+mod rule;
+mod walk;
+
+use std::time::Instant;
+
+use counterpart::client::Tolerance;
+use counterpart_model::{Contract, Method, Operation, Paging, SchemeKind, Server};
+use counterpart_values::names::is_secret;
+use counterpart_values::resources::{percent_encoded, title};
+
+use super::client::{Client, SendError};
+use super::document::Document;
+use super::hints::Hints;
+use super::report::{Check, Level, Outcome, Report};
+use super::selection::Selection;
+use super::{Calls, Options};
+use examination::{Verdict, examine};
+use list::List;
+use walk::{Budget, Walker};
+
+/// Checks whether the pagers of a client would deliver each item of a server once.
+///
+/// The operations of the document need their rules, as `counterpart conform --pages` reads them
+/// from a `counterpart.toml`. Only `GET` is sent, unless [`Calls::All`] allows lists with `POST`.
+#[derive(Debug, Clone)]
+pub struct PageCheck {
+    options: Options,
+    hints: Hints,
+    selection: Selection,
+    tolerance: Tolerance,
+}
+
+impl PageCheck {
+    /// A check of all lists, without hints, as a strict client reads them.
+    pub fn new(options: Options) -> Self {
+        let tolerance = Tolerance::Strict;
+        Self { options, hints: Hints::default(), selection: Selection::default(), tolerance }
+    }
+
+    /// Uses the examples of the document for required parameters.
+    #[must_use]
+    pub fn hints(self, hints: Hints) -> Self {
+        Self { hints, ..self }
+    }
+
+    /// Limits the check to some operations.
+    #[must_use]
+    pub fn select(self, selection: Selection) -> Self {
+        Self { selection, ..self }
+    }
+
+    /// Reads JSON as a tolerant client does.
+    #[must_use]
+    pub fn tolerant(self) -> Self {
+        Self { tolerance: Tolerance::Tolerant, ..self }
+    }
+
+    /// Adds a check for each operation that has a rule. A run that has compared no list has a
+    /// failed check, too.
+    ///
+    /// Returns an error if the server accepts no connection.
+    pub fn check_server(
+        &self,
+        client: &Client,
+        document: &Document,
+        report: &mut Report,
+    ) -> Result<(), SendError> {
+        let started = Instant::now();
+        let contract = &document.contract;
+        let mut lists = Vec::new();
+        let mut skipped = Vec::new();
+        for operation in contract.operations.iter().filter(|one| self.selection.contains(one)) {
+            let Some(paging) = &operation.policy.paging else { continue };
+            match self.list(client, contract, operation, paging) {
+                Ok(list) => lists.push(list),
+                Err(reason) => skipped.push(check(operation, paging, Verdict::skip(reason))),
+            }
+        }
+
+        let mut clients = candidates(&self.prepare(client, contract), contract);
+        let mut has_compared = false;
+        for (done, list) in lists.iter().enumerate() {
+            report.progress(&format!("reading {} …", title(list.operation)));
+            // Most lists need less than an equal share of the time, so each may take twice that.
+            let shares = u32::try_from((lists.len() - done).div_ceil(2)).unwrap_or(u32::MAX);
+            let left = self.options.time.saturating_sub(started.elapsed());
+            let budget = Budget::new(left / shares, left, self.options.requests);
+
+            let verdict = examine(&mut Walker::new(list, &mut clients, budget))?;
+            has_compared |= verdict.outcome != Outcome::Skip;
+            report.add(check(list.operation, list.paging, verdict));
+        }
+
+        skipped.into_iter().for_each(|check| report.add(check));
+        if !has_compared {
+            report.add(Check {
+                id: "run".to_owned(),
+                rule: String::new(),
+                level: Level::Must,
+                outcome: Outcome::Fail,
+                message: "no rule was checked, since no list with two pages was read".to_owned(),
+                curl: None,
+            });
+        }
+        Ok(())
+    }
+
+    /// The error is the reason why the list is not read.
+    fn list<'c>(
+        &self,
+        client: &Client,
+        contract: &'c Contract,
+        operation: &'c Operation,
+        paging: &'c Paging,
+    ) -> Result<List<'c>, String> {
+        if operation.method != Method::Get && self.options.calls == Calls::Reading {
+            return Err("not called, because it may change data; `--all` calls it".to_owned());
+        }
+        List::new(self, client, contract, (operation, paging))
+    }
+
+    /// A client that hides the secrets among the values, and can read all that it asks for.
+    fn prepare(&self, client: &Client, contract: &Contract) -> Client {
+        let is_key = |name: &str| {
+            let mut schemes = contract.schemes.iter();
+            schemes.any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+        };
+        let mut client = client.clone().accepting_only_decodable();
+        for (name, value) in &self.options.values {
+            if is_key(name) || is_secret(name) {
+                client.hide(&percent_encoded(value));
+                client.hide(value);
+            }
+        }
+        client
+    }
+}
+
+/// The clients for the base paths that a list may have. A URL with a path is taken as it is.
+fn candidates(given: &Client, contract: &Contract) -> Vec<Client> {
+    let has_path = given.base().matches('/').count() > 2;
+    let is_usable =
+        |path: &String| !has_path && !path.contains(|c: char| "{}".contains(c) || c.is_control());
+    let mut paths: Vec<String> =
+        contract.servers.iter().filter_map(Server::base_path).filter(is_usable).collect();
+    paths.dedup();
+    paths.iter().map(|path| given.below(path)).chain([given.clone()]).collect()
+}
+
+fn check(operation: &Operation, paging: &Paging, verdict: Verdict) -> Check {
+    Check {
+        id: title(operation),
+        rule: format!("Rule {} for pages delivers each item once.", paging.rule),
+        level: Level::Must,
+        outcome: verdict.outcome,
+        message: verdict.message,
+        curl: verdict.curl,
+    }
+}

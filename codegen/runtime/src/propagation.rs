@@ -71,7 +71,8 @@ pub struct CallEnd {
     /// The status of the last response, if one arrived.
     pub status: Option<StatusCode>,
     /// The reason why there is no documented response: `timeout`, `transport`, `incomplete_body`,
-    /// `token`, `invalid_request`, `invalid_response` or `undocumented_response`.
+    /// `token`, `invalid_request`, `invalid_response`, `too_large` or
+    /// `undocumented_response`.
     pub failure: Option<&'static str>,
     /// The number of attempts after the first.
     pub repetitions: u32,

@@ -17,6 +17,7 @@ const OF_CLIENTS: &[&str] = &[
     "with_body_limit",
     "with_credential",
     "with_deadline",
+    "with_decoded_limit",
     "with_header",
     "with_longest_delay",
     "with_repetition",

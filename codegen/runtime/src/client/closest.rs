@@ -3,16 +3,16 @@
 //! Only tolerant clients look for one. It is used only if it can be decoded, so any other response
 //! stays undocumented.
 
+use super::decoding::{Decoding, Refusal};
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
 use crate::json::Mode;
 use crate::message::media::{choose_lenient, is_json};
-use crate::message::received::Received;
-use crate::message::{Format, Place, Read, Reader, Response, Statuses};
+use crate::message::{Format, Media, Place, Read, Reader, Response, Statuses};
 use bytes::Bytes;
 use http::StatusCode;
 
 /// A documented response, and the index of its media type.
-type Match = (Candidate, usize);
+pub(super) type Match = (Candidate, usize);
 
 /// The types of the responses of an operation.
 #[derive(Debug)]
@@ -59,6 +59,19 @@ impl ExpectedResponses {
         types.unambiguous(self.substitutes(head.status).filter_map(accepting))
     }
 
+    /// The download or the lines of a listed status, whatever their label. They are no events,
+    /// because any other text would be a stream without events.
+    pub(super) fn mislabelled_stream(self, head: &Head) -> Option<Match> {
+        self.tolerated?;
+        let covering = || self.covering(head.status.as_u16());
+        let accepts =
+            |other: Candidate| choose_lenient(head.media_type(), other.spec.media()).is_some();
+        let candidate =
+            covering().min_by_key(Candidate::rank).filter(|_| !covering().any(accepts))?;
+        let is_plain = matches!(only_body(candidate)?.format, Format::Bytes | Format::Lines);
+        is_plain.then_some((candidate, 0))
+    }
+
     /// The successes that can take the place of a status that at most the `default` for errors
     /// covers.
     fn substitutes(self, status: StatusCode) -> impl Iterator<Item = Candidate> {
@@ -90,12 +103,26 @@ pub(super) struct Unlisted<'r> {
     pub(super) default: Option<Match>,
 }
 
+/// The ways in which a response may be decoded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Readings {
+    /// Only as it was sent.
+    Literal,
+    /// Also with the repairs of `decoding.rs`, and as the only body of its status.
+    All,
+}
+
 impl Unlisted<'_> {
+    /// A response that can be read literally is never taken for another one.
     pub(super) fn closest(&self) -> Option<Match> {
-        self.other_success().or_else(|| self.mislabelled()).or(self.default)
+        let by = |readings| self.other_success(readings).or_else(|| self.mislabelled(readings));
+        let is_settled = || self.is_readable_default(Readings::Literal);
+        by(Readings::Literal)
+            .or_else(|| if is_settled() { None } else { by(Readings::All) })
+            .or(self.default)
     }
 
-    fn other_success(&self) -> Option<Match> {
+    fn other_success(&self, readings: Readings) -> Option<Match> {
         let substitutes = || self.expected.substitutes(self.head.status);
         // If some success has a body, a body that it cannot hold must not be dropped.
         let may_drop_body = substitutes().all(|success| success.spec.media().is_empty());
@@ -105,21 +132,22 @@ impl Unlisted<'_> {
                 (false, false) => self.with_media_type(success),
                 (false, true) => None,
             };
-            found.filter(|found| self.can_decode(*found))
+            found.filter(|found| self.can_decode(*found, readings))
         };
         let success = self.types.unambiguous(substitutes().filter_map(holding))?;
         // An error that the client can read must not become a success.
-        (!self.is_readable_default()).then_some(success)
+        (!self.is_readable_default(readings)).then_some(success)
     }
 
-    fn is_readable_default(&self) -> bool {
+    fn is_readable_default(&self, readings: Readings) -> bool {
         self.default.is_some_and(|default @ (candidate, _)| {
-            (self.body.is_empty() || !candidate.spec.media().is_empty()) && self.can_decode(default)
+            (self.body.is_empty() || !candidate.spec.media().is_empty())
+                && self.can_decode(default, readings)
         })
     }
 
-    /// The most specific response for the status, if the body is its JSON under another media type.
-    fn mislabelled(&self) -> Option<Match> {
+    /// The most specific response for the status, if the body is its own under another media type.
+    fn mislabelled(&self, readings: Readings) -> Option<Match> {
         let uncoded = self
             .expected
             .covering(self.head.status.as_u16())
@@ -128,7 +156,10 @@ impl Unlisted<'_> {
         if self.default.is_some_and(|(default, _)| default.fit == candidate.fit) {
             return None;
         }
-        self.with_media_type(candidate).filter(|found| self.can_decode(*found))
+        let only = || self.as_only_body(candidate).filter(|_| readings == Readings::All);
+        self.with_media_type(candidate)
+            .or_else(only)
+            .filter(|found| self.can_decode(*found, readings))
     }
 
     /// A JSON media type that the response does not accept names another version, so it is not
@@ -141,21 +172,58 @@ impl Unlisted<'_> {
         Some((candidate, index))
     }
 
-    fn can_decode(&self, (candidate, media): Match) -> bool {
-        let received = match candidate.spec.media().get(media) {
-            Some(rule) => Received::whole(
-                self.body.clone(),
-                rule,
-                self.head.media_type().unwrap_or(rule.media_type),
-            ),
-            None => Ok(Received::Absent),
+    /// Decoding tells whether a body is XML or multipart. Any text is a form and a stream of
+    /// events, so those have to look like one.
+    fn as_only_body(&self, candidate: Candidate) -> Option<Match> {
+        let body = self.body.trim_ascii();
+        let fits = match only_body(candidate)?.format {
+            Format::Json | Format::Empty => false,
+            Format::Form(_) => body.contains(&b'=') && body.iter().all(|byte| is_in_forms(*byte)),
+            Format::Events { .. } => ["data:", "event:", "id:", "retry:", ":"]
+                .iter()
+                .any(|it| body.starts_with(it.as_bytes())),
+            _ => true,
         };
+        fits.then_some((candidate, 0))
+    }
+
+    /// A response beyond the limit counts too, so that its error names the limit.
+    fn can_decode(&self, found @ (candidate, media): Match, readings: Readings) -> bool {
+        let Self { head, body, expected, .. } = *self;
+        let mut message = match expected.receive(found, head, body) {
+            Ok(Ok(received)) => message(candidate, head, media, received),
+            Ok(Err(_)) => return false,
+            Err(_) => return true,
+        };
+
         let reads = match candidate.side {
             Side::Response => self.types.reads_success,
             Side::Problem => self.types.reads_problem,
         };
-        received.is_ok_and(|received| {
-            message(candidate, self.head, media, received).read(Mode::Tolerant, reads).is_ok()
-        })
+        let visit = &mut |reader: &mut Reader<'_>| reads(reader).is_some();
+        let decoding = Decoding {
+            spec: candidate.spec,
+            head,
+            body,
+            mode: Mode::Tolerant,
+            limit: expected.limit,
+        };
+        let outcome = match readings {
+            Readings::Literal => decoding.read_as_it_is(&message, visit),
+            Readings::All => decoding.read(&mut message, visit),
+        };
+        !matches!(outcome, Err(Refusal::Invalid(_)))
     }
+}
+
+/// The body of a response with a listed status, if it has no choice between different ones.
+fn only_body(candidate: Candidate) -> Option<&'static Media> {
+    let media = candidate.spec.media();
+    let is_one = media.len() == 1 || media.iter().all(|one| matches!(one.format, Format::Bytes));
+    let is_listed = candidate.spec.statuses != Statuses::Default && candidate.spec.code.is_none();
+    media.first().filter(|_| is_one && is_listed)
+}
+
+fn is_in_forms(byte: u8) -> bool {
+    byte.is_ascii_graphic() && !b"\"<>{}".contains(&byte)
 }

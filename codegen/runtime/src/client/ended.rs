@@ -41,7 +41,7 @@ impl UnsentCall<'static> {
             let mut history = History::EMPTY;
             let outcome = match &mut self.take_outgoing() {
                 Ok(outgoing) => {
-                    idempotence = self.idempotence(outgoing);
+                    idempotence = self.add_key(outgoing);
                     // Without the pin, `instrument` would copy the whole future.
                     let attempts = pin!(self.repeatedly(outgoing, &mut history));
                     attempts.instrument(span.clone()).await

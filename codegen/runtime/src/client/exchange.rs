@@ -5,10 +5,11 @@
 
 use super::error::TransportError;
 use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
+use super::outgoing::is_upload;
 use super::transport::{Transport, TransportFuture};
 use crate::clock::Sleep;
 use crate::message::body::watch::{Paced, Watch};
-use crate::message::body::{Body, Collect, LARGE};
+use crate::message::body::{Body, Collect};
 use crate::message::received::Received;
 use crate::message::{Format, InternalCause};
 use http::Method;
@@ -109,7 +110,7 @@ impl<'c> Timed<'c> {
     pub(super) fn new(mut exchange: Exchange<'c>, timeouts: Timeouts) -> Self {
         let mut upload = None;
         if let State::Written(Some(request)) = &mut exchange.state
-            && request.body().whole().is_none_or(|bytes| bytes.len() > LARGE)
+            && is_upload(request.body().whole().map(|bytes| bytes.len() as u64))
         {
             let body = std::mem::take(request.body_mut());
             *request.body_mut() = body.watched(Arc::clone(upload.insert(Arc::default())));

@@ -1,6 +1,8 @@
 //! Matching an HTTP response with the responses of the contract.
 
-use super::closest::{ResponseTypes, Unlisted};
+use super::closest::{Match, ResponseTypes, Unlisted};
+use super::decoded_limit::{DecodedLimit, Exceeded, within};
+use super::decoding::{Decoding, Refusal, Visit};
 use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::{Body, BodyError};
@@ -8,7 +10,7 @@ use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose_lenient, field_text, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
-use crate::message::{Read, Response, ResponseSpec, Retry, Statuses};
+use crate::message::{Format, Read, Reader, Response, ResponseSpec, Retry, Statuses};
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
@@ -31,6 +33,7 @@ pub(crate) struct Incoming {
     pub(crate) message: Message,
     /// The body as received, unless it is a stream.
     pub(crate) body: Bytes,
+    limit: Option<DecodedLimit>,
 }
 
 /// Status code and header fields.
@@ -62,6 +65,8 @@ pub(crate) enum Failure {
     Undocumented(Box<UndocumentedResponse>),
     Transport(TransportError),
     Decode(Box<DecodeFailure>),
+    /// The decoded values exceed their limit.
+    TooLarge(Box<DecodeFailure>),
     InvalidRequest(Vec<String>),
 }
 
@@ -78,6 +83,8 @@ pub(crate) struct ExpectedResponses {
     pub(crate) problems: &'static [ResponseSpec],
     /// Set for a tolerant client, which needs the types to find the closest response.
     pub(crate) tolerated: Option<&'static ResponseTypes>,
+    /// The client sets it when it sends a call.
+    pub(crate) limit: Option<DecodedLimit>,
 }
 
 /// The index of a documented response.
@@ -104,7 +111,28 @@ impl ExpectedResponses {
             responses: R::SPECS,
             problems: E::SPECS,
             tolerated: mode.is_tolerant().then_some(types),
+            limit: None,
         }
+    }
+
+    /// Converts a whole body to JSON. The inner error completes a sentence about the body.
+    #[inline]
+    pub(super) fn receive(
+        self,
+        (candidate, media): Match,
+        head: &Head,
+        body: &Bytes,
+    ) -> Result<Result<Received, String>, Exceeded> {
+        let Some(rule) = candidate.spec.media().get(media) else { return Ok(Ok(Received::Absent)) };
+        let label = head.media_type().unwrap_or(rule.media_type);
+        if matches!(rule.format, Format::Json) {
+            return Ok(Received::whole(body.clone(), rule, label));
+        }
+        // ASP.NET sends a text as a string of JSON to a client that accepts JSON at all.
+        if matches!(rule.format, Format::Text(_)) && is_json(label) && body.starts_with(b"\"") {
+            return Ok(Ok(Received::Json(body.clone())));
+        }
+        within(self.limit, |meter| Received::whole_metered(body.clone(), rule, label, meter))
     }
 
     /// Whether any problem allows a retry.
@@ -165,13 +193,19 @@ pub(crate) fn arrived(
     let is_streamed = |(first, media): &(Candidate, usize)| {
         first.spec.media().get(*media).is_some_and(|media| media.format.is_streamed())
     };
-    let Some((candidate, media)) =
-        settled.or_else(|| expected.closest_by_media_type(&head)).filter(is_streamed)
-    else {
+    let closest =
+        || expected.closest_by_media_type(&head).or_else(|| expected.mislabelled_stream(&head));
+    let Some((candidate, media)) = settled.or_else(closest).filter(is_streamed) else {
         return Arrived::Awaited(Awaited { head, expected, settled }, body);
     };
     let received = Received::streamed(body, head.media_type());
-    Arrived::Streamed(Box::new(incoming(candidate, head, media, received, Bytes::new())))
+    Arrived::Streamed(Box::new(incoming(
+        expected,
+        (candidate, media),
+        head,
+        received,
+        Bytes::new(),
+    )))
 }
 
 impl Awaited {
@@ -198,13 +232,14 @@ impl Awaited {
                 body,
             })));
         };
-        let head = self.head;
-        let Some(rule) = candidate.spec.media().get(media) else {
-            return Ok(incoming(candidate, head, media, Received::Absent, body));
-        };
-        match Received::whole(body.clone(), rule, head.media_type().unwrap_or(rule.media_type)) {
-            Ok(received) => Ok(incoming(candidate, head, media, received, body)),
-            Err(sentence) => Err(undecoded(head, vec![format!("the body {sentence}")], None, body)),
+        let Self { head, expected, .. } = self;
+        match expected.receive((candidate, media), &head, &body) {
+            Ok(Ok(received)) => Ok(incoming(expected, (candidate, media), head, received, body)),
+            Ok(Err(sentence)) => {
+                let sentences = vec![format!("the body {sentence}")];
+                Err(Failure::Decode(undecoded(head, sentences, None, body)))
+            }
+            Err(exceeded) => Err(too_large(head, exceeded, body)),
         }
     }
 
@@ -246,14 +281,15 @@ impl Awaited {
 }
 
 fn incoming(
-    candidate: Candidate,
+    expected: ExpectedResponses,
+    (candidate, media): Match,
     head: Head,
-    media: usize,
     received: Received,
     body: Bytes,
 ) -> Incoming {
     let message = message(candidate, &head, media, received);
-    Incoming { side: candidate.side, spec: candidate.spec, head, message, body }
+    let Candidate { side, spec, .. } = candidate;
+    Incoming { side, spec, head, message, body, limit: expected.limit }
 }
 
 #[inline]
@@ -273,24 +309,61 @@ fn undecoded(
     sentences: Vec<String>,
     error: Option<crate::json::DecodeError>,
     body: Bytes,
-) -> Failure {
+) -> Box<DecodeFailure> {
     let Head { status, headers, .. } = head;
-    Failure::Decode(Box::new(DecodeFailure { status, headers, sentences, error, body }))
+    Box::new(DecodeFailure { status, headers, sentences, error, body })
+}
+
+fn too_large(head: Head, exceeded: Exceeded, body: Bytes) -> Failure {
+    Failure::TooLarge(undecoded(head, vec![exceeded.sentence()], None, body))
 }
 
 impl Incoming {
     /// Decodes the response.
     pub(crate) fn read<T: Read>(mut self, mode: Mode) -> Result<T, Failure> {
+        let mut value = None;
+        let mut visit = |reader: &mut Reader<'_>| {
+            // The value of an earlier attempt must not take memory during this one.
+            value = None;
+            value = T::read(reader);
+            value.is_some()
+        };
+        match self.decode(mode, &mut visit) {
+            Ok(()) => value.ok_or_else(|| self.failure(Faults::default(), None)),
+            Err(refusal) => Err(self.explain(refusal, mode, &mut visit)),
+        }
+    }
+
+    fn decode(&mut self, mode: Mode, visit: Visit<'_>) -> Result<(), Refusal> {
         if self.spec.fields.first().is_some_and(|field| field.is_passed) {
             self.keep_whole();
+        } else if matches!(self.message.received, Received::Stream(_)) {
+            self.limit_items();
         }
-        match self.message.read(mode, T::read) {
-            Ok(read) => Ok(read),
-            Err(faults) => {
-                let is_tolerable =
-                    !mode.is_tolerant() && self.message.read(Mode::Trial, T::read).is_ok();
-                Err(self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE)))
-            }
+        let Self { spec, head, body, limit, message, .. } = self;
+        Decoding { spec, head, body, mode, limit: *limit }.read(message, visit)
+    }
+
+    #[cold]
+    fn explain(mut self, refusal: Refusal, mode: Mode, visit: Visit<'_>) -> Failure {
+        let faults = match refusal {
+            Refusal::Invalid(faults) => faults,
+            Refusal::TooLarge(exceeded) => return too_large(self.head, exceeded, self.body),
+        };
+
+        let Self { spec, head, body, limit, message, .. } = &mut self;
+        let trial = Decoding { spec, head, body, mode: Mode::Trial, limit: *limit };
+        let is_tolerable = !mode.is_tolerant() && trial.read(message, visit).is_ok();
+        self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE))
+    }
+
+    fn limit_items(&mut self) {
+        let media = self.spec.media().get(self.message.media);
+        let has_items = media.is_some_and(|media| !matches!(media.format, Format::Bytes));
+        if let Some(limit) = self.limit.filter(|_| has_items)
+            && let Some(body) = self.message.received.stream()
+        {
+            self.message.received = Received::streamed(limit.for_items_of(body), None);
         }
     }
 
@@ -308,7 +381,7 @@ impl Incoming {
             sentences.push("the body is missing".to_owned());
         }
         sentences.extend(advice.map(str::to_owned));
-        undecoded(self.head, sentences, faults.content, self.body)
+        Failure::Decode(undecoded(self.head, sentences, faults.content, self.body))
     }
 
     /// The retry policy, if the response is a problem with one.

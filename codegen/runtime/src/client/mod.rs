@@ -25,8 +25,8 @@
 //   `in_process.rs` or `test_double.rs`.
 // - `incoming.rs` matches the response with those of the contract, and `closest.rs` does so for a
 //   tolerant client.
-// - `ended.rs` decodes it into a value, a `reply.rs` or an `error/`. `verdict.rs` says what a
-//   failure means for the caller.
+// - `decoding.rs` decodes it within the `decoded_limit.rs`, and `ended.rs` makes that a value, a
+//   `reply.rs` or an `error/`. `verdict.rs` says what a failure means for the caller.
 //
 // `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
 
@@ -34,6 +34,8 @@ mod call;
 mod call_options;
 mod closest;
 mod credential;
+mod decoded_limit;
+mod decoding;
 mod ended;
 pub(crate) mod error;
 mod exchange;
@@ -115,6 +117,7 @@ pub use paging::{ListStart, ListWalk};
 #[doc(hidden)]
 pub use crate::legacy::client::*;
 
+use self::decoded_limit::DecodedLimit;
 use self::retry::RepetitionBudget;
 use crate::json::Mode;
 use crate::message::{Draft, Request, Write};
@@ -130,6 +133,7 @@ struct Inner {
     defaults: Defaults,
     /// The time for all attempts of a call, if the program has set it.
     deadline: Option<Duration>,
+    decoded_limit: Option<DecodedLimit>,
     /// The reasons why no request can be sent, such as an invalid header field.
     faults: Vec<String>,
     /// The path in the URL of the contract's first server, unless it is empty.
@@ -174,6 +178,7 @@ impl Client {
             options: ClientOptions::default(),
             defaults: Defaults::Legacy,
             deadline: None,
+            decoded_limit: None,
             faults: Vec::new(),
             documented_path: None,
             generated_mode: Mode::Response,

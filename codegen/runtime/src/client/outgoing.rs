@@ -125,13 +125,8 @@ impl Outgoing {
         !matches!(self.payload, Payload::Stream(_))
     }
 
-    /// Whether sending the body takes a time that no timeout can foresee.
     pub(super) fn is_upload(&self) -> bool {
-        match &self.payload {
-            Payload::None => false,
-            Payload::Whole(bytes) => bytes.len() > LARGE,
-            Payload::Stream(_) => true,
-        }
+        is_upload(self.payload.length())
     }
 
     pub(super) fn method(&self) -> &Method {
@@ -193,6 +188,11 @@ fn http_request(
     *request.uri_mut() = uri;
     *request.headers_mut() = headers;
     request
+}
+
+/// Whether sending a body takes a time that no timeout can foresee. A stream has no length.
+pub(super) fn is_upload(length: Option<u64>) -> bool {
+    length.is_none_or(|length| length > LARGE as u64)
 }
 
 /// A header field that the caller has set. `None` stands for an invalid name or value.

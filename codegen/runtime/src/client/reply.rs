@@ -80,7 +80,9 @@ impl RawResponse {
     pub(crate) fn of_failure(failure: &Failure) -> Option<Self> {
         let (status, headers, body) = match failure {
             Failure::Undocumented(response) => (response.status, &response.headers, &response.body),
-            Failure::Decode(failure) => (failure.status, &failure.headers, &failure.body),
+            Failure::Decode(failure) | Failure::TooLarge(failure) => {
+                (failure.status, &failure.headers, &failure.body)
+            }
             Failure::Transport(_) | Failure::InvalidRequest(_) => return None,
         };
         Some(Self { status, headers: headers.clone(), body: body.clone(), code: None })

@@ -52,6 +52,7 @@ impl<'c> UnsentCall<'c> {
         draft: Draft,
         expected: ExpectedResponses,
     ) -> Self {
+        let expected = ExpectedResponses { limit: client.0.decoded_limit, ..expected };
         Self {
             name: CallName { contract: client.0.contract, spec },
             outgoing: Outgoing::new(&client, spec, draft, expected),
@@ -76,11 +77,26 @@ impl<'c> UnsentCall<'c> {
 
     /// Judges a request that has no generated key yet.
     pub(crate) fn idempotence(&self, outgoing: &Outgoing) -> Idempotence {
+        self.idempotence_with(outgoing, self.needs_key(outgoing))
+    }
+
+    /// Generates an idempotency key if the request needs one, and judges the request.
+    pub(crate) fn add_key(&self, outgoing: &mut Outgoing) -> Idempotence {
+        let needs_key = self.needs_key(outgoing);
+        let idempotence = self.idempotence_with(outgoing, needs_key);
+        if needs_key {
+            let (name, key) = idempotency_key::generate();
+            outgoing.set_header(name, key);
+        }
+        idempotence
+    }
+
+    fn idempotence_with(&self, outgoing: &Outgoing, needs_key: bool) -> Idempotence {
         if outgoing.method().is_safe() {
             Idempotence::ReadOnly
         } else if self.is_idempotent(outgoing) {
             Idempotence::Idempotent
-        } else if self.needs_key(outgoing) {
+        } else if needs_key {
             Idempotence::GeneratedKey
         } else {
             Idempotence::Absent
@@ -103,7 +119,7 @@ impl<'c> UnsentCall<'c> {
     }
 
     /// Sends the request until it succeeds or may not be repeated, and records each attempt in
-    /// `history`.
+    /// `history`. The caller has to [add a key](Self::add_key) first.
     ///
     /// The request and the outcome have several hundred bytes, and each future or tuple that they
     /// pass through copies them. So the request is borrowed, and a success is returned at once.
@@ -116,10 +132,6 @@ impl<'c> UnsentCall<'c> {
         let statuses =
             repetition.map_or(TEMPORARY_STATUSES, |repetition| repetition.statuses.as_slice());
         let deadline = Deadline::after(self.time_for_all_attempts(outgoing));
-        if self.needs_key(outgoing) {
-            let (name, key) = idempotency_key::generate();
-            outgoing.set_header(name, key);
-        }
         let mut has_replaced_token = false;
         // Unlike the history, this trusts the transport, so that a failure to get a token after a
         // 401 keeps its variant.
@@ -322,7 +334,9 @@ pub(crate) fn head(outcome: &Outcome) -> Option<(StatusCode, &HeaderMap)> {
     match outcome {
         Ok(incoming) => Some((incoming.head.status, &incoming.head.headers)),
         Err(Failure::Undocumented(response)) => Some((response.status, &response.headers)),
-        Err(Failure::Decode(failure)) => Some((failure.status, &failure.headers)),
+        Err(Failure::Decode(failure) | Failure::TooLarge(failure)) => {
+            Some((failure.status, &failure.headers))
+        }
         Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => None,
     }
 }

@@ -1,6 +1,7 @@
 //! The constructor and the setters of a client. The macro `generated_client!` forwards to them,
 //! and has the documentation that users read.
 
+use super::decoded_limit::DecodedLimit;
 use super::into_transport::{IntoTransport, Target};
 use super::{Client, ClientOptions, Credential, Defaults, OperationServer, Repetition, Tolerance};
 use http::{HeaderName, HeaderValue, Uri};
@@ -29,6 +30,7 @@ impl Client {
         client.change(|inner| {
             inner.documented_path = path_of(main);
             inner.defaults = Defaults::Recommended;
+            inner.decoded_limit = Some(DecodedLimit::DEFAULT);
             inner.options.repetition = Some(Repetition::default());
             inner.options.stream_timeout = Some(STREAM_TIMEOUT);
             inner.options.sends_all_credentials = true;
@@ -78,6 +80,12 @@ impl Client {
     #[must_use]
     pub fn with_body_limit(self, bytes: u64) -> Self {
         self.change_options(|options| options.body_limit = bytes)
+    }
+
+    /// Sets the maximum memory of one decoded response, or of one item of a stream.
+    #[must_use]
+    pub fn with_decoded_limit(self, bytes: usize) -> Self {
+        self.change(|inner| inner.decoded_limit = Some(DecodedLimit(bytes)))
     }
 
     /// Sets the treatment of responses that depart from the contract.

@@ -95,6 +95,7 @@ fn kind(failure: &Failure) -> &'static str {
         Failure::Transport(TransportError::Failed(_)) => "transport",
         Failure::InvalidRequest(_) => "invalid_request",
         Failure::Decode(_) => "invalid_response",
+        Failure::TooLarge(_) => "too_large",
         Failure::Undocumented(_) => "undocumented_response",
     }
 }

@@ -6,7 +6,9 @@ use super::transport::{Transport, TransportFuture};
 use crate::json::Encode;
 use crate::message::body::Body;
 use crate::message::draft::{Draft, Payload};
-use crate::message::{Format, Request, RequestSpec, Response, Statuses, Write, template};
+use crate::message::{
+    Format, Parameter, Request, RequestSpec, Response, Statuses, Write, segments, template,
+};
 use bytes::Bytes;
 use http::{HeaderMap, Method, StatusCode};
 use std::collections::VecDeque;
@@ -162,7 +164,7 @@ impl TestDouble {
         let mut all = self.calls();
         let own = all.iter_mut().filter(|calls| calls.fits(request.method(), request.uri().path()));
         // `/pets/mine` also fits `/pets/{id}`
-        let Some(calls) = own.min_by_key(|calls| calls.spec.path.matches('{').count()) else {
+        let Some(calls) = own.min_by_key(|calls| calls.generality()) else {
             let sentence =
                 format!("the test has no response for `{} {}`", request.method(), request.uri());
             return Err(TransportError::not_sent(sentence));
@@ -191,13 +193,25 @@ fn http_response(status: StatusCode, headers: HeaderMap, body: Body) -> http::Re
 }
 
 fn is_same(one: &RequestSpec, other: &RequestSpec) -> bool {
+    let patterns = |fields: &'static [Parameter]| fields.iter().filter_map(|field| field.segments);
     (one.method, one.path) == (other.method, other.path)
+        && patterns(one.fields).eq(patterns(other.fields))
 }
 
 impl Calls {
+    /// Of the operations that fit a request, the one with the least of this gets it.
+    fn generality(&self) -> impl Ord + use<> {
+        let spanning = segments::template_of(self.spec).map(|(template, _)| template.precedence());
+        (spanning, self.spec.path.matches('{').count())
+    }
+
     fn fits(&self, method: &Method, path: &str) -> bool {
         let template = self.spec.path.split('?').next().unwrap_or_default();
-        self.spec.method == method.as_str() && template::fits(path, template)
+        let fits = || match segments::template_of(self.spec) {
+            Some((template, _)) => template.capture(path).is_some(),
+            None => template::fits(path, template),
+        };
+        self.spec.method == method.as_str() && fits()
     }
 }
 

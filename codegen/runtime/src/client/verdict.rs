@@ -155,7 +155,9 @@ fn effect(outcome: &Outcome, problems: &[ResponseSpec]) -> Effect {
         Err(Failure::Undocumented(response)) => {
             effect_of_unknown_problem(response.status, problems)
         }
-        Err(Failure::Decode(failure)) => effect_of_unknown_problem(failure.status, problems),
+        Err(Failure::Decode(failure) | Failure::TooLarge(failure)) => {
+            effect_of_unknown_problem(failure.status, problems)
+        }
         Err(Failure::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
         Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => Effect::None,
     }

@@ -13,6 +13,7 @@
 //! |---|---|---|
 //! | a whole message | `received.rs`, `reader.rs` | `draft/` |
 //! | parameters | `fields.rs`, `read_style.rs`, `plain.rs` | `write_style.rs`, `unrepresentable.rs` |
+//! | values with slashes | `segments.rs` | `segments.rs` |
 //! | `deepObject` | `deep.rs` | `write_style.rs` |
 //! | queries, cookies and forms | `pairs.rs`, `controls.rs`, `kind.rs` | `draft/` |
 //! | multipart | `splitter.rs`, `parts.rs`, `disposition.rs` | `parts_draft.rs` |
@@ -42,6 +43,7 @@ pub(crate) mod raw_request;
 mod read_style;
 pub(crate) mod reader;
 pub(crate) mod received;
+pub(crate) mod segments;
 mod shape;
 pub(crate) mod show;
 pub(crate) mod splitter;

@@ -88,6 +88,8 @@ pub struct Parameter {
     pub(crate) style: Style,
     pub(crate) explode: bool,
     pub(crate) reserved: bool,
+    /// The pattern of a path parameter whose value has several segments.
+    pub(crate) segments: Option<&'static str>,
     /// Set for `style: cookie`.
     pub(crate) is_verbatim: bool,
     pub(crate) empty: bool,
@@ -120,6 +122,7 @@ impl Parameter {
             style,
             explode,
             reserved,
+            segments: None,
             is_verbatim: false,
             empty,
             is_never_empty: false,
@@ -322,6 +325,14 @@ impl Parameter {
     #[must_use]
     pub const fn reserved(self) -> Self {
         Self { reserved: true, ..self }
+    }
+
+    /// Lets the value of a path parameter have several segments, which match a pattern such as
+    /// `projects/*/notes/*`. `**` stands for any number of them. With [`reserved`](Self::reserved),
+    /// the value may be percent-encoded already.
+    #[must_use]
+    pub const fn segments(self, pattern: &'static str) -> Self {
+        Self { segments: Some(pattern), ..self }
     }
 
     /// Sets `allowEmptyValue`.

@@ -46,6 +46,8 @@ pub(crate) enum Keep {
     Unreserved,
     /// Also the reserved characters that have no special meaning at this place.
     Reserved,
+    /// Like `Reserved`, without the `?` that would end a path.
+    ReservedInPath,
     /// All characters that cookies allow, except `%`.
     Cookie,
 }
@@ -78,6 +80,7 @@ pub(crate) fn push(out: &mut String, text: &str, keep: Keep) {
         let is_kept = match keep {
             Keep::Unreserved => is_unreserved(byte),
             Keep::Reserved => is_unreserved(byte) || b":/?@!$'()*,;".contains(&byte),
+            Keep::ReservedInPath => is_unreserved(byte) || b":/@!$'()*,;".contains(&byte),
             Keep::Cookie => is_cookie_octet(byte) && byte != b'%',
         };
         if is_kept {

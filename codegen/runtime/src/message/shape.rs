@@ -74,6 +74,11 @@ impl RequestSpec {
         body(self.fields)
     }
 
+    /// The pattern for the segments of a path parameter, if it has several.
+    pub(crate) fn segments_of(&self, name: &str) -> Option<&'static str> {
+        self.fields.iter().filter(|field| field.name == name).find_map(|field| field.segments)
+    }
+
     /// The parameter with the rest of the path, if this is the request of a pass-through operation.
     #[cfg(feature = "server")]
     pub(crate) fn rest(&self) -> Option<&'static Parameter> {

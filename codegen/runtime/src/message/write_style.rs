@@ -46,6 +46,7 @@ fn encoded(out: &mut String, parameter: &Parameter, text: &str) {
         Place::Header | Place::Part => out.push_str(text),
         Place::Cookie if parameter.is_verbatim => out.push_str(text),
         Place::Cookie => push_cookie(out, text),
+        Place::Path if parameter.reserved => push(out, text, Keep::ReservedInPath),
         _ => push(out, text, if parameter.reserved { Keep::Reserved } else { Keep::Unreserved }),
     }
 }

@@ -68,6 +68,7 @@ mod serving;
 mod shortcut;
 mod signature;
 mod span;
+mod spanning;
 mod spool;
 pub mod status;
 mod surface;

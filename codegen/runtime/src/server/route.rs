@@ -5,14 +5,16 @@
 //! into the path (`/files?trashed=true`).
 //!
 //! Pass-through operations have a tree of their own, which is searched only for requests that no
-//! other operation takes.
+//! other operation takes. Parameters with several segments are in `spanning.rs`.
 
 use super::captures::Captures;
+use super::spanning::SpanningRoutes;
 use super::surface::Operation;
 use crate::json::scan::len_to;
 use crate::message::RequestSpec;
 use crate::message::encoded_template::encoded_spellings;
 use crate::message::percent::{Plus, decode};
+use crate::message::segments::has_fixed_pattern;
 use crate::message::template::{Part, capture, normal, parts};
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -41,6 +43,7 @@ const ANY_METHOD: &str = "";
 #[derive(Debug)]
 pub(super) struct Routes {
     paths: Tree,
+    spanning: SpanningRoutes,
     /// The paths of pass-through operations up to their last slash.
     prefixes: Tree,
     /// The greatest number of slashes in a prefix.
@@ -55,7 +58,9 @@ impl Routes {
         for (index, operation) in operations.iter().enumerate() {
             let RequestSpec { method, path, .. } = *operation.request;
             let Some(rest) = operation.request.rest() else {
-                paths.push((method, path, index));
+                if !has_fixed_pattern(operation.request) {
+                    paths.push((method, path, index));
+                }
                 continue;
             };
             let prefix = path.rsplit_once('{').map_or(path, |(prefix, _)| prefix);
@@ -68,7 +73,8 @@ impl Routes {
         prefixes.extend(heads);
         let depth =
             prefixes.iter().map(|(_, prefix, _)| prefix.matches('/').count()).max().unwrap_or(0);
-        Self { paths: Tree::new(paths), prefixes: Tree::new(prefixes), depth, operations }
+        let spanning = SpanningRoutes::new(operations);
+        Self { paths: Tree::new(paths), spanning, prefixes: Tree::new(prefixes), depth, operations }
     }
 
     /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has
@@ -126,13 +132,17 @@ impl Routes {
 
     fn find_spelled(&self, method: &str, path: &str, query: &str, spelling: Spelling) -> Found {
         let spelled = spelling(path);
-        let mut others = match self.paths.find(method, &spelled, query) {
+        let others = match self.paths.find(method, &spelled, query) {
             Found::Operation(index, mut captures) => {
                 if let Cow::Owned(spelled) = &spelled {
                     captures.keep(spelled);
                 }
                 return Found::Operation(index, captures);
             }
+            Found::OtherMethods(others) => others,
+            Found::Nothing => Vec::new(),
+        };
+        let mut others = match self.spanning.find(method, &spelled, others) {
             Found::OtherMethods(others) if self.depth > 0 => others,
             Found::Nothing if self.depth > 0 => Vec::new(),
             found => return found,

@@ -165,7 +165,7 @@ impl SkippedRouter {
 struct Route {
     template: String,
     methods: Vec<MethodFilter>,
-    /// Set if a pass-through operation can take the other methods.
+    /// Set if an operation with an [`open_path`] can take the other methods.
     is_open: bool,
 }
 
@@ -175,7 +175,7 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     let mut routes: BTreeMap<String, Route> = BTreeMap::new();
     for request in operations
         .iter()
-        .filter(|operation| !operation.is_pass_through())
+        .filter(|operation| open_path(operation).is_none())
         .map(|operation| operation.request)
     {
         let method =
@@ -188,8 +188,7 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
             }
         }
     }
-    let passing = operations.iter().filter(|operation| operation.is_pass_through());
-    let paths = passing.flat_map(|operation| spellings(operation.request.path));
+    let paths = operations.iter().filter_map(open_path).flat_map(spellings);
     let prefixes: Vec<String> = paths.map(|path| add_wildcard(&mut routes, path)).collect();
     for prefix in prefixes {
         // Axum refuses a parameter next to a wildcard, which leads to the service just as well.
@@ -201,7 +200,19 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     routes.into_values()
 }
 
-/// Adds the routes of a pass-through operation, and returns the shape of its path before the rest.
+/// The path up to the first parameter that can have several segments, if there is one.
+fn open_path(operation: &Operation) -> Option<&'static str> {
+    let request = operation.request;
+    if operation.is_pass_through() {
+        return Some(request.path);
+    }
+    let spanning = request.fields.iter().filter(|field| field.segments.is_some());
+    let start =
+        spanning.filter_map(|field| request.path.find(&format!("{{{}}}", field.name))).min();
+    request.path.get(..start?)
+}
+
+/// Adds the routes for an [`open_path`], and returns its shape before the last segment.
 fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> String {
     let prefix = path.rsplit_once('/').map_or("", |(prefix, _)| prefix);
     let (shape, template) =

@@ -2,17 +2,47 @@
 
 use crate::client::Client;
 use crate::client::credential::WITHOUT_SCHEME;
+use crate::client::reply::RawResponse;
+use crate::client::server_message::one_line;
 use crate::message::RequestSpec;
-use http::StatusCode;
+use http::HeaderMap;
+use http::header::LOCATION;
 
-/// Words for the end of an error's text, after a response with this status.
-pub(super) fn hint(client: &Client, spec: &RequestSpec, status: StatusCode) -> Option<String> {
-    match status.as_u16() {
+/// The maximum number of characters that are shown of a redirect's target.
+const LONGEST_TARGET: usize = 200;
+
+/// Words for the end of an error's text.
+pub(super) fn hint(client: &Client, spec: &RequestSpec, response: &RawResponse) -> Option<String> {
+    match response.status.as_u16() {
         401 | 403 => missing_credential(client, spec),
         // A web server sends a page or a redirect for a path that is not in the API.
-        200 | 300..=399 | 404 | 405 => missing_base_path(client),
+        200 | 404 | 405 => missing_base_path(client),
+        300..=399 => {
+            let hints = [redirect(client, &response.headers), missing_base_path(client)];
+            hints.into_iter().flatten().reduce(|first, second| format!("{first}; {second}"))
+        }
         _ => None,
     }
+}
+
+/// The text omits the password and the query of the target, which can be a signature, and the path
+/// of the base URL, which can contain a key.
+fn redirect(client: &Client, headers: &HeaderMap) -> Option<String> {
+    let location = String::from_utf8_lossy(headers.get(LOCATION)?.as_bytes());
+    let location = location.split(['?', '#']).next()?;
+    let target = match location.split_once("//") {
+        Some((scheme, rest)) => {
+            let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+            format!("{scheme}//{}{path}", authority.rsplit('@').next()?)
+        }
+        None => location.to_owned(),
+    };
+
+    let base = client.transport().base_url();
+    let base_path = base.as_ref().map_or("", |base| base.path().trim_end_matches('/'));
+    let is_public = base_path.is_empty() || client.0.documented_path.as_deref() == Some(base_path);
+    let target = if is_public { target } else { target.replace(base_path, "/…") };
+    Some(format!("it redirects to `{}`", one_line(&target, LONGEST_TARGET)))
 }
 
 fn missing_credential(client: &Client, spec: &RequestSpec) -> Option<String> {

@@ -73,6 +73,8 @@ pub enum ErrorKind {
     Undocumented,
     /// The content of a documented response violates the contract.
     InvalidResponse,
+    /// The body of the response or its decoded values exceed a limit of the client.
+    TooLarge,
     /// The request was not sent, because it violates the contract or the base URL is invalid.
     InvalidRequest,
     /// The response did not arrive in time, or long-running work did not end in time.
@@ -152,6 +154,10 @@ impl<E> Error<E> {
         match failure {
             Failure::Undocumented(_) => ErrorKind::Undocumented,
             Failure::Decode(_) => ErrorKind::InvalidResponse,
+            Failure::TooLarge(_)
+            | Failure::Transport(TransportError::Body(BodyError::TooLarge(_))) => {
+                ErrorKind::TooLarge
+            }
             Failure::InvalidRequest(_) => ErrorKind::InvalidRequest,
             Failure::Transport(TransportError::Token(_)) => ErrorKind::Token,
             Failure::Transport(error) if error.misconfiguration().is_some() => {
@@ -289,6 +295,7 @@ fn reason(failure: &Failure) -> Reason<'_> {
         Failure::Undocumented(response) => Reason::Undocumented(response),
         Failure::Transport(error) => Reason::Transport(error),
         Failure::Decode(failure) => Reason::Decode(failure),
+        Failure::TooLarge(failure) => Reason::TooLarge(failure),
         Failure::InvalidRequest(sentences) => Reason::InvalidRequest(sentences),
     }
 }

@@ -38,6 +38,7 @@ pub(crate) enum Reason<'r> {
     Undocumented(&'r UndocumentedResponse),
     Transport(&'r TransportError),
     Decode(&'r DecodeFailure),
+    TooLarge(&'r DecodeFailure),
     InvalidRequest(&'r [String]),
 }
 
@@ -70,7 +71,8 @@ impl Report {
 
     /// Adds a likely mistake in the setup of the client.
     pub(in crate::client) fn with_hint(self, client: &Client) -> Self {
-        let hint = self.status().and_then(|status| hint(client, self.name.spec, status));
+        let hint =
+            self.response.as_ref().and_then(|response| hint(client, self.name.spec, response));
         Self { hint, ..self }
     }
 
@@ -153,6 +155,9 @@ impl Report {
             },
             Reason::Decode(failure) => {
                 f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS))
+            }
+            Reason::TooLarge(DecodeFailure { status, sentences, .. }) => {
+                write!(f, "the response {status} is too large: {}", sentences.join("; "))
             }
             Reason::InvalidRequest(sentences) => {
                 write!(f, "{UNSENDABLE}: {}", sentences.join("; "))

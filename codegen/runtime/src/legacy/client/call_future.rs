@@ -210,6 +210,7 @@ fn send<'c>(client: &'c Client, mut call: UnsentCall<'c>) -> Sending<'c> {
         Ok(mut outgoing) if call.may_be_repeated(&outgoing) => {
             Sending::Repeatedly(Box::pin(async move {
                 let mut history = History::EMPTY;
+                call.add_key(&mut outgoing);
                 let outcome = call.repeatedly(&mut outgoing, &mut history).await;
                 (outcome, history)
             }))

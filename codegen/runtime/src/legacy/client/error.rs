@@ -129,7 +129,7 @@ impl<E> From<Failure> for CallError<E> {
         match failure {
             Failure::Undocumented(answer) => Self::Undocumented(answer),
             Failure::Transport(error) => Self::Transport(error),
-            Failure::Decode(failure) => Self::Decode(failure),
+            Failure::Decode(failure) | Failure::TooLarge(failure) => Self::Decode(failure),
             Failure::InvalidRequest(sentences) => Self::InvalidRequest(sentences),
         }
     }

@@ -53,6 +53,7 @@ impl fmt::Display for BodyError {
             }
             Self::Decode(_) => f.write_str("the body violates the contract"),
             Self::Malformed(sentence) => f.write_str(sentence),
+            Self::Failed(error) if error.is::<NoRoom>() => write!(f, "{error}"),
             Self::Failed(_) => f.write_str("the body is incomplete"),
         }
     }
@@ -62,13 +63,13 @@ impl Error for BodyError {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
             Self::Decode(error) => Some(error),
-            Self::Failed(error) => Some(&**error),
+            Self::Failed(error) if !error.is::<NoRoom>() => Some(&**error),
             _ => None,
         }
     }
 }
 
-/// The cause of [`BodyError::Failed`] if the server has no memory for an item of a stream.
+/// The cause of [`BodyError::Failed`] if there is no memory for an item of a stream.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct NoRoom {
     /// Set if the item exceeds the limit for one message.

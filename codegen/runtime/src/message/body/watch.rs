@@ -21,7 +21,6 @@ pub(crate) struct Watch {
 }
 
 impl Watch {
-    #[cfg(feature = "server")]
     pub(crate) fn set_room(&self, room: Arc<dyn Room>) {
         *self.room.lock().unwrap_or_else(PoisonError::into_inner) = Some(room);
     }

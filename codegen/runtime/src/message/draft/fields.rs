@@ -4,6 +4,7 @@ use super::{Draft, add};
 use crate::json::encoding::written_into;
 use crate::json::{Encode, Kind, Tape, Value, error_text};
 use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, is_plain, push};
+use crate::message::segments::{self, has_dot_segment};
 use crate::message::unrepresentable::objection;
 use crate::message::write_style::{pairs, scalar, text};
 use crate::message::{Parameter, Place, Style};
@@ -55,7 +56,10 @@ impl Draft {
         let text = unquoted(json).filter(|_| parameter.kind.is_scalar() && !parameter.is_passed);
         let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
         match (parameter.place, parameter.style) {
-            (Place::Path, Style::Simple) if let Some(text) = plain() => {
+            (Place::Path, Style::Simple)
+                if parameter.segments.is_none()
+                    && let Some(text) = plain() =>
+            {
                 self.path(parameter, Some(text.to_owned()));
             }
             (Place::Query, Style::Form) if let Some(text) = plain() => {
@@ -98,6 +102,12 @@ impl Draft {
             Place::Path if parameter.is_passed => {
                 self.rest(parameter, &scalar(value).unwrap_or_default());
             }
+            Place::Path if let Some(pattern) = parameter.segments => {
+                match segments::encode(parameter, pattern, &scalar(value).unwrap_or_default()) {
+                    Ok(text) => self.path(parameter, Some(text)),
+                    Err(message) => self.fault(parameter, &message),
+                }
+            }
             Place::Path => self.path(parameter, text(parameter, value)),
             Place::Header => {
                 self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes));
@@ -124,10 +134,14 @@ impl Draft {
 
     fn path(&mut self, parameter: &'static Parameter, text: Option<String>) {
         let text = text.unwrap_or_default();
+        let keeps_slashes = parameter.reserved || parameter.segments.is_some();
         // these segments would change the path
         match &*text {
             "" => self.fault(parameter, "must not be empty"),
             "." | ".." => self.fault(parameter, "must not be a dot segment"),
+            _ if keeps_slashes && has_dot_segment(&text) => {
+                self.fault(parameter, "must not contain a dot segment");
+            }
             _ => self.path.push((parameter.name, text)),
         }
     }

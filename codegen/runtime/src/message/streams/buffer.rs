@@ -38,9 +38,9 @@ pub(super) struct LineReader {
     /// end.
     after_cr: bool,
     ended: bool,
-    /// In a server, it counts the lines of one item and the value that is decoded from them.
+    /// It counts the lines of one item and the value that is decoded from them.
     meter: Option<Meter<Arc<dyn Room>>>,
-    /// Whether the meter still counts an item that the handler has received.
+    /// Whether the meter still counts an item that the reader has received.
     has_ended_item: bool,
 }
 

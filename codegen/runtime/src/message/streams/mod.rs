@@ -32,7 +32,7 @@ fn read_item<T>(
 ) -> Result<T, BodyError> {
     mode.read_metered(json, read, meter).map_err(|mut error| {
         if let (Mode::Response, DecodeError::Invalid(invalid)) = (mode, &mut error) {
-            invalid.is_tolerable = Mode::Trial.read(json, read).is_ok();
+            invalid.is_tolerable = Mode::Trial.read_metered(json, read, meter).is_ok();
         }
         BodyError::Decode(error)
     })

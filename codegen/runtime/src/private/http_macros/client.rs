@@ -70,6 +70,13 @@ macro_rules! generated_client {
                 Self(self.0.with_body_limit(bytes))
             }
 
+            /// Sets the maximum memory for the arrays, maps and boxes of one decoded response, or
+            /// of one item of a stream. They can be far larger than their text. Default: 512 MiB.
+            #[must_use]
+            pub fn with_decoded_limit(self, bytes: usize) -> Self {
+                Self(self.0.with_decoded_limit(bytes))
+            }
+
             /// Sets the treatment of responses that depart from the contract.
             #[must_use]
             pub fn with_tolerance(self, tolerance: $crate::client::Tolerance) -> Self {

@@ -16,6 +16,7 @@ mod credentials;
 mod crowds;
 mod cut_responses;
 mod debug_output;
+mod decoded_responses;
 mod detailed;
 mod encoded_paths;
 mod faulty_proxy;
@@ -26,6 +27,7 @@ mod harness;
 mod headers;
 mod hostile;
 mod https;
+mod labels;
 mod memory;
 #[cfg(target_os = "linux")]
 mod memory_cap;

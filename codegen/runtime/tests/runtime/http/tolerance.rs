@@ -46,17 +46,14 @@ async fn odd(client: Client) -> String {
 }
 
 #[tokio::test]
-async fn an_optional_header_of_an_error_may_be_null_or_empty() {
+async fn an_optional_header_of_an_error_may_be_null_empty_or_unreadable() {
     const BODY: &str = r#"{"message":"a"}"#;
-    for headers in [&[("retry-after", "null")], &[("retry-after", "")]] {
+    for headers in [&[("retry-after", "null")], &[("retry-after", "")], &[("retry-after", "soon")]]
+    {
         let reply = Reply { status: 409, headers, body: BODY };
         assert!(odd(tolerant(reply)).await.starts_with("Conflict { retry_after: None"));
         assert!(odd(Client::new(reply)).await.contains(ADVICE));
     }
-    let reply = Reply { status: 409, headers: &[("retry-after", "soon")], body: BODY };
-    let expected =
-        "the response 409 Conflict violates the contract: header `Retry-After` must be a number";
-    assert_eq!([odd(tolerant(reply)).await, odd(Client::new(reply)).await], [expected; 2]);
 }
 
 #[tokio::test]

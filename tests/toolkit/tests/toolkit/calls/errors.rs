@@ -117,3 +117,49 @@ async fn a_missing_page_names_the_path_that_the_base_url_lacks() {
         assert!(!text.contains("s3cret"), "{text}");
     }
 }
+
+#[tokio::test]
+async fn a_response_beyond_a_limit_is_too_large_and_is_not_requested_again() {
+    let (client, double) = client();
+    let dogs = format!(r#"{{"dogs":[{}]}}"#, [r#"{"name":""}"#; 1000].join(","));
+    double.respond_with_http::<ListDogsRequest>(json(200, dogs.leak()));
+    assert_eq!(client.list_dogs().items().collect_all().await.unwrap().len(), 1000);
+
+    let small = client.clone().with_decoded_limit(10_000);
+    let error = small.list_dogs().await.unwrap_err();
+    assert_eq!((error.kind(), error.verdict()), (ErrorKind::TooLarge, Verdict::Final));
+    assert_eq!(
+        error.to_string(),
+        "kennel: ListDogs (GET /dogs) failed: the response 200 OK is too large: its decoded values \
+         need more than 10000 bytes of memory, the limit that `with_decoded_limit` sets"
+    );
+
+    let of_list = small.list_dogs().items().collect_all().await.unwrap_err();
+    assert_eq!(of_list.to_string(), error.to_string());
+    let of_body = client.with_body_limit(100).list_dogs().await.unwrap_err();
+    assert_eq!(of_body.kind(), ErrorKind::TooLarge);
+    assert_eq!(double.requests::<ListDogsRequest>().len(), 4);
+}
+
+#[tokio::test]
+async fn a_redirect_is_named_without_secrets() {
+    struct Moved(&'static str);
+    impl Transport for Moved {
+        fn send(&self, _: Request<Body>) -> TransportFuture<'_> {
+            let response = Response::builder().status(308).header("location", self.0);
+            Box::pin(std::future::ready(Ok(response.body(Body::empty()).unwrap())))
+        }
+
+        fn base_url(&self) -> Option<Uri> {
+            "http://kennel.example/s3cret/api/v1".parse().ok()
+        }
+    }
+
+    for (location, shown) in [
+        ("https://ada:s3cret@new.example/clones?key=s3cret#s3cret", "https://new.example/clones"),
+        ("/s3cret/api/v1/clones/", "/…/clones/"),
+    ] {
+        let text = Client::new(Moved(location)).clone_().await.unwrap_err().to_string();
+        assert!(text.ends_with(&format!("; it redirects to `{shown}`")), "{text}");
+    }
+}

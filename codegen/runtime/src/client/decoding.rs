@@ -1,0 +1,183 @@
+//! Decoding a response that has been matched with one of the contract.
+//!
+//! A response is first read exactly as it was sent. Only if that fails are two other readings
+//! tried, so they never change a valid response:
+//!
+//! - A tolerant client repairs the header fields that it cannot read, or goes without them.
+//! - A string that the contract describes as JSON can arrive as bare text.
+
+use super::decoded_limit::{DecodedLimit, Exceeded, within};
+use super::incoming::Head;
+use crate::json::Mode;
+use crate::message::fields::{Fields, Sources};
+use crate::message::media::{essence, is_json};
+use crate::message::reader::Faults;
+use crate::message::received::{Message, Received};
+use crate::message::{Format, Media, Reader, ResponseSpec};
+use bytes::Bytes;
+use http::{HeaderMap, HeaderName, HeaderValue};
+
+/// Reads a message as the type of a response, and returns false if that fails.
+pub(super) type Visit<'v> = &'v mut dyn FnMut(&mut Reader<'_>) -> bool;
+
+/// The reason why a response has no value.
+pub(super) enum Refusal {
+    Invalid(Faults),
+    TooLarge(Exceeded),
+}
+
+/// A response, and the settings with which it is decoded.
+#[derive(Clone, Copy)]
+pub(super) struct Decoding<'r> {
+    pub(super) spec: &'static ResponseSpec,
+    pub(super) head: &'r Head,
+    /// Empty for a stream.
+    pub(super) body: &'r Bytes,
+    pub(super) mode: Mode,
+    pub(super) limit: Option<DecodedLimit>,
+}
+
+impl Decoding<'_> {
+    /// Tries all readings. The faults are those of the response as it was sent.
+    pub(super) fn read(self, message: &mut Message, visit: Visit<'_>) -> Result<(), Refusal> {
+        // Reading takes streams and files out of a message, so there is no second attempt.
+        let is_read_once = matches!(message.received, Received::Stream(_) | Received::Parts(_));
+        if is_read_once && self.mode.is_tolerant() {
+            self.repair_fields(message, visit);
+        }
+
+        match self.read_as_it_is(message, visit) {
+            Err(Refusal::Invalid(faults)) if !is_read_once => {
+                self.read_otherwise(message, faults, visit)
+            }
+            outcome => outcome,
+        }
+    }
+
+    pub(super) fn read_as_it_is(self, message: &Message, visit: Visit<'_>) -> Result<(), Refusal> {
+        let mut has_value = false;
+        let faults = within(self.limit, |meter| {
+            message.visit_metered(self.mode, meter, &mut |reader| has_value = visit(reader))
+        });
+
+        let faults = faults.map_err(Refusal::TooLarge)?;
+        if has_value && faults.is_empty() { Ok(()) } else { Err(Refusal::Invalid(faults)) }
+    }
+
+    #[cold]
+    fn read_otherwise(
+        self,
+        message: &mut Message,
+        faults: Faults,
+        visit: Visit<'_>,
+    ) -> Result<(), Refusal> {
+        if self.mode.is_tolerant() && !faults.fields.is_empty() {
+            self.repair_fields(message, visit);
+            match self.read_as_it_is(message, visit) {
+                Err(Refusal::Invalid(_)) => {}
+                outcome => return outcome,
+            }
+        }
+
+        let Some(text) = self.as_bare_text(message.media) else {
+            return Err(Refusal::Invalid(faults));
+        };
+        // A type that takes any value would also take broken JSON and pages of HTML.
+        let any_object = Received::Json(Bytes::from_static(b"{}"));
+        let sent = std::mem::replace(&mut message.received, any_object);
+        if self.read_as_it_is(message, visit).is_err() {
+            message.received = text;
+            if self.read_as_it_is(message, visit).is_ok() {
+                return Ok(());
+            }
+        }
+        message.received = sent;
+        Err(Refusal::Invalid(faults))
+    }
+
+    /// The body as a string, if it may be one without the quotes of JSON. Spring sends strings so,
+    /// and springdoc describes them with `*/*`.
+    fn as_bare_text(self, media: usize) -> Option<Received> {
+        let documented = self.spec.media().get(media)?;
+        if !matches!(documented.format, Format::Json) {
+            return None;
+        }
+
+        let label = self.head.media_type();
+        let is_range = essence(documented.media_type).ends_with("/*");
+        let is_text = match label {
+            Some(label) if is_range && !is_json(label) => true,
+            Some(label)
+                if !is_json(label) && !essence(label).eq_ignore_ascii_case("text/plain") =>
+            {
+                false
+            }
+            _ => self.mode.is_tolerant() && is_no_json_value(self.body),
+        };
+        let text = Media::new("text/plain", Format::text());
+        is_text
+            .then(|| Received::whole(self.body.clone(), &text, label.unwrap_or_default()).ok())?
+    }
+
+    /// Rewrites the header fields that cannot be read, and removes those for which that does not
+    /// help. If one of these is required, all stay as they were sent, so that its fault is shown.
+    fn repair_fields(self, message: &mut Message, visit: Visit<'_>) {
+        let mut names = self.unreadable_fields(message, visit);
+        if names.is_empty() {
+            return;
+        }
+
+        let fields_of = |headers: &HeaderMap| {
+            Fields::read(self.spec.fields, &Sources { path: &[], query: "", headers })
+        };
+        let mut headers = self.head.headers.clone();
+        let remove: fn(&mut HeaderMap, HeaderName) = |headers, name| drop(headers.remove(name));
+        for repair in [rewrite, remove] {
+            for name in names {
+                repair(&mut headers, name);
+            }
+            message.fields = fields_of(&headers);
+            names = self.unreadable_fields(message, visit);
+            if names.is_empty() {
+                return;
+            }
+        }
+        message.fields = fields_of(&self.head.headers);
+    }
+
+    fn unreadable_fields(self, message: &mut Message, visit: Visit<'_>) -> Vec<HeaderName> {
+        let content = std::mem::replace(&mut message.received, Received::Absent);
+        let outcome = self.read_as_it_is(message, visit);
+        message.received = content;
+
+        let Err(Refusal::Invalid(faults)) = outcome else { return Vec::new() };
+        let fields = faults.fields.iter().filter_map(|fault| self.spec.fields.get(fault.index));
+        fields.filter_map(|field| field.name.parse().ok()).collect()
+    }
+}
+
+/// Returns false for what begins like a string, an array or an object, and for no value at all.
+fn is_no_json_value(body: &[u8]) -> bool {
+    !matches!(body.trim_ascii(), [] | b"null" | [b'"' | b'[' | b'{', ..])
+}
+
+/// Converts the lines of a field to UTF-8, and keeps one of those that are equal, as a proxy and
+/// its server both add them.
+fn rewrite(headers: &mut HeaderMap, name: HeaderName) {
+    let mut lines: Vec<HeaderValue> = headers.get_all(&name).iter().map(in_utf8).collect();
+    lines.dedup();
+
+    headers.remove(&name);
+    for line in lines {
+        headers.append(&name, line);
+    }
+}
+
+/// Other bytes are ISO-8859-1, which HTTP once prescribed (RFC 9110, 5.5).
+fn in_utf8(line: &HeaderValue) -> HeaderValue {
+    if std::str::from_utf8(line.as_bytes()).is_ok() {
+        return line.clone();
+    }
+    let text: String = line.as_bytes().iter().copied().map(char::from).collect();
+    HeaderValue::from_bytes(text.as_bytes()).unwrap_or_else(|_| line.clone())
+}

@@ -16,6 +16,10 @@ fn main() {
     Build::new("constructs/desk.yaml").name("desk").interface(Interface::V4).compile();
     let habits = Build::new("constructs/habits.yaml").interface(Interface::V4);
     habits.sides(Sides::Client).tolerant().compile();
+    let conventions =
+        |name| Build::new("constructs/conventions.yaml").name(name).interface(Interface::V4);
+    conventions("conventions").compile();
+    conventions("conventions-sdk").sides(Sides::Client).tolerant().compile();
     shared_types();
     let gateway =
         |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);

@@ -61,6 +61,7 @@ mod build;
 pub mod config;
 pub mod coverage;
 mod dependencies;
+mod dialect;
 mod diff;
 mod document;
 mod idempotent;

@@ -22,6 +22,8 @@ pub struct Generation {
     pub(crate) language: Language,
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
+    /// The version of OpenAPI in which the document was read.
+    pub(crate) dialect: Option<counterpart_document::load::Version>,
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
     pub(crate) published_versions: Vec<PathBuf>,
@@ -61,6 +63,7 @@ impl Generation {
             language,
             summary: None,
             version: None,
+            dialect: None,
             version_place: None,
             published_versions: Vec::new(),
             verdict: None,
@@ -194,7 +197,12 @@ impl Product {
     /// Returns true if the document itself is wrong: it has an error, or a part was skipped because
     /// of a broken reference. Parts that are only unsupported do not count.
     pub fn is_faulty(&self) -> bool {
-        self.diagnostics.iter().any(is_fault)
+        self.faults().next().is_some()
+    }
+
+    /// The diagnostics because of which the document [is faulty](Self::is_faulty).
+    pub fn faults(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.diagnostics.iter().filter(|found| is_fault(found))
     }
 
     /// Number of diagnostics with a severity.

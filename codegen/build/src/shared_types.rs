@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{SourceId, Sources};
-use counterpart_document::load::Workspace;
+use counterpart_document::load::{Version, Workspace};
 use counterpart_emit::{Enums, File, Layout, SchemaCrate, SharedTypes, Sides};
 use counterpart_model::{Contract, Definition, TypeId};
 
@@ -125,7 +125,7 @@ pub(crate) fn schema_files(build: &Build, workspace: &Workspace) -> Vec<SourceId
 /// contract.
 pub(crate) fn find(
     build: &Build,
-    contract: &Contract,
+    (contract, dialect): (&Contract, Version),
     product: &Product,
     enums: Enums,
 ) -> Result<SharedTypes, String> {
@@ -152,8 +152,12 @@ pub(crate) fn find(
         }
         crates.push(SchemaCrate { module: file.module, contract: &file.contract, schemas });
     }
-    counterpart_emit::shared_types(contract, &crates, &build.settings(), enums)
-        .map_err(|messages| messages.join("\n"))
+    counterpart_emit::shared_types(contract, &crates, &build.settings(), enums).map_err(
+        |mut messages| {
+            messages.extend(files.iter().filter_map(|file| file.advice_on_dialect(dialect)));
+            messages.join("\n")
+        },
+    )
 }
 
 /// A crate of types enables no side of the runtime, so that a client that uses it does not compile
@@ -172,6 +176,7 @@ struct SchemaFile<'b> {
     path: PathBuf,
     module: &'b str,
     contract: Contract,
+    dialect: Option<Version>,
     schemas: BTreeMap<Place, TypeId>,
 }
 
@@ -179,7 +184,9 @@ impl<'b> SchemaFile<'b> {
     fn read(build: &Build, path: &Path, module: &'b str, user: &Product) -> Result<Self, String> {
         let mut of_file = Build::new(path).only_types().interface(build.interface);
         of_file.own.formats.clone_from(&build.own.formats);
-        let product = Language::OpenApi.run(&of_file, &mut |_| ()).into_product();
+        let generation = Language::OpenApi.run(&of_file, &mut |_| ());
+        let dialect = generation.dialect;
+        let product = generation.into_product();
         let has_errors = product.has_errors();
         let Product { contract, sources, diagnostics, documents, .. } = product;
         let Some(contract) = contract.filter(|_| !has_errors) else {
@@ -197,9 +204,23 @@ impl<'b> SchemaFile<'b> {
         Ok(Self {
             path: real_path(path),
             module,
+            dialect,
             schemas: named_schemas(&contract, &sources),
             contract,
         })
+    }
+
+    /// A contract reads the schemas that it refers to in its own version of OpenAPI.
+    fn advice_on_dialect(&self, of_contract: Version) -> Option<String> {
+        let own = self.dialect.filter(|own| *own != of_contract)?;
+        Some(format!(
+            "`{}` reads `{}` as OpenAPI {}, and this contract reads it as {wanted}; write \
+             `openapi: {wanted}` at the top of that file, and generate its crate again",
+            self.module,
+            self.path.file_name().unwrap_or_default().display(),
+            own.written(),
+            wanted = of_contract.written()
+        ))
     }
 
     fn schema(&self, place: &Place) -> Result<TypeId, String> {

@@ -120,7 +120,7 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
             "`{}` documents no response that the server can send to {requests}",
             first.names.wire
         );
-        let diagnostic = Diagnostic::warning(codes::policy::FAULT_UNANSWERED, message)
+        let mut diagnostic = Diagnostic::warning(codes::policy::FAULT_UNANSWERED, message)
             .at(
                 first.origin.span,
                 format!("callers receive an undocumented response with status {status}"),
@@ -129,6 +129,9 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
                 "add a response for `{status}` or `default` whose properties the server can fill, \
                  or name one in `x-counterpart.faults`"
             ));
+        let why =
+            |fault: &Fault| contract.unusable_responses.get(&(first.names.wire.clone(), *fault));
+        diagnostic.notes.extend(faults.iter().find_map(why).cloned());
         diagnostics.push(also(
             diagnostic,
             &silent.map(|other| other.names.wire.as_str()).collect::<Vec<_>>(),

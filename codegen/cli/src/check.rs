@@ -19,6 +19,7 @@ pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
     report::print_losses(product);
 
     if product.is_faulty() {
+        report::print_failure(product);
         return Ok(ExitStatus::Failure);
     }
     if check.fail_on_warnings && !product.diagnostics.is_empty() {

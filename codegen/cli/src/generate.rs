@@ -9,7 +9,7 @@ use counterpart_build::write::{self, File};
 
 use crate::arguments::{CrateOptions, Format, Generate};
 use crate::target::Target;
-use crate::{ExitStatus, handlers, shell};
+use crate::{ExitStatus, handlers, report, shell};
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     if arguments.workspace {
@@ -108,6 +108,7 @@ pub(crate) fn generate_crate(
         handlers::note_missing(target, &generation);
     }
 
+    report::print_failure(generation.product());
     let fails = generation.product().is_faulty() || (arguments.check && !is_current);
     Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
 }

@@ -42,6 +42,26 @@ pub(crate) fn print_losses(product: &Product) {
     }
 }
 
+/// Prints why a command fails although it has done its work. The summary alone would not tell,
+/// since a broken reference need not concern any operation.
+pub(crate) fn print_failure(product: &Product) {
+    if product.has_errors() {
+        return;
+    }
+    let mut codes: Vec<&str> = product.faults().map(|fault| fault.code.id).collect();
+    let subject = match codes.len() {
+        0 => return,
+        1 => "1 reference cannot be followed".to_owned(),
+        count => format!("{count} references cannot be followed"),
+    };
+    codes.sort_unstable();
+    codes.dedup();
+    anstream::eprintln!(
+        "error: {subject} ({}), so this command fails; correct the document, or use an overlay",
+        codes.join(", ")
+    );
+}
+
 fn print_diagnostics(product: &Product, format: Format) {
     match format {
         // `anstream` removes the colours if the output is no terminal.

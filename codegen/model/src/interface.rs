@@ -126,6 +126,15 @@ pub enum Difference {
     TypedEventData,
     /// A response that grpc-gateway titles `Stream result of …` is `Lines<T>`.
     GatewayStreams,
+    /// A path parameter with `x-ms-skip-url-encoding`, or with a pattern such as
+    /// `{parent=projects/*}`, keeps the slashes of its value.
+    SpanningParameters,
+    /// The operations under `x-ms-paths` are generated.
+    OverloadedPaths,
+    /// For a tolerant client without a server, no header field of a response is required.
+    OptionalHeaders,
+    /// A file of schemas without a version is read as OpenAPI 3.0 if its keywords show that.
+    DialectOfSchemaFiles,
     /// Messages of protos implement `prost::Name`, with type URLs at `type.googleapis.com`.
     MessageNames,
     /// protovalidate's rules in CEL are enforced.

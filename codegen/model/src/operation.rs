@@ -101,6 +101,17 @@ impl Operation {
         self.served == Served::Itself
     }
 
+    /// The path with the patterns that the document writes into it:
+    /// `/v1/{parent=projects/*}/notes`.
+    pub fn path_with_patterns(&self) -> String {
+        self.parameters.iter().fold(self.path.text.clone(), |text, parameter| {
+            let is_in_path = |_: &&String| !parameter.allow_reserved;
+            let Some(pattern) = parameter.segments.as_ref().filter(is_in_path) else { return text };
+            let name = &parameter.name.wire;
+            text.replace(&format!("{{{name}}}"), &format!("{{{name}={pattern}}}"))
+        })
+    }
+
     /// Whether it is a pass-through operation with all methods.
     #[must_use]
     pub fn has_any_method(&self) -> bool {
@@ -114,7 +125,7 @@ impl Operation {
 /// A path with parameters, such as `/v1/bundles/{id}:publish`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PathTemplate {
-    /// As in the document, without query and fragment.
+    /// As in the document, without query, fragment and the patterns of parameters.
     pub text: String,
     pub segments: Vec<PathSegment>,
     /// Fixed query parameters in the path: `?beta=true`.

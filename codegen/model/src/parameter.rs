@@ -109,6 +109,9 @@ pub struct Parameter {
     pub presence: Presence,
     /// Reserved characters are not percent-encoded.
     pub allow_reserved: bool,
+    /// The pattern of a path parameter whose value has several segments: `projects/*/notes/*`, or
+    /// `**` for any number of them. With `allow_reserved`, the value may be encoded already.
+    pub segments: Option<String>,
     pub allow_empty: bool,
     /// `deprecated: true`
     pub deprecated: bool,

@@ -34,6 +34,8 @@ pub struct Output {
     /// It is true if progenitor has read the document itself, and false if it has read an [adapted
     /// one](document()).
     pub is_exact: bool,
+    /// The number of operations that the client has.
+    pub operations: usize,
     /// The commands for clap, if the options ask for them.
     pub cli: Option<Addition>,
     /// The mocks for httpmock, if the options ask for them.
@@ -86,8 +88,15 @@ impl<'a> Request<'a> {
     pub fn generate(&self) -> Result<Output, String> {
         let settings = self.checked_settings()?;
         let Source { document, generated, is_exact } = self.client(&settings)?;
+        let operations = document.operations().count();
         if generated.client.omitted.has_errors() {
-            return Ok(Output { client: generated.client, is_exact, cli: None, httpmock: None });
+            return Ok(Output {
+                client: generated.client,
+                is_exact,
+                operations,
+                cli: None,
+                httpmock: None,
+            });
         }
         self.options.check_effect(&document, &generated)?;
         let mut client = generated.client;
@@ -102,7 +111,7 @@ impl<'a> Request<'a> {
             .httpmock
             .then(|| self.addition(Kind::Httpmock, &document, &settings))
             .transpose()?;
-        Ok(Output { client, is_exact, cli, httpmock })
+        Ok(Output { client, is_exact, operations, cli, httpmock })
     }
 
     fn is_customized(&self) -> bool {

@@ -28,6 +28,11 @@ pub(super) struct OpenApi {
     /// is needed.
     expanded: Option<String>,
     is_swagger: bool,
+    dialect: Version,
+    /// The number of operations in the code. progenitor can skip some that the model has.
+    generated: usize,
+    /// The words of the summary that follow this number, unless the crate has only types.
+    summary_end: Option<String>,
     /// The number of operations outside the selection.
     unselected: usize,
     selected_webhooks: usize,
@@ -127,14 +132,20 @@ impl Stages for OpenApi {
         #[cfg(feature = "progenitor")]
         if build.is_for_progenitor() {
             let expanded = self.expanded.as_deref();
-            self.refusal =
-                crate::progenitor::emit(build, &self.model.contract, expanded, options, product)
-                    .err();
+            match crate::progenitor::emit(build, &self.model.contract, expanded, options, product) {
+                Ok(operations) => self.generated = operations,
+                Err(refusal) => self.refusal = Some(refusal),
+            }
             return;
         }
         let mut settings = build.settings();
         settings.is_swagger = self.is_swagger;
-        match shared_types::find(build, &self.model.contract, product, options.enums) {
+        match shared_types::find(
+            build,
+            (&self.model.contract, self.dialect),
+            product,
+            options.enums,
+        ) {
             Ok(shared) => settings.shared = shared,
             Err(message) => self.refusal = Some(UsageError(message)),
         }
@@ -152,6 +163,9 @@ impl Stages for OpenApi {
     }
 
     fn finish(self, generation: &mut Generation) {
+        if let Some(end) = self.summary_end {
+            generation.summary = Some(format!("{} {end}", self.generated));
+        }
         generation.product.contract = Some(self.model.contract);
         generation.pages = self.pages;
         generation.refusal = self.refusal;
@@ -165,7 +179,7 @@ fn load(
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
     let product = &mut generation.product;
-    let loaded = lower(build, build.first_input(), subject, product, progress);
+    let mut loaded = lower(build, build.first_input(), subject, product, progress);
     let operations = loaded.as_ref().map_or(0, |loaded| loaded.model.contract.operations.len());
     let selected =
         product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
@@ -180,14 +194,17 @@ fn load(
             )
         },
     );
-    generation.summary =
-        Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
+    let end = format!("of {selected} {kind}operations{webhooks} are supported");
+    generation.summary = Some(format!("{operations} {end}"));
     if build.only_types {
         let types = loaded.as_ref().map(|loaded| loaded.model.contract.types.len());
         generation.summary = types.map(|types| super::count(types, "type"));
+    } else if let Some(loaded) = &mut loaded {
+        loaded.summary_end = Some(end);
     }
     generation.unknown_selections =
         loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
+    generation.dialect = loaded.as_ref().map(|loaded| loaded.dialect);
     generation.version_place = loaded.as_ref().map(|loaded| loaded.model.contract.origin.span);
     generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
     loaded
@@ -211,7 +228,7 @@ fn lower(
     progress(Stage::Lower);
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare {
-        Version::V3_1
+        crate::dialect::of_schema_file(&workspace, build.interface)
     } else {
         Version::of(workspace.root(), &mut product.diagnostics)?
     };
@@ -233,7 +250,11 @@ fn lower(
     let (lowered, diagnostics) =
         counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
-    product.declared = declared(&resolver);
+    product.declared = declared(&resolver, "paths");
+    // An interface that lacks these operations cannot tell which of them are selected.
+    if build.selection.is_empty() || options.differences.contains(&Difference::OverloadedPaths) {
+        product.declared += declared(&resolver, "x-ms-paths");
+    }
     let lowered = lowered?;
     if let Some(lint) = build.lint.filter(|_| subject == Subject::Present) {
         product.diagnostics.extend(lint(&lowered.contract, &resolver));
@@ -250,9 +271,12 @@ fn lower(
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
     Some(OpenApi {
+        generated: model.contract.operations.len(),
+        summary_end: None,
         model,
         expanded,
         is_swagger: workspace.is_converted(),
+        dialect: resolver.version(),
         unselected,
         selected_webhooks,
         unknown_selections,
@@ -261,12 +285,12 @@ fn lower(
     })
 }
 
-/// The number of operations in a document, before any is skipped. The resolver reports a broken
-/// reference only once, so this must be called after lowering.
-fn declared(resolver: &Resolver<'_>) -> usize {
+/// The number of operations in a section of a document, before any is skipped. The resolver reports
+/// a broken reference only once, so this must be called after lowering.
+fn declared(resolver: &Resolver<'_>, section: &str) -> usize {
     let methods =
         |item: Node<'_>| Method::KEYS.iter().filter(|method| item.get(method).is_some()).count();
-    let paths = resolver.workspace().root().get("paths").into_iter().flat_map(Node::members);
+    let paths = resolver.workspace().root().get(section).into_iter().flat_map(Node::members);
     let counts = paths.filter(|path| !path.name.starts_with("x-")).map(|path| {
         match resolver.follow(path.value, Position::PathItem, &mut Diagnostics::default()) {
             Some(item) => item.siblings().chain([item.node]).map(methods).sum::<usize>(),

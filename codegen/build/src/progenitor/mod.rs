@@ -102,14 +102,14 @@ pub(crate) fn check_options(build: &Build) -> Result<(), UsageError> {
     }
 }
 
-/// `expanded` is the document as one JSON text.
+/// Returns the number of operations in the client. `expanded` is the document as one JSON text.
 pub(crate) fn emit(
     build: &Build,
     contract: &Contract,
     expanded: Option<&str>,
     options: &Options,
     product: &mut Product,
-) -> Result<(), UsageError> {
+) -> Result<usize, UsageError> {
     for path in &build.own.derives {
         rust_path::crates_of(path, Kind::Derive).map_err(UsageError)?;
     }
@@ -126,7 +126,7 @@ pub(crate) fn emit(
     }
     product.files = files::all(build, &contract.name.wire, options, &output);
     product.diagnostics.extend(output.client.omitted);
-    Ok(())
+    Ok(output.operations)
 }
 
 fn request<'a>(build: &Build, contract: &'a Contract, expanded: Option<&'a str>) -> Request<'a> {

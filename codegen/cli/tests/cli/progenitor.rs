@@ -179,3 +179,14 @@ fn code_that_names_the_module_gen_of_schemars_gets_an_edition_that_allows_it() {
         assert!(manifest.contains(&format!("edition = \"{edition}\"")), "{manifest}");
     }
 }
+
+#[test]
+fn an_operation_that_progenitor_skips_is_not_counted() {
+    let upload = "  /files: { post: { operationId: upload, \
+                  requestBody: { content: { multipart/form-data: \
+                  { schema: { properties: { name: { type: string } } } } } }, \
+                  responses: { '204': { description: Done. } } } }\ncomponents:\n";
+    let document = DOCUMENT.replace("components:\n", upload);
+    let printed = generate(&project("progenitor-count", &document, "client = 'progenitor'"), 0);
+    assert!(printed.contains("2 of 3 operations are supported; 1 skipped"), "{printed}");
+}

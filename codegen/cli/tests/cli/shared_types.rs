@@ -141,3 +141,69 @@ fn the_advice_fits_a_file_of_schemas() {
     let printed = run(&root.join("common"), "publish", 0);
     assert!(printed.contains("published as") && !printed.contains("type Implements"), "{printed}");
 }
+
+/// OpenAPI 3.0 ignores what is next to `$ref`.
+const JAR: &str = "
+Lid: { type: string }
+Jar: { type: object, properties: { lid: { $ref: '#/Lid', nullable: true } } }
+";
+
+/// Like [`project`], with a contract of this version that uses `Jar`. It generates `common`.
+fn project_with_jar(version: &str, common: &str, interface: &str) -> PathBuf {
+    let options = format!("interface = '{interface}'\n{SHARING}");
+    let api = project("shared-dialects", "A: { $ref: 'common.yaml#/Jar' }", &options);
+    let root = api.parent().unwrap();
+    write_if_changed(
+        &root.join("openapi.yaml"),
+        &read(root, "openapi.yaml").replace("3.1.0", version),
+    );
+    write_if_changed(&root.join("common.yaml"), common);
+
+    let command =
+        format!("generate common.yaml --output common --only types --interface {interface}");
+    let printed = run(root, &command, 0);
+    assert!(read(root, "common/src/types.rs").contains("pub struct Jar"), "{common}\n{printed}");
+    api
+}
+
+#[test]
+fn a_file_of_schemas_has_the_version_that_it_names_or_that_its_keywords_show() {
+    let named = format!("openapi: 3.0.3\n{JAR}");
+    let in_example =
+        JAR.replace("nullable: true } }", "maxLength: 1 } }, example: { nullable: true }");
+    let mixed = JAR.replace("type: object,", "type: object, unevaluatedProperties: false,");
+    for (version, common, interface) in [
+        ("3.0.3", JAR, "v4"),
+        ("3.0.3", &named, "v2"),
+        ("3.1.0", &in_example, "v4"),
+        ("3.1.0", &mixed, "v4"),
+    ] {
+        let api = project_with_jar(version, common, interface);
+        run(&api, "generate", 0);
+
+        let types = read(&api, "src/types.rs");
+        let (_, rest) = types.split_once("::common::fingerprints::Jar == ").unwrap();
+        let constant = format!("pub const Jar: u32 = {};", rest.split(',').next().unwrap());
+        assert!(read(&api, "../common/src/fingerprints.rs").contains(&constant), "{common}");
+    }
+
+    for (version, interface) in [("3.0.3", "v2"), ("3.1.0", "v4")] {
+        let printed = run(&project_with_jar(version, JAR, interface), "generate", 2);
+        assert!(printed.contains("because the property `lid` differs"), "{printed}");
+        assert!(printed.contains(&format!("write `openapi: {version}` at the top")), "{printed}");
+    }
+}
+
+#[test]
+fn a_file_without_schemas_is_a_warning() {
+    let root = folder("shared-empty");
+    write_if_changed(
+        &root.join("common.yaml"),
+        "openapi: 3.0.3\ninfo: { title: A, version: 1.0.0 }\npaths: {}",
+    );
+    let printed = run(&root, "generate common.yaml --output common --only types", 0);
+    assert!(
+        printed.contains("the file has no schemas") && printed.contains("0 types"),
+        "{printed}"
+    );
+}

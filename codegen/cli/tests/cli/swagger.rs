@@ -136,3 +136,30 @@ paths:
         "{code}"
     );
 }
+
+#[test]
+fn the_last_line_names_a_broken_reference_that_no_operation_uses() {
+    let unused = "definitions: { Unused: { properties: { a: { $ref: '#/definitions/Gone' } } } }";
+    let folder = with_document("swagger-unused", &format!("{PETS}{unused}"));
+    let commands = [&["check", "swagger.yaml"][..], &["generate", "swagger.yaml", "--output=api"]];
+    for command in commands {
+        let output = counterpart(&folder, command);
+        let printed = text(&output);
+        assert_eq!(output.status.code(), Some(1), "{printed}");
+        let last = printed.lines().last().unwrap();
+        assert!(last.starts_with("error: 1 reference cannot be followed (CP1001)"), "{printed}");
+    }
+}
+
+#[test]
+fn advice_has_the_syntax_of_swagger() {
+    let document = PETS
+        .replace("/pets:", "/pets/{id}:")
+        .replace("parameters: [", "parameters: [{ name: q, in: query }, ");
+    let printed = run(&with_document("swagger-advice", &document), "check swagger.yaml");
+    assert!(
+        printed.contains("`{ name: id, in: path, required: true, type: string }`"),
+        "{printed}"
+    );
+    assert!(printed.contains("parameter `q` has no `type`"), "{printed}");
+}

@@ -150,3 +150,31 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     let printed = command.run(&root, "generate --output api");
     assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
 }
+
+#[test]
+fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
+    let root = package("warnings-unusable");
+    for (schema, reason) in [
+        ("{ type: string }", "its body is not a JSON object"),
+        (
+            "{ required: [shelf], properties: { shelf: { type: integer } } }",
+            "the server has no value for its required property `shelf`",
+        ),
+    ] {
+        let document = format!(
+            "openapi: 3.1.0
+info: {{ title: Jars, version: 1.0.0 }}
+paths:
+  /jars:
+    get:
+      parameters: [{{ name: size, in: query, schema: {{ type: integer }} }}]
+      responses:
+        '204': {{ description: Done. }}
+        '400': {{ description: Invalid., content: {{ application/json: {{ schema: {schema} }} }} }}
+"
+        );
+        write_if_changed(&root.join("openapi.yaml"), &document);
+        let printed = run(&root, "check openapi.yaml", 0);
+        assert!(printed.contains(&format!("status 400 cannot be used: {reason}")), "{printed}");
+    }
+}

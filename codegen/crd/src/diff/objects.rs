@@ -54,6 +54,7 @@ pub fn object_contract(model: &Model) -> Option<Contract> {
         webhooks: Webhooks::default(),
         schemes: Vec::new(),
         compact: false,
+        unusable_responses: std::collections::BTreeMap::new(),
     })
 }
 

@@ -276,7 +276,7 @@ crate::code::codes! {
     /// - parameters `in: body` or `in: formData` of an operation that already has a parameter
     ///   `in: body`;
     /// - `schemes` of an operation, since a client has one base URL;
-    /// - the operations under `x-ms-paths`;
+    /// - the operations under `x-ms-paths`, before the interface `v4`;
     /// - invalid values of properties that OpenAPI 3.0 lacks, such as `host: 5`.
     ///
     /// ```yaml

@@ -50,7 +50,10 @@ crate::code::codes! {
     NEWER_CONSTRUCT = "CP1504" "feature of OpenAPI 3.2";
     /// The document has no operations in `paths`. Only types are generated, no server and no
     /// client.
-    NO_OPERATIONS = "CP1505" "no operations";
+    ///
+    /// With `--only types`, the file has no schemas, so the crate is empty. They have to be in
+    /// `components.schemas`, `$defs` or `definitions`, or at the top of the file.
+    NO_OPERATIONS = "CP1505" "no operations, or no schemas";
     /// Schemas are always read by the rules of OpenAPI 3.1, which is JSON Schema 2020-12. Other
     /// dialects are not supported.
     ///
@@ -84,6 +87,8 @@ crate::code::codes! {
     /// paths:
     ///   /bundles/{id}: { get: … }
     /// ```
+    ///
+    /// A parameter with a pattern, as in `/v1/{parent=projects/*}/notes`, needs the interface `v4`.
     PATH_TEMPLATE = "CP1510" "invalid path";
     /// Two path parameters follow each other directly, so it is unclear where the first value ends.
     /// All operations of this path are skipped.
@@ -160,6 +165,18 @@ crate::code::codes! {
     ///
     /// Some documents use fragments to define several operations for one path: see CP1514.
     PATH_FRAGMENT = "CP1515" "path contains a fragment";
+    /// `x-ms-skip-url-encoding` asks a client to send the value of a parameter as it is, with its
+    /// slashes and escapes. That is done for path parameters with the interface `v4`.
+    ///
+    /// ```yaml
+    /// { name: scope, in: path, required: true, type: string, x-ms-skip-url-encoding: true }
+    /// ```
+    ///
+    /// An earlier interface sends `subscriptions/7` as `subscriptions%2F7`, which most servers do
+    /// not find. Set `interface = "v4"` in `counterpart.toml`.
+    ///
+    /// A query parameter is always encoded, so pass its value without percent-encoding.
+    PATH_SEGMENTS = "CP1516" "parameter is percent-encoded although it should not be";
 
     /// Several operations have the same `operationId`. In generated code, they are named after
     /// their method and path instead.

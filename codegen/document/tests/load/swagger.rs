@@ -100,7 +100,6 @@ fn servers() {
             "",
             "CP0051 api.yaml:3",
         ),
-        ("x-ms-paths: { '/a?b': {} }", "", "CP0051 api.yaml:2"),
     ] {
         let loaded = Loaded::new(content, &[]);
         let servers = loaded.node("").get("servers").into_iter().flat_map(Node::items);

@@ -27,6 +27,8 @@ pub(super) fn parameter(
     let mut source = format!("{place}({})", string(&parameter.name.wire));
     source.push_str(&kind(&parameter.kind, scope));
     source.push_str(&style(&parameter.style, parameter.place, &parameter.kind));
+    source
+        .extend(parameter.segments.iter().map(|pattern| format!(".segments({})", string(pattern))));
     let rest = operation.policy.pass_through.as_ref().map(|passing| &passing.rest);
     let is_rest = parameter.place == Place::Path && rest == Some(&parameter.name.wire);
     for (call, applies) in [
@@ -56,6 +58,11 @@ pub(super) fn parameter(
     }
     let docs = named_docs(&parameter.docs, &parameter.name);
     let docs = with_limits(docs, &parameter.ty, &parameter.presence, scope);
+    let docs = match parameter.segments.as_deref() {
+        None => docs,
+        Some("**") => docs.and("The value may have several segments, whose slashes are kept."),
+        Some(pattern) => docs.and(format!("The value has the form `{pattern}`.")),
+    };
     let docs = if parameter.deprecated { docs.and("Deprecated.") } else { docs };
     let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
     let required = parameter.presence == Presence::Required;

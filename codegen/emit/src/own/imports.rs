@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::references::in_type;
 use counterpart_model::{
-    Additional, Contract, Definition, Import, Shape, Type, TypeId, Types, UnionVariant,
+    Additional, Contract, Definition, Import, Member, Object, Shape, Type, TypeId, Types,
+    UnionVariant,
 };
 
 use super::schemas::{deriving, named};
@@ -53,10 +54,10 @@ pub fn shared_types(
         for Pair { own, other, is_same } in pairs(&arranged.types, &theirs.types, &names) {
             if !is_same {
                 messages.push(format!(
-                    "this contract needs another type for `{}` than `{}` has; a contract can give \
-                     a shared schema neither subtypes nor a cursor, and has to have the same \
-                     version of OpenAPI as its file",
-                    other.name.rust, one.module
+                    "this contract needs another type for `{}` than `{}` has{}",
+                    other.name.rust,
+                    one.module,
+                    cause(&own.shape, &other.shape)
                 ));
             } else if let Some(fingerprint) = fingerprints.of(other) {
                 let import = Import {
@@ -69,6 +70,30 @@ pub fn shared_types(
         }
     }
     if messages.is_empty() { Ok(SharedTypes { schemas, imports }) } else { Err(messages) }
+}
+
+/// The end of the sentence about two shapes that differ.
+fn cause(own: &Shape, other: &Shape) -> String {
+    const RULE: &str = "a contract can give a shared schema neither subtypes nor a cursor";
+
+    let (Shape::Object(own), Shape::Object(other)) = (own, other) else {
+        return format!("; {RULE}");
+    };
+    let lines = |member: &Member| {
+        let mut outline = Outline::default();
+        outline.add_member(member);
+        outline.lines
+    };
+    let is_in = |object: &Object, member: &Member| {
+        object.members.iter().any(|one| lines(one) == lines(member))
+    };
+    let mut members = own.members.iter().chain(&other.members);
+    match members.find(|member| !is_in(own, member) || !is_in(other, member)) {
+        Some(member) => {
+            format!(", because the property `{}` differs; {RULE}", member.name.wire.escape_debug())
+        }
+        None => format!("; {RULE}"),
+    }
 }
 
 /// The user's types and derives for a shared schema would not reach the crate that declares it.
@@ -163,8 +188,8 @@ impl Outline {
             Shape::Object(object) => {
                 let members: BTreeMap<_, _> =
                     object.members.iter().map(|member| (&member.name, member)).collect();
-                for (name, member) in members {
-                    outline.add(&format!("{} {:?}", name.rust, member.presence), &member.ty);
+                for member in members.into_values() {
+                    outline.add_member(member);
                 }
                 if let Additional::Kept { field, values } = &object.additional {
                     outline.add(field, values);
@@ -180,6 +205,10 @@ impl Outline {
             Shape::Alias(ty) => outline.add("alias", ty),
         }
         outline
+    }
+
+    fn add_member(&mut self, member: &Member) {
+        self.add(&format!("{} {:?}", member.name.rust, member.presence), &member.ty);
     }
 
     fn add_variants(&mut self, variants: &[UnionVariant]) {

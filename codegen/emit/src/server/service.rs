@@ -53,7 +53,11 @@ pub(super) fn print_trait(
 pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
     let docs = Paragraphs::of(&operation.docs);
     let docs = if operation.deprecated { docs.and("Deprecated.") } else { docs };
-    let docs = docs.and_line(format!("`{} {}`", operation.method.as_str(), operation.path.text));
+    let docs = docs.and_line(format!(
+        "`{} {}`",
+        operation.method.as_str(),
+        operation.path_with_patterns()
+    ));
     let docs = match &operation.policy.pass_through {
         None => docs,
         Some(passing) => {

@@ -231,6 +231,7 @@ pub(crate) fn parameter(
         ty,
         presence,
         allow_reserved: false,
+        segments: None,
         allow_empty: false,
         deprecated: false,
     }

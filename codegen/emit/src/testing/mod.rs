@@ -51,6 +51,7 @@ pub(crate) fn contract() -> Contract {
         schemes: Vec::new(),
         webhooks: counterpart_model::Webhooks::default(),
         compact: false,
+        unusable_responses: std::collections::BTreeMap::new(),
     }
 }
 

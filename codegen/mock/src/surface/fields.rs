@@ -21,6 +21,8 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
         (Parameter::reserved, parameter.allow_reserved),
         (Parameter::empty, parameter.allow_empty),
     ];
+    let plain =
+        parameter.segments.as_deref().map_or(plain, |pattern| plain.segments(text(pattern)));
     let styled = styled(plain, &parameter.style, &parameter.kind);
     options.into_iter().filter(|(_, applies)| *applies).fold(styled, |field, (set, _)| set(field))
 }

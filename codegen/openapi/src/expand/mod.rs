@@ -35,10 +35,14 @@ fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
         .iter()
         .for_each(|(path, method)| methods.entry(path).or_default().push(method.as_str()));
     let Literal::Object(sections) = document else { return };
-    let Some((_, Literal::Object(paths))) = sections.iter_mut().find(|(name, _)| name == "paths")
-    else {
-        return;
-    };
+    for (name, section) in sections {
+        if let ("paths" | "x-ms-paths", Literal::Object(paths)) = (name.as_str(), section) {
+            remove_methods(paths, &methods);
+        }
+    }
+}
+
+fn remove_methods(paths: &mut Vec<(String, Literal)>, methods: &BTreeMap<&str, Vec<&str>>) {
     paths.retain_mut(|(path, item)| {
         let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else {
             return true;

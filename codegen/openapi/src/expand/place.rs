@@ -59,7 +59,7 @@ impl Place {
     pub(super) fn member(self, name: &str) -> Self {
         match self {
             Self::Root => match name {
-                "paths" | "webhooks" | "x-webhooks" => Self::All(Kind::PathItem),
+                "paths" | "x-ms-paths" | "webhooks" | "x-webhooks" => Self::All(Kind::PathItem),
                 "components" => Self::Components,
                 name => prose(name),
             },

@@ -48,8 +48,20 @@ pub(super) fn write<'a>(source: &Source<'_, 'a>, bundle: &mut Bundle<'a>, docume
 }
 
 fn operations_of<'c>(contract: &'c Contract, path: &str) -> Vec<&'c Operation> {
-    let Ok(parsed) = path::parse(path) else { return Vec::new() };
-    contract.operations.iter().filter(|operation| operation.path == parsed.template).collect()
+    let Ok(parsed) = path::parse_with_patterns(path) else { return Vec::new() };
+    let has_patterns = |operation: &Operation| {
+        let pattern_of = |name: &String| {
+            operation.parameters.iter().find(|one| one.name.wire == *name)?.segments.as_ref()
+        };
+        parsed.patterns.iter().all(|(name, pattern)| pattern_of(name) == Some(pattern))
+    };
+    // Earlier interfaces take `{path=**}` for the name of a parameter.
+    let literal = path::parse(path).ok().map(|parsed| parsed.template);
+    let is_at_path = |operation: &&Operation| {
+        literal.as_ref() == Some(&operation.path)
+            || operation.path == parsed.template && has_patterns(operation)
+    };
+    contract.operations.iter().filter(is_at_path).collect()
 }
 
 /// Groups the problem codes of an operation by status.

@@ -55,6 +55,11 @@ impl<'a> Lowering<'a> {
         }
     }
 
+    /// Returns true if the user has written Swagger 2.0, so that advice has to be in its syntax.
+    pub(super) fn is_swagger(&self) -> bool {
+        self.resolver.workspace().is_converted()
+    }
+
     pub(super) fn follow(&mut self, node: Node<'a>) -> Option<Resolved<'a>> {
         self.resolver.follow(node, Position::Object, &mut self.diagnostics)
     }

@@ -6,7 +6,7 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{ContractName, Server, Version};
 
-const ROOT: &[&str] = &[
+pub(super) const ROOT: &[&str] = &[
     "openapi",
     "info",
     "jsonSchemaDialect",

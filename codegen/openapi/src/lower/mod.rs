@@ -267,6 +267,7 @@ fn contract<'a>(
         mut operations,
         mut webhooks,
         answers,
+        unusable_responses,
         outside,
         registry,
         unenforced,
@@ -296,6 +297,7 @@ fn contract<'a>(
         webhooks: Webhooks { services: receivers, operations: webhooks },
         schemes,
         compact,
+        unusable_responses,
     };
     if is_whole {
         contract.prune();
@@ -337,6 +339,7 @@ struct Finished<'a> {
     operations: Vec<Operation>,
     webhooks: Vec<Operation>,
     answers: Vec<counterpart_model::PreparedAnswer>,
+    unusable_responses: faults::Unusable,
     outside: Vec<counterpart_model::OutsideAnswer>,
     registry: Option<x_counterpart::Registry<'a>>,
     unenforced: HashSet<Identity>,
@@ -408,6 +411,7 @@ fn finish<'a>(
             operations,
             webhooks,
             answers,
+            unusable_responses: prepared.unusable,
             outside,
             registry,
             unenforced,

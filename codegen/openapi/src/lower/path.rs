@@ -1,6 +1,11 @@
 //! Parses path templates, including the query that some documents append.
 
+use counterpart_formats::path_template::PathTemplate as GoogleTemplate;
 use counterpart_model::{PathPart, PathSegment, PathTemplate};
+use std::collections::BTreeMap;
+
+/// The patterns of the parameters with several segments, by their names.
+pub(crate) type Patterns = BTreeMap<String, String>;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
@@ -17,6 +22,7 @@ pub(crate) struct Parsed {
     pub(crate) template: PathTemplate,
     /// The removed fragment.
     pub(crate) fragment: Option<String>,
+    pub(crate) patterns: Patterns,
 }
 
 pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
@@ -29,7 +35,34 @@ pub(crate) fn parse(text: &str) -> Result<Parsed, Fault> {
         segments,
         query: query.map(pairs).unwrap_or_default(),
     };
-    Ok(Parsed { template, fragment: fragment.map(str::to_owned) })
+    Ok(Parsed { template, fragment: fragment.map(str::to_owned), patterns: Patterns::new() })
+}
+
+/// Like [`parse`], and takes the patterns out of a path with the syntax of `google.api.http`:
+/// `/v1/{parent=projects/*}/notes` becomes `/v1/{parent}/notes`.
+pub(crate) fn parse_with_patterns(text: &str) -> Result<Parsed, Fault> {
+    let Some((plain, patterns)) = without_patterns(text) else { return parse(text) };
+    Ok(Parsed { patterns, ..parse(&plain)? })
+}
+
+/// `None` if the path has no patterns.
+fn without_patterns(text: &str) -> Option<(String, Patterns)> {
+    GoogleTemplate::parse(text).ok()?;
+
+    let mut plain = String::new();
+    let mut patterns = Patterns::new();
+    let mut rest = text;
+    while let Some((literal, behind)) = rest.split_once('{') {
+        let (variable, behind) = behind.split_once('}')?;
+        let (name, pattern) = variable.split_once('=').unwrap_or((variable, "*"));
+        plain.extend([literal, "{", name, "}"]);
+        if pattern != "*" {
+            patterns.insert(name.to_owned(), pattern.to_owned());
+        }
+        rest = behind;
+    }
+    plain.push_str(rest);
+    (plain != text).then_some((plain, patterns))
 }
 
 /// Splits a text at the first `mark` outside of braces.
@@ -117,14 +150,17 @@ pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> 
 
 /// The template without the names of its parameters. It is the same for paths that a server cannot
 /// distinguish.
-pub(super) fn shape(template: &PathTemplate) -> String {
+pub(super) fn shape(template: &PathTemplate, patterns: &Patterns) -> String {
     let mut shape = String::new();
     for segment in &template.segments {
         shape.push('/');
         for part in &segment.parts {
             match part {
                 PathPart::Literal(text) => shape.push_str(text),
-                PathPart::Parameter(_) => shape.push_str("{}"),
+                PathPart::Parameter(name) => {
+                    let pattern = patterns.get(name).map_or("*", String::as_str);
+                    shape.push_str(&pattern.replace('*', "{}"));
+                }
             }
         }
     }
@@ -145,7 +181,7 @@ mod tests {
     /// segment.
     fn check(text: &str, expected: &str) {
         let shown = match parse(text) {
-            Ok(Parsed { template, fragment }) => {
+            Ok(Parsed { template, fragment, .. }) => {
                 let segments: Vec<String> = template.segments.iter().map(show).collect();
                 let query: Vec<String> = template
                     .query
@@ -194,7 +230,8 @@ mod tests {
 
     #[test]
     fn shapes() {
-        let shape_of = |text| parse(text).map(|parsed| shape(&parsed.template)).unwrap();
+        let shape_of =
+            |text| parse(text).map(|parsed| shape(&parsed.template, &Patterns::new())).unwrap();
         assert_eq!(shape_of("/a/{id}"), shape_of("/a/{name}"));
         assert_ne!(shape_of("/a/{id}"), shape_of("/a/{id}.json"));
         assert_ne!(shape_of("/a"), shape_of("/a?beta=true"));

@@ -1,6 +1,6 @@
 //! Files of schemas that several contracts refer to. They need not be OpenAPI documents.
 
-use counterpart_diagnostic::Diagnostics;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Contract, Docs, Webhooks};
 
@@ -19,18 +19,16 @@ const KEYWORDS: [&str; 7] = ["$ref", "allOf", "anyOf", "enum", "oneOf", "propert
 /// else at its top.
 pub(super) fn listed_schemas(root: Node<'_>) -> Vec<(&str, Node<'_>)> {
     let mut lists: Vec<Node<'_>> = LISTS.iter().filter_map(|pointer| root.at(pointer)).collect();
-    if lists.is_empty()
-        && root.get("openapi").is_none()
-        && root.get("components").is_none()
-        && !is_schema(root)
-    {
+    if lists.is_empty() && root.get("components").is_none() && !is_schema(root) {
         lists.push(root);
     }
+    let has_version = root.get("openapi").is_some();
+    let is_section =
+        |name: &str| name.starts_with("x-") || has_version && document::ROOT.contains(&name);
     let members = lists.into_iter().flat_map(Node::members);
-    // At the top of a file, there can also be `$schema` and extensions.
+    // At the top of a file, there can also be `$schema`, extensions and sections of OpenAPI.
     let schemas = members.filter(|member| {
-        member.value.parent() != Some(root)
-            || member.value.is_object() && !member.name.starts_with("x-")
+        member.value.parent() != Some(root) || member.value.is_object() && !is_section(member.name)
     });
     schemas.map(|member| (member.name, member.value)).collect()
 }
@@ -43,6 +41,13 @@ pub(super) fn is_schema(root: Node<'_>) -> bool {
 pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered<'a>, Diagnostics) {
     let Lowering { resolver, root, schemas, mut diagnostics, .. } = lowering;
     let FinishedSchemas { types, unenforced } = schemas.finish(&mut diagnostics);
+    if types.is_empty() {
+        diagnostics.push(
+            Diagnostic::warning(codes::operation::NO_OPERATIONS, "the file has no schemas")
+                .at(Span::at(root.source(), root.span().start as usize), "the crate has no types")
+                .help("move them to `components.schemas`, or remove `components`"),
+        );
+    }
     diagnostics.sort();
     let info = root.get("openapi").and(root.get("info"));
     let text = |key: &str| info.and_then(|info| info.get(key)).and_then(Node::scalar_text);
@@ -63,6 +68,7 @@ pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered
         webhooks: Webhooks::default(),
         schemes: Vec::new(),
         compact: false,
+        unusable_responses: std::collections::BTreeMap::new(),
     };
     let lowered = Lowered {
         contract,

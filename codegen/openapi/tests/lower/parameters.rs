@@ -200,3 +200,21 @@ fn properties_without_effect() {
         ],
     );
 }
+
+#[test]
+fn encoding_that_is_not_skipped() {
+    check(
+        "encoding_that_is_not_skipped",
+        "\
+paths:
+  /{scope}:
+    get:
+      operationId: get
+      parameters:
+        - { name: scope, in: path, required: true, schema: { type: string }, x-ms-skip-url-encoding: true }
+        - { name: filter, in: query, schema: { type: string }, x-ms-skip-url-encoding: true }
+        - { name: plain, in: query, schema: { type: string }, x-ms-skip-url-encoding: false }
+      responses: { '204': { description: Done. } }
+",
+    );
+}

@@ -7,6 +7,7 @@ mod build_script;
 mod calls;
 mod camara;
 mod codes;
+mod conventions;
 mod coverage;
 #[cfg(feature = "compile-tests")]
 mod crds;

@@ -30,6 +30,8 @@ impl<'c> Builder<'c, '_> {
             origin,
             deprecated,
             kind: _,
+            // They are compared as a part of the path.
+            segments: _,
             docs: _,
         } = parameter;
         let mut node = Node { role: Role::Parameter(*place, name.wire.clone()), ..Node::default() };

@@ -112,6 +112,7 @@ impl<'c, 'g> Builder<'c, 'g> {
             origin: _,
             version: _,
             compact: _,
+            unusable_responses: _,
         } = self.contract;
         let mut all = Vec::new();
         for operation in operations {

@@ -14,7 +14,7 @@ impl<'c> Builder<'c, '_> {
     pub(super) fn operation(&mut self, operation: &'c Operation) -> Node {
         let Operation {
             method,
-            path: PathTemplate { text, query, segments: _ },
+            path: PathTemplate { query, text: _, segments: _ },
             served,
             parameters,
             body,
@@ -34,7 +34,7 @@ impl<'c> Builder<'c, '_> {
             docs: _,
         } = operation;
         let mut node = Node::default();
-        route(&mut node, method.as_str(), text);
+        route(&mut node, method.as_str(), &operation.path_with_patterns());
         node.values(
             Topic::FixedQuery,
             query.iter().map(|(name, value)| format!("`{name}={value}`")),
@@ -104,9 +104,15 @@ impl<'c> Builder<'c, '_> {
 /// here.
 pub(super) fn route(node: &mut Node, method: &str, path: &str) {
     node.value(Topic::Method, Some(method));
-    let literals =
-        path.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, literal)| literal));
-    let key = literals.collect::<Vec<_>>().join("{}");
+    // The name of a parameter is not sent, but its pattern decides which paths match.
+    let without_name = |piece: &str| match piece.split_once('}') {
+        Some((inner, literal)) => match inner.split_once('=') {
+            Some((_, pattern)) => format!("={pattern}{literal}"),
+            None => literal.to_owned(),
+        },
+        None => piece.to_owned(),
+    };
+    let key = path.split('{').map(without_name).collect::<Vec<_>>().join("{}");
     node.fact(Topic::Path, Fact::Spelled(Spelled { key, text: format!("`{path}`") }));
 }
 

@@ -164,6 +164,8 @@ impl Plan {
             "not called, because no request distinguishes it from another operation"
         } else if operation.policy.pass_through.is_some() {
             "not called, because a pass-through operation may return any response"
+        } else if operation.path_with_patterns() != operation.path.text {
+            "not called, because a parameter in its path has several segments"
         } else if self.options.calls == Calls::Reading && !is_reading(operation) {
             "not called, because it may change data"
         } else if Layout::all(operation, &self.hints).is_empty() {

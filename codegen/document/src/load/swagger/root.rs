@@ -32,12 +32,7 @@ impl<'w> Plan<'w> {
         self.visit(values(root, "securityDefinitions"), Role::SecurityScheme);
         self.visit(values(root, "paths").filter(|item| !is_extension(*item)), Role::PathItem);
         self.visit(values(root, "x-webhooks"), Role::PathItem);
-        if let Some(paths) = root.get("x-ms-paths").filter(|paths| !paths.is_empty()) {
-            let message = "the operations under `x-ms-paths` are not generated";
-            let diagnostic = Diagnostic::unsupported(codes::load::NOT_CONVERTED, message)
-                .at(paths.place(), "ignored");
-            self.report(paths, diagnostic.help("copy them to `paths` with an overlay"));
-        }
+        self.visit(values(root, "x-ms-paths").filter(|item| !is_extension(*item)), Role::PathItem);
         let mut document = self.with_components(root);
         document.set("swagger", root, Value::text(Version::V3_0.written()));
         document.rename("swagger", "openapi");

@@ -123,7 +123,14 @@ fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
 }
 
 fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
+    /// A tolerant client ignores these in every other body too.
+    const LIMITS: &[&str] =
+        &["minItems", "maxItems", "uniqueItems", "contains", "minProperties", "maxProperties"];
+
     for node in keywords {
+        if lowering.options.is_tolerant_client && LIMITS.contains(&node.key().unwrap_or_default()) {
+            continue;
+        }
         let message =
             format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
         lowering.diagnostics.push(

@@ -5,7 +5,7 @@ use super::super::policy::RejectDraft;
 use super::super::x_counterpart::{Answer, AnswerKind, FaultEntry};
 use super::Prepared;
 use super::gaps::{Gap, Reason};
-use super::infer::infer;
+use super::infer::{infer, why_unusable};
 use super::prepare::{self, Filled, Source};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{
@@ -41,7 +41,12 @@ pub(in super::super) fn answers<'a>(
             match infer(known, source, &draft.operation, raised.fault) {
                 Some(filled) => answers.push(raised.answer(prepared.take(filled))),
                 None if raised.optional => {}
-                None => prepared.gaps.push(Gap::new(&draft.operation, &raised, Reason::Unanswered)),
+                None => {
+                    let key = (draft.operation.names.wire.clone(), raised.fault);
+                    let why = why_unusable(known, source, &draft.operation, raised.fault);
+                    prepared.unusable.extend(why.map(|why| (key, why)));
+                    prepared.gaps.push(Gap::new(&draft.operation, &raised, Reason::Unanswered));
+                }
             }
             continue;
         };

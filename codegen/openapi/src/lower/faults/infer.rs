@@ -39,7 +39,36 @@ pub(super) fn infer(
     let open = open.filter(|_| fault != Fault::NotAcceptable);
     let open = open.filter_map(|status| covering(operation, status).map(|case| (status, case)));
     let mut candidates = specific.chain(open).chain(others.iter().filter_map(exact));
-    candidates.find_map(|(status, case)| fill(known, source, status, case))
+    let is_usable = |filled: &Filled| filled.unfilled.is_empty() && !filled.is_doubtful;
+    candidates.find_map(|(status, case)| fill(known, source, status, case).filter(is_usable))
+}
+
+/// A sentence about the response that a reader would expect [`infer`] to choose, if there is one.
+pub(super) fn why_unusable(
+    known: &Known<'_>,
+    source: Source<'_>,
+    operation: &Operation,
+    fault: Fault,
+) -> Option<String> {
+    let (usual, _) = statuses(fault);
+    let is_listed =
+        |status: &u16| operation.errors.iter().any(|case| case.status == Status::Exact(*status));
+    let (status, case) = match usual.iter().copied().find(is_listed) {
+        Some(status) => (status, fitting(known, operation, status)),
+        None => (default_status(fault), Some(covering(operation, default_status(fault))?)),
+    };
+
+    let reason = match case.map(|case| fill(known, source, status, case)) {
+        None => "none of its codes is a general one, such as `invalid_request`".to_owned(),
+        Some(None) => "its body is not a JSON object".to_owned(),
+        Some(Some(Filled { unfilled, .. })) if !unfilled.is_empty() => {
+            format!("the server has no value for its required {}", unfilled.join(", "))
+        }
+        Some(Some(_)) => {
+            "the server's text could break the limits of a required property".to_owned()
+        }
+    };
+    Some(format!("the documented response for the status {status} cannot be used: {reason}"))
 }
 
 /// The response with this status. Problems with a code have a meaning of their own, so one of them
@@ -81,7 +110,7 @@ fn is_general(status: u16) -> bool {
 }
 
 fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) -> Option<Filled> {
-    let filled = match &case.kind {
+    Some(match &case.kind {
         ErrorKind::Coded(id) => prepare::coded(source, *id, known.problems.get(id.0 as usize)?),
         ErrorKind::Codeless { headers, media, .. } => {
             prepare::codeless(source, status, headers, media)?
@@ -90,8 +119,7 @@ fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) ->
             let bare = prepare::bare(source, status, headers);
             if is_general(status) { explained(bare) } else { bare }
         }
-    };
-    (filled.unfilled.is_empty() && !filled.is_doubtful).then_some(filled)
+    })
 }
 
 /// Adds a problem as RFC 9457 defines it to a response without a documented body, so that callers

@@ -22,7 +22,11 @@ pub(super) struct Prepared<'a> {
     pub(super) violations: Option<Violations<'a>>,
     pub(super) violations_used: bool,
     pub(super) gaps: Vec<gaps::Gap<'a>>,
+    pub(super) unusable: Unusable,
 }
+
+/// See [`Contract::unusable_responses`](counterpart_model::Contract::unusable_responses).
+pub(super) type Unusable = std::collections::BTreeMap<(String, counterpart_model::Fault), String>;
 
 impl Prepared<'_> {
     /// Adds a response that is complete.

@@ -23,7 +23,7 @@ pub(super) enum Role {
 
 pub(super) fn roles(lowering: &Lowering<'_>, found: &[Found<'_>]) -> Vec<Role> {
     let keys: Vec<(Method, String)> =
-        found.iter().map(|one| (one.method, path::shape(&one.template))).collect();
+        found.iter().map(|one| (one.method, path::shape(&one.template, &one.patterns))).collect();
     let mut serving: BTreeMap<&(Method, String), usize> = BTreeMap::new();
     for (index, (key, one)) in keys.iter().zip(found).enumerate() {
         // A path without a fragment takes precedence over the same path with one.

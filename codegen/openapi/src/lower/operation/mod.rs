@@ -2,6 +2,7 @@
 
 mod alike;
 mod naming;
+mod overloads;
 pub(super) mod response;
 pub(super) mod site;
 mod webhook;

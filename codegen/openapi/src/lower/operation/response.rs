@@ -8,9 +8,10 @@ use super::super::status;
 use super::site::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
+use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Response,
-    Status,
+    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Presence,
+    Response, Status,
 };
 
 const RESPONSE: &[&str] = &["description", "headers", "content", "links", "$ref", "summary"];
@@ -104,7 +105,17 @@ fn read<'a>(
     }
     let component = Hint::referenced(lowering.resolver, &resolved, "Response");
     let hint = component.unwrap_or_else(|| site.hint().then(&status::variant(status)));
-    let headers = header::lower(lowering, node, &hint.then("Header"), DIRECTION)?;
+    let mut headers = header::lower(lowering, node, &hint.then("Header"), DIRECTION)?;
+    // Proxies and browsers remove header fields. The responses to a webhook are sent, not received.
+    let options = &lowering.options;
+    if options.is_tolerant_client
+        && options.has(Difference::OptionalHeaders)
+        && site.webhook.is_none()
+    {
+        for header in headers.iter_mut().filter(|header| header.presence == Presence::Required) {
+            header.presence = Presence::Optional;
+        }
+    }
     Ok(Answer { status, node, docs: resolved_docs(&resolved), origin: origin(node), headers, hint })
 }
 

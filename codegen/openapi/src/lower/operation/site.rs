@@ -2,11 +2,11 @@
 
 use super::super::context::{Lowering, origin};
 use super::super::document;
-use super::super::path::{self, Parsed};
+use super::super::path::{self, Parsed, Patterns};
 use super::super::schema::Hint;
 use super::alike::{self, Role};
-use super::naming;
 use super::webhook::Webhook;
+use super::{naming, overloads};
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
@@ -17,6 +17,7 @@ use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Se
 #[derive(Debug, Clone)]
 pub(in super::super) struct Site<'a> {
     pub(in super::super) template: PathTemplate,
+    pub(in super::super) patterns: Patterns,
     /// The key in `paths` or `webhooks`, or the URL of a callback.
     pub(in super::super) path: &'a str,
     pub(in super::super) path_span: Span,
@@ -106,6 +107,7 @@ pub(in super::super) fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> 
 /// An operation of the document, before it has names.
 pub(super) struct Found<'a> {
     pub(super) template: PathTemplate,
+    pub(super) patterns: Patterns,
     /// Whether the path has a fragment, as in `/files#share`.
     pub(super) fragment: bool,
     pub(super) path: Node<'a>,
@@ -116,9 +118,19 @@ pub(super) struct Found<'a> {
 }
 
 fn found<'a>(lowering: &mut Lowering<'a>) -> Vec<Found<'a>> {
+    let mut found = found_under(lowering, "paths");
+    if overloads::are_generated(lowering) {
+        let mut further = found_under(lowering, overloads::SECTION);
+        overloads::keep_constant_queries(lowering, &mut further);
+        found.append(&mut further);
+    }
+    found
+}
+
+fn found_under<'a>(lowering: &mut Lowering<'a>, section: &str) -> Vec<Found<'a>> {
     let mut found = Vec::new();
     let root = lowering.root;
-    for (text, node) in lowering.map(root, "paths") {
+    for (text, node) in lowering.map(root, section) {
         if text.starts_with("x-") {
             continue;
         }
@@ -142,6 +154,7 @@ pub(super) fn path_items<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Opt
 pub(super) fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
     Site {
         template: one.template.clone(),
+        patterns: one.patterns.clone(),
         path: one.path.key().unwrap_or_default(),
         path_span: one.path.place(),
         path_item: one.items.clone(),
@@ -155,7 +168,12 @@ pub(super) fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
 }
 
 fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Option<Parsed> {
-    let (code, message) = match path::parse(text) {
+    let parsed = if lowering.options.has(Difference::SpanningParameters) {
+        path::parse_with_patterns(text)
+    } else {
+        path::parse(text)
+    };
+    let (code, message) = match parsed {
         Ok(parsed) => {
             if let Some(fragment) = &parsed.fragment {
                 lowering.diagnostics.push(
@@ -179,10 +197,12 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
             format!("no separator between the path parameters `{first}` and `{second}`"),
         ),
     };
-    lowering.diagnostics.push(
-        Diagnostic::skipped(code, message)
-            .at(node.place(), "the operations of this path are skipped"),
-    );
+    let mut diagnostic = Diagnostic::skipped(code, message)
+        .at(node.place(), "the operations of this path are skipped");
+    if path::parse_with_patterns(text).is_ok() {
+        diagnostic = diagnostic.help("select the interface `v4`, which knows such patterns");
+    }
+    lowering.diagnostics.push(diagnostic);
     None
 }
 
@@ -208,6 +228,7 @@ pub(super) fn path_item<'a>(
         let Some(operation) = lowering.object(member.value) else { continue };
         found.push(Found {
             template: parsed.template.clone(),
+            patterns: parsed.patterns.clone(),
             fragment: parsed.fragment.is_some(),
             path,
             items: items.to_vec(),

@@ -3,7 +3,7 @@
 
 use super::super::context::Lowering;
 use super::super::names::{Claim, Scope, pascal};
-use super::super::path::Parsed;
+use super::super::path::{Parsed, Patterns};
 use super::super::schema::literal;
 use super::naming;
 use super::site::{self, Found, Site};
@@ -83,7 +83,7 @@ fn methods<'a>(lowering: &mut Lowering<'a>, name: &str, node: Node<'a>) -> Vec<F
         site::path_item(
             lowering,
             &mut found,
-            &Parsed { template: path_of(name), fragment: None },
+            &Parsed { template: path_of(name), fragment: None, patterns: Patterns::new() },
             node,
             &items,
         );

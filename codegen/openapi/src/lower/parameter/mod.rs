@@ -3,6 +3,7 @@
 mod either;
 mod field;
 pub(super) mod kind;
+mod segments;
 pub(super) mod style;
 
 pub(super) use field::BODY;
@@ -64,11 +65,15 @@ pub(super) fn lower<'a>(
             continue;
         }
         match parameter(lowering, site, &written) {
-            Ok(parameter) => parameters.push(parameter),
+            Ok(mut parameter) => {
+                segments::apply_extension(lowering, written.node, &mut parameter);
+                parameters.push(parameter);
+            }
             Err(Reported) => failed = true,
         }
     }
     undeclared(lowering, site, &mut parameters);
+    segments::apply_patterns(site, &mut parameters);
     field::name(&mut parameters);
     if failed { Err(Reported) } else { Ok(parameters) }
 }
@@ -213,6 +218,7 @@ fn parameter<'a>(
         presence,
         allow_reserved: node.get("content").is_none()
             && lowering.flag(node, "allowReserved", false),
+        segments: None,
         allow_empty: lowering.flag(node, "allowEmptyValue", false),
         deprecated: lowering.flag(node, "deprecated", false),
     })
@@ -247,10 +253,12 @@ fn schema_form<'a>(
     let ty = if let Some(schema) = schema {
         lowering.schemas.lower(schema, hint, Direction { request: true, response: false })
     } else {
+        let lack =
+            if lowering.is_swagger() { "no `type`" } else { "neither `schema` nor `content`" };
         lowering.diagnostics.push(
             Diagnostic::warning(
                 codes::operation::MISSING_MEMBER,
-                format!("parameter `{}` has neither `schema` nor `content`", written.name),
+                format!("parameter `{}` has {lack}", written.name),
             )
             .at(written.origin.span, "treated as a string"),
         );
@@ -293,13 +301,18 @@ fn schema_form<'a>(
 }
 
 fn styleless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> Reported {
+    let help = if lowering.is_swagger() {
+        "give it `type: string`, and write its text in your code"
+    } else {
+        "send it as JSON, with `content: { application/json: … }`"
+    };
     lowering.report(
         Diagnostic::skipped(
             codes::operation::PARAMETER_STYLE,
             format!("parameter `{}` cannot be serialized: {why}", written.name),
         )
         .at(written.origin.span, "the operation is skipped")
-        .help("send it as JSON, with `content: { application/json: … }`"),
+        .help(help),
     )
 }
 
@@ -349,6 +362,7 @@ fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a
 
 /// Adds parameters that are in the path, but that the document does not declare.
 fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut Vec<Parameter>) {
+    let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
     for name in path::parameters(&site.template) {
         let declared = |known: &Parameter| known.place == Place::Path && known.name.wire == name;
         if parameters.iter().any(declared) {
@@ -360,9 +374,7 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
                 format!("undeclared path parameter `{name}`"),
             )
             .at(site.path_span, "treated as a required string")
-            .help(format!(
-                "add `{{ name: {name}, in: path, required: true, schema: {{ type: string }} }}`"
-            )),
+            .help(format!("add `{{ name: {name}, in: path, required: true, {string} }}`")),
         );
         parameters.push(Parameter {
             name: Name::new(name, ""),
@@ -374,6 +386,7 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             ty: Type::Text(Text::default()),
             presence: Presence::Required,
             allow_reserved: false,
+            segments: None,
             allow_empty: false,
             deprecated: false,
         });

@@ -188,6 +188,7 @@ const STRUCTURE: &[&str] = &[
     "schema",
     "content",
     "paths",
+    "x-ms-paths",
     "$defs",
     "definitions",
     "allOf",

@@ -181,6 +181,9 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_unknown_format(&mut self, node: Node<'a>, format: &str, of: &str) {
+        if self.is_tolerant_client {
+            return self.report.note_unenforced(node, codes::UNKNOWN_FORMAT);
+        }
         self.report.push_grouped(node, &format!("{format} {of}"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced {of}");
             let help = "restrict the value with other keywords, such as `pattern`";
@@ -191,6 +194,9 @@ impl<'a> SchemaReader<'a> {
 
     pub(super) fn report_pattern(&mut self, node: Node<'a>, ecma: &str, failure: &Failure) {
         let diagnostic = failure.diagnostic(ecma);
+        if self.is_tolerant_client {
+            return self.report.note_unenforced(node, diagnostic.code);
+        }
         self.report.push_grouped(node, ecma, diagnostic.code, || (diagnostic, "not enforced"));
     }
 

@@ -76,6 +76,11 @@ impl Report {
         self.groups.push(Group { diagnostic: diagnostic.at(node.place(), label), places: 1 });
     }
 
+    /// Records a keyword without reporting it, for a client that would not enforce it anyway.
+    pub(super) fn note_unenforced(&mut self, node: Node<'_>, code: &'static Code) {
+        self.reported.insert((code.id, node.identity()));
+    }
+
     /// The values of all keywords that are not enforced. A grouped diagnostic only has the first
     /// few.
     pub(super) fn unenforced(&self) -> HashSet<Identity> {

@@ -52,6 +52,7 @@ pub(crate) fn contract(operations: Vec<Operation>) -> Contract {
         schemes: Vec::new(),
         webhooks: counterpart_model::Webhooks::default(),
         compact: false,
+        unusable_responses: std::collections::BTreeMap::new(),
     }
 }
 
@@ -119,6 +120,7 @@ pub(crate) fn parameter(place: Place, wire: &str, ty: Type) -> Parameter {
         ty,
         presence: if place == Place::Path { Presence::Required } else { Presence::Optional },
         allow_reserved: false,
+        segments: None,
         allow_empty: false,
         deprecated: false,
     }

@@ -254,3 +254,11 @@ fn existing_rows_survive_every_set_of_relations() {
         check(&random_kinds(&mut random), random.number());
     }
 }
+
+#[test]
+fn a_new_book_may_have_the_same_number_as_its_author() {
+    let kind = |noun, relation| Kind { noun, status: 200, is_singular: true, relation };
+    let to_parent = "author_id".to_owned();
+    let relation = Relation { parent: 0, is_required: true, to_parent, to_children: None };
+    check(&[kind("author", None), kind("book", Some(relation))], 1);
+}

@@ -6,7 +6,7 @@
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::json::scalar;
-use counterpart_values::names::is_id;
+use counterpart_values::names::{is_id, stem};
 use counterpart_values::resources::{
     Address, ItemPath, declares_created, item_paths, resource_in, serial_number, template,
 };
@@ -283,7 +283,10 @@ impl<'c> Campaign<'c> {
         let is_in_path =
             item_paths(operation).iter().any(|path| Address::new(path, &draft.ids()) == *address);
         // `POST /teams/{}/users {"userId": 1}` responds with that user.
-        let is_collection = address.template.strip_suffix("/{}") == Some(&template(operation));
+        let is_collection = address
+            .template
+            .strip_suffix("/{}")
+            .is_some_and(|collection| is_same_collection(collection, &template(operation)));
         let is_referred = || {
             let mut ids =
                 self.known.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
@@ -369,4 +372,12 @@ impl<'c> Campaign<'c> {
 /// The resource at or below which a request writes.
 pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
     item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
+}
+
+/// Whether two paths are equal, or differ as `/silence` and `/silences` do.
+fn is_same_collection(first: &str, second: &str) -> bool {
+    let (first_parent, first_noun) = first.rsplit_once('/').unwrap_or_default();
+    let (second_parent, second_noun) = second.rsplit_once('/').unwrap_or_default();
+    let is_same_noun = !stem(first_noun).is_empty() && stem(first_noun) == stem(second_noun);
+    first == second || (first_parent == second_parent && is_same_noun)
 }

@@ -31,7 +31,7 @@ counterpart_check::rules! {
     IDEMPOTENCY_LOWERED = "idempotency-lowered", CALLERS, "`idempotency_level` or `effect` promises less, so callers must not repeat the call as before.";
     IDEMPOTENCY_RAISED = "idempotency-raised", IMPLEMENTATIONS, "`idempotency_level` or `effect` promises more.";
     HTTP_ROUTE_ADDED = "http-route-added", NOTHING, "A route of `google.api.http` was added.";
-    HTTP_ROUTE_REMOVED = "http-route-removed", JSON, "A route of `google.api.http` was removed or changed.";
+    HTTP_ROUTE_REMOVED = "http-route-removed", JSON, "A route of `google.api.http` was removed or changed, or the first one replaces the default route.";
     DEADLINE_CHANGED = "deadline-changed", IMPLEMENTATIONS, "`timeout_seconds` changed; generated clients keep sending the deadline that they know.";
     PROTOCOL_CHANGED = "protocol-changed", CALLERS, "A service became strict or standard, or its major version, error format or an operation name changed.";
     MINOR_VERSION_CHANGED = "minor-version-changed", NOTHING, "The minor version of a strict service or method changed.";

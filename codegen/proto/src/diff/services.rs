@@ -75,6 +75,7 @@ fn methods(
         groups
             .push((Usage { in_requests: false, ..usage.clone() }, response.into_iter().collect()));
         let mut differences = options(&subject, [&before, &after]);
+        differences.extend(route_differences(comparison, &subject, [&before, &after]));
         differences.extend(declared::method_differences(comparison, &subject, [&before, &after]));
         groups.push((usage, differences));
     }
@@ -138,21 +139,46 @@ fn options(subject: &Subject, methods: [&MethodDescriptor; 2]) -> Vec<Difference
         if new_rank < old_rank { &rules::IDEMPOTENCY_LOWERED } else { &rules::IDEMPOTENCY_RAISED };
     differences.extend(subject.changed(rule, "idempotency level", [old_level, new_level]));
 
-    let [old, new] = methods.map(routes);
-    let route = |rule, route: &String, verb| {
-        subject.has(rule, format!("route `{route}` was {verb}")).values(route, "")
-    };
-    differences
-        .extend(old.difference(&new).map(|one| route(&rules::HTTP_ROUTE_REMOVED, one, "removed")));
-    differences
-        .extend(new.difference(&old).map(|one| route(&rules::HTTP_ROUTE_ADDED, one, "added")));
-
     let deprecated = methods.map(|method| {
         flag(&method.options(), "deprecated")
             || flag(&method.parent_service().options(), "deprecated")
     });
     differences.extend(subject.became(&rules::DEPRECATION_CHANGED, "deprecated", deprecated));
     differences
+}
+
+fn route_differences(
+    comparison: &Comparison<'_>,
+    subject: &Subject,
+    methods: [&MethodDescriptor; 2],
+) -> Vec<Difference> {
+    let [mut old, mut new] = methods.map(routes);
+    // The first option replaces the default route. Between two default routes, only a name can
+    // differ, which has a rule of its own.
+    if old.is_empty() != new.is_empty() {
+        let [before, after] = methods;
+        let (routes, method, version) = if old.is_empty() {
+            (&mut old, before, &comparison.old)
+        } else {
+            (&mut new, after, &comparison.new)
+        };
+        routes.extend(default_route(method, version));
+    }
+
+    let change = |rule, route: &String, verb| {
+        subject.has(rule, format!("route `{route}` was {verb}")).values(route, "")
+    };
+    let removed =
+        old.difference(&new).map(|one| change(&rules::HTTP_ROUTE_REMOVED, one, "removed"));
+    let added = new.difference(&old).map(|one| change(&rules::HTTP_ROUTE_ADDED, one, "added"));
+    removed.chain(added).collect()
+}
+
+/// Strict services have none, because they are not served as REST.
+fn default_route(method: &MethodDescriptor, version: &Version<'_>) -> Option<String> {
+    let mut services = version.contract.standard_services.iter();
+    let is_served = services.any(|one| one.name.wire == method.parent_service().full_name());
+    is_served.then(|| format!("POST /{}, body: *", path(method)))
 }
 
 /// The level, and a rank that grows with what it promises.

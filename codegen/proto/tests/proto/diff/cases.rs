@@ -137,6 +137,15 @@ const SERVICES: Group = Group {
         &[("option idempotency_level = IDEMPOTENT;", "option deprecated = true;")],
         &[("get: '/items'", "post: '/items', body: '*'")],
         &[("get: '/items'", "get: '/all', additional_bindings: { get: '/items' }")],
+        &[(
+            "(Item) returns (Receipt);",
+            "(Item) returns (Receipt) { option (google.api.http).post = '/items'; }",
+        )],
+        &[(
+            "(Item) returns (Receipt);",
+            "(Item) returns (Receipt) { option (google.api.http) = { post: '/shop.Shop/Put', body: '*' }; }",
+        )],
+        &[("option (google.api.http) = { get: '/items' };", "")],
     ],
 };
 

@@ -141,6 +141,13 @@ pub enum Difference {
     CelRules,
     /// Servers and clients of gRPC limit the memory of one decoded message.
     DecodedMessageLimit,
+    /// A REST server refuses each part of a request that it would drop, and shares its port with
+    /// gRPC-Web and the program's own routes.
+    StrictRest,
+    /// A gRPC server treats the status of another call as an internal failure.
+    MaskedStatuses,
+    /// The OpenAPI document of protos also describes the responses of their compatible versions.
+    EvolvingDocuments,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
     /// The operations `new`, `into` and `try_into` have methods with a trailing underscore, and the

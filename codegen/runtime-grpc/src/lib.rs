@@ -139,7 +139,7 @@ pub mod validation;
 /// Only for generated code. What a release has generated keeps compiling with all of 0.1.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::bindings::Binding;
+    pub use crate::bindings::{Binding, Defaults};
     pub use crate::coverage::served_by;
     pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};

@@ -29,7 +29,7 @@ pub(super) fn descriptors_file(
     ));
     print_descriptor_set("pub const", set, &mut sheet);
     if serves_rest(input) {
-        print_bindings(input, &mut sheet);
+        print_bindings(input, interface, &mut sheet);
     }
     if message_sizes(interface).is_some() && !input.contract.standard_services.is_empty() {
         print_message_sizes(&mut sheet);
@@ -68,7 +68,7 @@ pub(super) fn serves_rest(input: Input<'_>) -> bool {
 
 /// The runtime cannot read the rules from the descriptors, since the types of `prost-types` drop
 /// custom options.
-fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
+fn print_bindings(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
     let part = |keyword: &str, field: &str| match field {
         "" => String::new(),
         _ => format!(" {keyword} {}", string(field)),
@@ -81,7 +81,8 @@ fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
         "pub const REST_BINDINGS: counterpart_grpc::RestBindings = \
          counterpart_grpc::rest_bindings! {",
     );
-    sheet.line("FILE_DESCRIPTOR_SET;");
+    let defaults = if interface.has(Difference::StrictRest) { ", Strict" } else { "" };
+    sheet.line(format!("FILE_DESCRIPTOR_SET{defaults};"));
     for service in &input.contract.standard_services {
         for method in &service.methods {
             let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));

@@ -46,6 +46,13 @@ pub(crate) struct Array<'d>(&'d [u8]);
 #[derive(Clone, Copy)]
 pub(crate) struct Object<'d>(&'d [u8]);
 
+pub(crate) struct Properties<'d> {
+    object: Object<'d>,
+    offsets: std::vec::IntoIter<usize>,
+    /// The first name that the object has more than once.
+    pub(crate) repeated: Option<&'d str>,
+}
+
 impl Document {
     pub(crate) fn root(&self) -> Json<'_> {
         Records::trusted(&self.0).next().map_or(Json::Null, Json::of)
@@ -95,12 +102,19 @@ impl<'d> Object<'d> {
     }
 
     /// The properties, sorted by name. Of several with the same name, the last one counts.
-    pub(crate) fn properties(self) -> impl Iterator<Item = (&'d str, Json<'d>)> {
+    pub(crate) fn properties(self) -> Properties<'d> {
         let mut offsets = Vec::with_capacity(self.offsets().count());
         offsets.extend(self.offsets());
         offsets.sort_unstable_by_key(|offset| (self.name_at(*offset), Reverse(*offset)));
-        offsets.dedup_by_key(|offset| self.name_at(*offset));
-        offsets.into_iter().filter_map(move |offset| self.property_at(offset))
+
+        let mut repeated = None;
+        offsets.dedup_by(|earlier, kept| {
+            let is_repeated = self.name_at(*earlier) == self.name_at(*kept);
+            repeated = repeated.or(is_repeated.then_some(*kept));
+            is_repeated
+        });
+        let repeated = repeated.and_then(|offset| self.property_at(offset)).map(|(name, _)| name);
+        Properties { object: self, offsets: offsets.into_iter(), repeated }
     }
 
     /// The start of each property.
@@ -124,6 +138,14 @@ impl<'d> Object<'d> {
     fn property_at(self, offset: usize) -> Option<(&'d str, Json<'d>)> {
         let mut values = self.records_at(offset).map(Json::of);
         Some((values.next()?.as_str()?, values.next()?))
+    }
+}
+
+impl<'d> Iterator for Properties<'d> {
+    type Item = (&'d str, Json<'d>);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        self.offsets.find_map(|offset| self.object.property_at(offset))
     }
 }
 

@@ -36,6 +36,8 @@ use self::document::Document;
 pub(crate) use self::read::Encoder;
 pub use self::read::{ReadError, Unknown, read_field, read_message};
 pub(crate) use self::write::EncodedJson;
+#[cfg(feature = "rest")]
+pub(crate) use self::write::Names;
 pub use self::write::{MessageJson, Unset};
 
 /// prost's limit for nested messages.

@@ -28,9 +28,21 @@ pub enum Unset {
     Write,
 }
 
+/// The names of the properties for fields.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Names {
+    /// `pageSize`, which is the canonical form.
+    #[default]
+    Json,
+    /// `page_size`
+    #[cfg_attr(not(feature = "rest"), allow(dead_code, reason = "only REST has the option"))]
+    Proto,
+}
+
 #[derive(Debug, Clone, Copy)]
 struct Style {
     unset: Unset,
+    names: Names,
     depth: usize,
 }
 
@@ -64,7 +76,12 @@ pub(crate) struct EncodedJson<'a> {
 
 impl<'a> EncodedJson<'a> {
     pub(crate) fn new(descriptor: &'a MessageDescriptor, bytes: &'a [u8], unset: Unset) -> Self {
-        Self { descriptor, bytes, style: Style { unset, depth: 0 } }
+        Self { descriptor, bytes, style: Style { unset, names: Names::Json, depth: 0 } }
+    }
+
+    #[cfg(feature = "rest")]
+    pub(crate) fn with_names(self, names: Names) -> Self {
+        Self { style: Style { names, ..self.style }, ..self }
     }
 
     /// Writes only one field. If it is not set, it has its default value.
@@ -98,10 +115,14 @@ impl<'a> EncodedJson<'a> {
         for field in self.descriptor.fields() {
             let json = FieldJson::new(&fields, &field, self.style);
             let is_wanted = self.style.unset == Unset::Write && field.containing_oneof().is_none();
+            let name = match self.style.names {
+                Names::Json => field.json_name(),
+                Names::Proto => field.name(),
+            };
             if (is_wanted && json.field.shape != Shape::Optional) || json.is_set() {
-                map.serialize_entry(field.json_name(), &json)?;
+                map.serialize_entry(name, &json)?;
             } else if is_wanted {
-                map.serialize_entry(field.json_name(), &())?;
+                map.serialize_entry(name, &())?;
             }
         }
 
@@ -172,7 +193,7 @@ impl<'a> EncodedJson<'a> {
 
     fn mask_text<E: Error>(&self) -> Result<String, E> {
         /// prost-reflect needs 70 times the length of short paths, so it gets them in portions.
-        const PORTION: usize = 1000;
+        const PORTION: usize = 100;
 
         let mut portions = Vec::new();
         let mut records = Records(self.bytes);

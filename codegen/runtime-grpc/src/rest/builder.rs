@@ -1,4 +1,4 @@
-//! The builder of a server for gRPC and REST.
+//! The builder of a server for gRPC, gRPC-Web and REST.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -12,10 +12,11 @@ use tonic::transport::server::{Router, Server};
 use tower_layer::{Identity, Stack};
 
 use super::RestLayer;
+use super::own_routes::RestoreVersion;
 use crate::RestBindings;
 
-/// Returns a builder with the settings of [`standard::server`](crate::standard::server()), for gRPC
-/// and REST.
+/// Returns a builder with the settings of [`standard::server`](crate::standard::server()), for gRPC,
+/// gRPC-Web and REST.
 pub fn server(bindings: RestBindings) -> Builder {
     let transport = crate::standard::server().accept_http1(true);
     Builder { transport, rest: RestLayer::new(bindings), layers: Identity::new() }
@@ -28,8 +29,9 @@ pub fn server(bindings: RestBindings) -> Builder {
 /// [`Builder::layer`].
 #[derive(Debug, Clone)]
 #[must_use]
-pub struct Builder<L = Identity> {
-    transport: Server,
+pub struct Builder<L = Identity, F = Identity> {
+    /// It has the front layers.
+    transport: Server<F>,
     rest: RestLayer,
     layers: L,
 }
@@ -44,32 +46,45 @@ macro_rules! transport_settings {
     )*};
 }
 
-impl<L> Builder<L> {
-    /// See [`RestLayer::timeout`].
-    pub fn timeout(self, timeout: Duration) -> Self {
-        Self { rest: self.rest.timeout(timeout), ..self }
+/// Offers the settings of [`RestLayer`].
+macro_rules! rest_settings {
+    ($($name:ident($($argument:ident: $value:ty)?),)*) => {$(
+        #[doc = concat!("See [`RestLayer::", stringify!($name), "`].")]
+        pub fn $name(self $(, $argument: $value)?) -> Self {
+            Self { rest: self.rest.$name($($argument)?), ..self }
+        }
+    )*};
+}
+
+impl<L, F> Builder<L, F> {
+    rest_settings! {
+        body_timeout(body_timeout: Duration),
+        ignore_parameter(name: impl Into<String>),
+        lenient(),
+        prefix_metadata(),
+        proto_field_names(),
+        strict(),
+        timeout(timeout: Duration),
+        with_bindings(bindings: RestBindings),
     }
 
-    /// See [`RestLayer::body_timeout`].
-    pub fn body_timeout(self, body_timeout: Duration) -> Self {
-        Self { rest: self.rest.body_timeout(body_timeout), ..self }
-    }
-
-    /// See [`RestLayer::with_bindings`].
-    pub fn with_bindings(self, bindings: RestBindings) -> Self {
-        Self { rest: self.rest.with_bindings(bindings), ..self }
-    }
-
-    /// Adds a layer, which sees only gRPC. Earlier layers receive a request first.
-    pub fn layer<N>(self, layer: N) -> Builder<Stack<N, L>> {
+    /// Adds a layer behind the translation, where each call is gRPC. Requests for the program's own
+    /// routes pass it too. Earlier layers receive a request first.
+    pub fn layer<N>(self, layer: N) -> Builder<Stack<N, L>, F> {
         Builder {
             transport: self.transport,
-            rest: self.rest,
+            rest: RestLayer { has_later_layers: true, ..self.rest },
             layers: Stack::new(layer, self.layers),
         }
     }
 
-    /// Serves both protocols over TLS.
+    /// Adds a layer in front of the translation, which sees requests and responses as the caller
+    /// does. CORS needs that. Earlier layers receive a request first.
+    pub fn front_layer<N>(self, layer: N) -> Builder<L, Stack<N, F>> {
+        Builder { transport: self.transport.layer(layer), rest: self.rest, layers: self.layers }
+    }
+
+    /// Serves all protocols over TLS.
     #[cfg(feature = "tls")]
     pub fn tls_config(
         self,
@@ -96,9 +111,9 @@ impl<L> Builder<L> {
     }
 }
 
-impl<L: Clone> Builder<L> {
+impl<L: Clone, F: Clone> Builder<L, F> {
     /// Returns tonic's router with this service. It takes more services, and serves them.
-    pub fn add_service<S, B>(self, service: S) -> Router<Stack<L, Stack<RestLayer, Identity>>>
+    pub fn add_service<S, B>(self, service: S) -> Router<Stack<L, Stack<RestLayer, F>>>
     where
         S: Service<http::Request<Body>, Response = http::Response<B>, Error = Infallible>,
         S: NamedService + Clone + Send + Sync + 'static,
@@ -109,8 +124,14 @@ impl<L: Clone> Builder<L> {
         self.add_routes(Routes::new(service))
     }
 
-    /// Returns tonic's router with these services.
-    pub fn add_routes(self, routes: Routes) -> Router<Stack<L, Stack<RestLayer, Identity>>> {
+    /// Returns tonic's router with these services. `Routes::from(axum_router)` adds routes of the
+    /// program's own, which receive the requests whose path has no binding.
+    pub fn add_routes(self, routes: Routes) -> Router<Stack<L, Stack<RestLayer, F>>> {
+        let routes = if self.rest.hides_versions() {
+            routes.into_axum_router().layer(RestoreVersion(())).into()
+        } else {
+            routes
+        };
         self.transport.layer(self.rest).layer(self.layers).add_routes(routes)
     }
 }

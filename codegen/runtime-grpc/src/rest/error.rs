@@ -14,7 +14,8 @@ use tonic::body::Body;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
-use crate::json::{EncodedJson, Unset};
+use crate::bindings::Defaults;
+use crate::json::{EncodedJson, Names, Unset};
 
 pub(super) fn json_media_type() -> HeaderValue {
     HeaderValue::from_static("application/json")
@@ -24,6 +25,22 @@ pub(super) fn json_media_type() -> HeaderValue {
 pub(super) fn refusal(status: &Status) -> Response<Body> {
     let body = status_json(status, Vec::new()).to_string();
     head(status).map(|()| Body::new(Full::new(Bytes::from(body))))
+}
+
+/// The response to a request for a path that only has these other methods.
+pub(super) fn wrong_method(allowed: &[&str], defaults: Defaults) -> Response<Body> {
+    let mut response = refusal(&Status::unimplemented("Method Not Allowed"));
+    if defaults == Defaults::Strict
+        && let Ok(allowed) = HeaderValue::from_str(&allowed.join(", "))
+    {
+        *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
+        response.headers_mut().insert(header::ALLOW, allowed);
+    }
+    response
+}
+
+pub(super) fn not_found() -> Response<Body> {
+    refusal(&Status::not_found("Not Found"))
 }
 
 pub(super) fn head(status: &Status) -> Response<()> {
@@ -38,10 +55,10 @@ pub(super) fn head(status: &Status) -> Response<()> {
     response
 }
 
-pub(super) fn to_json(status: &Status, pool: &DescriptorPool) -> Json {
+pub(super) fn to_json(status: &Status, pool: &DescriptorPool, names: Names) -> Json {
     // Details that are no `google.rpc.Status` have no form in JSON.
     let details = tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details;
-    status_json(status, details.iter().map(|detail| detail_json(detail, pool)).collect())
+    status_json(status, details.iter().map(|detail| detail_json(detail, pool, names)).collect())
 }
 
 /// Logs the reason, and hides it from the caller.
@@ -58,9 +75,10 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
 
 /// A detail of a type that the protos do not have stays encoded, so that the error itself still
 /// arrives.
-fn detail_json(detail: &Any, pool: &DescriptorPool) -> Json {
+fn detail_json(detail: &Any, pool: &DescriptorPool, names: Names) -> Json {
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
-        serde_json::to_value(EncodedJson::new(&any, &detail.encode_to_vec(), Unset::Write)).ok()
+        let encoded = detail.encode_to_vec();
+        serde_json::to_value(EncodedJson::new(&any, &encoded, Unset::Write).with_names(names)).ok()
     });
     readable.unwrap_or_else(
         || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),

@@ -52,6 +52,14 @@ pub(super) fn occupied_oneof(body: &[u8], fields: &[FieldDescriptor]) -> Option<
     if inner.is_empty() { None } else { occupied_oneof(nested_message(body, field), inner) }
 }
 
+/// The record of the last of the fields, each of which is inside the one before.
+pub(super) fn record_at<'m>(message: &'m [u8], fields: &[FieldDescriptor]) -> Option<&'m [u8]> {
+    let (last, outer) = fields.split_last()?;
+    let inner = outer.iter().fold(message, nested_message);
+    let record = Records::trusted(inner).find(|record| record.number == last.number());
+    record.map(|record| record.bytes)
+}
+
 fn nested_message<'b>(body: &'b [u8], field: &FieldDescriptor) -> &'b [u8] {
     let record = Records::trusted(body).find(|record| record.number == field.number());
     record.and_then(|record| record.content.message().ok()).unwrap_or_default()

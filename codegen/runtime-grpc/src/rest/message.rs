@@ -12,12 +12,14 @@ use tonic::Status;
 use super::merge::merge;
 use super::request::too_large;
 use super::routes::{Matched, Part};
-use super::{frames, parameters, update_mask};
+use super::settings::Settings;
+use super::{frames, losses, parameters, update_mask};
 use crate::json::document::{Document, Json};
 use crate::json::{Encoder, MAX_DEPTH, Unknown};
 
 pub(super) struct Source<'a> {
     pub(super) matched: &'a Matched,
+    pub(super) settings: &'a Settings,
     pub(super) query: &'a str,
     pub(super) content_type: &'a str,
     /// The bytes that all messages together may have.
@@ -30,6 +32,13 @@ impl Source<'_> {
     pub(super) fn encode(&self, body: Vec<u8>) -> Result<Vec<u8>, Status> {
         let route = &self.matched.route;
         let request = route.method.input();
+        if self.is_strict() {
+            losses::check_query(route, self.query, &self.settings.ignored_parameters)?;
+            if route.body.is_none() {
+                losses::check_unused_body(&body)?;
+            }
+        }
+
         let mut frames = Vec::new();
         match &route.body {
             Some(part) if part.is_raw(&request) => {
@@ -63,8 +72,16 @@ impl Source<'_> {
         query.len() + self.matched.variables.iter().map(String::len).sum::<usize>()
     }
 
+    fn is_strict(&self) -> bool {
+        self.settings.is_strict(&self.matched.route)
+    }
+
     fn encoder(&self) -> Encoder {
-        Encoder::new(Unknown::Ignore, self.limit)
+        if self.is_strict() {
+            Encoder::lossless(self.limit)
+        } else {
+            Encoder::new(Unknown::Ignore, self.limit)
+        }
     }
 
     fn read_raw(&self, part: &Part, body: Vec<u8>) -> Encoder {
@@ -111,15 +128,7 @@ impl Source<'_> {
         let mut message = DynamicMessage::new(route.method.input());
         parameters::apply_query(route, self.query, &body.bytes, &mut message)?;
         parameters::apply_path(self.matched, &body.bytes, &mut message)?;
-
-        let mut derived_mask = Vec::new();
-        if let (Some(mask), Some(Part::Field(field)), Some(json)) =
-            (&route.update_mask, &route.body, json)
-            && !update_mask::has_paths(&message.get_field(mask))
-        {
-            message.clear_field(mask);
-            derived_mask = update_mask::derive(mask, field, json, self.limit)?;
-        }
+        let derived_mask = self.derive_mask(json, &mut message)?;
 
         // The service would report more levels as an internal error.
         if body.deepest > MAX_DEPTH
@@ -132,6 +141,10 @@ impl Source<'_> {
         }
 
         let parameters = message.encode_to_vec();
+        if self.is_strict() && json.is_some() {
+            losses::check_path(route, &body.bytes, &parameters)?;
+        }
+
         let bound: Vec<_> = route.path_fields.iter().map(Vec::as_slice).collect();
         frames.reserve(
             frames::HEADER_SIZE + body.bytes.len() + parameters.len() + derived_mask.len(),
@@ -146,6 +159,35 @@ impl Source<'_> {
             return Err(too_large(self.limit));
         }
         Ok(())
+    }
+
+    /// Returns the record of the mask that the body implies. It is empty if the route has no mask,
+    /// or if the caller has sent one among the `parameters`.
+    fn derive_mask(
+        &self,
+        json: Option<&Json<'_>>,
+        parameters: &mut DynamicMessage,
+    ) -> Result<Vec<u8>, Status> {
+        let route = &self.matched.route;
+        let (Some(mask), Some(part @ Part::Field(body))) = (&route.update_mask, &route.body) else {
+            return Ok(Vec::new());
+        };
+        let is_checked = self.is_strict() && !part.is_raw(body.parent_message());
+
+        let sent = parameters.get_field(mask);
+        if update_mask::has_paths(&sent) {
+            if is_checked {
+                update_mask::check_paths(mask, &sent, body)?;
+            }
+            return Ok(Vec::new());
+        }
+
+        if is_checked {
+            update_mask::check_derivable(mask, body, json)?;
+        }
+        let Some(json) = json else { return Ok(Vec::new()) };
+        parameters.clear_field(mask);
+        update_mask::derive(mask, body, json, self.limit)
     }
 }
 

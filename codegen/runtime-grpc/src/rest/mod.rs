@@ -10,18 +10,30 @@
 //!
 //! The layer turns each HTTP request into a gRPC request for the service behind it, so
 //! authenticators, interceptors and later layers see only gRPC. The message is read when the
-//! service asks for it: after authentication, and within the deadline. Responses have the form that
+//! service asks for it: after authentication, and within the deadline. Bodies have the form that
 //! grpc-gateway gives them.
+//!
+//! | request | result |
+//! |---|---|
+//! | gRPC or gRPC-Web | a call of its service |
+//! | one that matches a binding | a call of its method, or 400 if a part of it would be [dropped](RestLayer::strict) |
+//! | one with the path of a binding, but another method | 405 |
+//! | any other | it reaches the program's own routes, if tonic's `Routes` has any |
+//!
+//! Crates with an interface before `v4` follow the defaults of grpc-gateway instead.
 
 mod builder;
 mod error;
 mod frames;
+mod losses;
 mod merge;
 mod message;
+mod own_routes;
 mod parameters;
 mod request;
 mod response;
 mod routes;
+mod settings;
 mod update_mask;
 
 use std::pin::Pin;
@@ -33,30 +45,41 @@ use bytes::Bytes;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::{Body as HttpBody, Service, StdError, http};
+use tonic_web::GrpcWebLayer;
 use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
 pub(crate) use self::request::BodyLimit;
 use self::response::Reply;
-use self::routes::Routes;
+use self::routes::{Matched, Routes, Unmatched};
+use self::settings::{Reading, Settings};
 use crate::RestBindings;
+use crate::bindings::Defaults;
+use crate::json::Names;
 
-/// The layer that [`server`] adds. Use it directly to put a layer such as CORS in front of it.
-///
-/// Then do not set `timeout` or `load_shed` of tonic's builder; [`Builder`] gives the reason and
-/// the alternatives.
+type Responding<E> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, E>> + Send>>;
+
+/// The layer that [`server`] adds. Use it directly in a test, or with a server other than tonic's.
 #[derive(Debug, Clone)]
 pub struct RestLayer {
     routes: Arc<Routes>,
-    body_timeout: Duration,
-    timeout: Option<Duration>,
+    settings: Arc<Settings>,
+    /// Those of the first contract, for the requests that belong to no binding.
+    defaults: Defaults,
+    /// Whether [`Builder`] has layers between this one and the program's own routes.
+    has_later_layers: bool,
 }
 
 impl RestLayer {
     /// Takes `REST_BINDINGS` of a generated crate.
     pub fn new(bindings: RestBindings) -> Self {
-        Self { routes: Arc::default(), body_timeout: Duration::from_secs(30), timeout: None }
-            .with_bindings(bindings)
+        let layer = Self {
+            routes: Arc::default(),
+            settings: Arc::default(),
+            defaults: bindings.defaults,
+            has_later_layers: false,
+        };
+        layer.with_bindings(bindings)
     }
 
     /// Adds the routes of another contract. Of two routes that match the same requests, the earlier
@@ -70,14 +93,59 @@ impl RestLayer {
     /// Limits the time in which the body of a request must arrive. The default is 30 seconds.
     #[must_use]
     pub fn body_timeout(self, body_timeout: Duration) -> Self {
-        Self { body_timeout, ..self }
+        self.with(|settings| settings.body_timeout = body_timeout)
     }
 
-    /// Limits the time until a service begins its response, for gRPC and REST. The error is
+    /// Limits the time until a service begins its response, for all protocols. The error is
     /// `DEADLINE_EXCEEDED`.
     #[must_use]
     pub fn timeout(self, timeout: Duration) -> Self {
-        Self { timeout: Some(timeout), ..self }
+        self.with(|settings| settings.timeout = Some(timeout))
+    }
+
+    /// Responds with 400 to each part of a request that would not reach the handler, such as a
+    /// misspelled name, and to a `PATCH` that names no field to update.
+    ///
+    /// This is the default, except for crates with an interface before `v4`.
+    #[must_use]
+    pub fn strict(self) -> Self {
+        self.with(|settings| settings.reading = Some(Reading::Strict))
+    }
+
+    /// Drops the parts of a request that [`strict`](Self::strict) refuses, as grpc-gateway does. A
+    /// misspelled `validateOnly` then does the work.
+    #[must_use]
+    pub fn lenient(self) -> Self {
+        self.with(|settings| settings.reading = Some(Reading::Lenient))
+    }
+
+    /// Accepts a query parameter that is no field, such as the `key` that a proxy has checked.
+    #[must_use]
+    pub fn ignore_parameter(self, name: impl Into<String>) -> Self {
+        self.with(|settings| settings.ignored_parameters.push(name.into()))
+    }
+
+    /// Writes `page_size` in place of `pageSize`. Requests can always have both, and the OpenAPI
+    /// document has only the latter.
+    #[must_use]
+    pub fn proto_field_names(self) -> Self {
+        self.with(|settings| settings.names = Names::Proto)
+    }
+
+    /// Sends the metadata `etag` of a response as `Grpc-Metadata-Etag`, as grpc-gateway does, and
+    /// not as `Etag`.
+    #[must_use]
+    pub fn prefix_metadata(self) -> Self {
+        self.with(|settings| settings.prefixes_metadata = true)
+    }
+
+    fn with(mut self, change: impl FnOnce(&mut Settings)) -> Self {
+        change(Arc::make_mut(&mut self.settings));
+        self
+    }
+
+    fn hides_versions(&self) -> bool {
+        self.has_later_layers && self.defaults == Defaults::Strict
     }
 }
 
@@ -89,8 +157,7 @@ impl<S> Layer<S> for RestLayer {
     }
 }
 
-/// A gRPC service that also responds to REST. Requests with a media type of gRPC or gRPC-Web pass
-/// unchanged.
+/// A gRPC service that also responds to REST and gRPC-Web.
 #[derive(Debug, Clone)]
 pub struct Rest<S> {
     inner: S,
@@ -116,35 +183,95 @@ where
     }
 
     fn call(&mut self, request: http::Request<RequestBody>) -> Self::Future {
-        let request = request.map(Body::new);
-        if is_grpc(request.headers()) {
-            return Box::pin(within(self.layer.timeout, self.inner.call(request)));
+        let mut request = request.map(Body::new);
+        let layer = &self.layer;
+        let mut inner = Timed { service: &mut self.inner, timeout: layer.settings.timeout };
+        let shares_port = layer.defaults == Defaults::Strict;
+
+        if shares_port && is_grpc_web(request.headers()) {
+            // Later layers receive gRPC, which needs this version.
+            *request.version_mut() = http::Version::HTTP_2;
+            return Box::pin(GrpcWebLayer::new().layer(inner).call(request));
         }
-        let accepted =
-            self.layer.routes.find(request.method(), request.uri().path()).and_then(|matched| {
-                // tonic's server starts a timer after this call, and would report its expiry with
-                // the HTTP status 200.
-                request::deadline(request.headers()).map(|deadline| (matched, deadline))
-            });
-        let (matched, deadline) = match accepted {
-            Ok(accepted) => accepted,
-            Err(status) => return Box::pin(std::future::ready(Ok(error::refusal(&status)))),
+        if is_grpc(request.headers()) {
+            return inner.call(request);
+        }
+
+        match layer.routes.find(request.method(), request.uri().path()) {
+            Ok(matched) => translate(request, matched, &layer.settings, inner),
+            Err(Unmatched::Method(allowed, defaults)) => {
+                respond(error::wrong_method(&allowed, defaults))
+            }
+            Err(Unmatched::Path) if shares_port => {
+                own_routes::bar_from_services(&mut request);
+                if layer.hides_versions() {
+                    own_routes::hide_version(&mut request);
+                }
+                let responding = inner.call(request);
+                Box::pin(async { Ok(own_routes::convert(responding.await.map_err(Into::into))) })
+            }
+            Err(Unmatched::Path) => respond(error::not_found()),
+        }
+    }
+}
+
+/// Serves a request of REST with a gRPC service.
+fn translate<E: Into<StdError> + Send + 'static>(
+    request: http::Request<Body>,
+    matched: Matched,
+    settings: &Arc<Settings>,
+    mut service: impl Service<http::Request<Body>, Future = Responding<E>>,
+) -> Responding<E> {
+    // tonic's server starts a timer after this call, and would report its expiry with the HTTP
+    // status 200.
+    let deadline = match request::deadline(request.headers()) {
+        Ok(deadline) => deadline,
+        Err(status) => return respond(error::refusal(&status)),
+    };
+    let reply = Reply::new(Arc::clone(&matched.route), Arc::clone(settings), request.headers());
+    let responding = service.call(request::to_grpc(request, matched, Arc::clone(settings)));
+
+    Box::pin(async move {
+        let converting = async {
+            let response = responding.await.map_err(Into::<StdError>::into);
+            reply.convert(response).await
         };
-        let reply = Reply::new(Arc::clone(&matched.route), request.headers());
-        let responding =
-            self.inner.call(request::to_grpc(request, matched, self.layer.body_timeout));
-        let responding = within(self.layer.timeout, responding);
-        Box::pin(async move {
-            let converting = async {
-                let response = responding.await.map_err(Into::<StdError>::into);
-                reply.convert(response).await
-            };
-            let Some(deadline) = deadline else { return Ok(converting.await) };
-            let response = tokio::time::timeout_at(deadline, converting).await;
-            Ok(response.unwrap_or_else(|_| {
-                reply.failure(&Status::deadline_exceeded("the deadline has passed"))
-            }))
-        })
+        let Some(deadline) = deadline else { return Ok(converting.await) };
+        let response = tokio::time::timeout_at(deadline, converting).await;
+        Ok(response.unwrap_or_else(|_| {
+            reply.failure(&Status::deadline_exceeded("the deadline has passed"))
+        }))
+    })
+}
+
+fn respond<E: Send + 'static>(response: http::Response<Body>) -> Responding<E> {
+    Box::pin(std::future::ready(Ok(response)))
+}
+
+/// The service behind the layer, with the timeout of the server.
+struct Timed<'s, S> {
+    service: &'s mut S,
+    timeout: Option<Duration>,
+}
+
+impl<S, B> Service<http::Request<Body>> for Timed<'_, S>
+where
+    S: Service<http::Request<Body>, Response = http::Response<B>>,
+    S::Future: Send + 'static,
+    S::Error: Send + 'static,
+    B: HttpBody<Data = Bytes> + Send + 'static,
+    B::Error: Into<StdError>,
+{
+    type Response = http::Response<Body>;
+    type Error = S::Error;
+    type Future = Responding<S::Error>;
+
+    fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), S::Error>> {
+        self.service.poll_ready(context)
+    }
+
+    fn call(&mut self, request: http::Request<Body>) -> Self::Future {
+        Box::pin(within(self.timeout, self.service.call(request)))
     }
 }
 
@@ -172,8 +299,16 @@ where
     result.map(|response| response.map(Body::new))
 }
 
+/// This includes gRPC-Web.
 fn is_grpc(headers: &http::HeaderMap) -> bool {
     headers
         .get(http::header::CONTENT_TYPE)
         .is_some_and(|value| value.as_bytes().starts_with(b"application/grpc"))
+}
+
+/// tonic-web translates exactly these media types, and would pass others on unchanged.
+fn is_grpc_web(headers: &http::HeaderMap) -> bool {
+    let media_type = headers.get(http::header::CONTENT_TYPE).map(http::HeaderValue::as_bytes);
+    let suffix = media_type.and_then(|name| name.strip_prefix(b"application/grpc-web"));
+    matches!(suffix, Some(b"" | b"+proto" | b"-text" | b"-text+proto"))
 }

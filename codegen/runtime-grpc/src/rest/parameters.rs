@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::HashSet;
+use std::fmt::Display;
 
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Value,
@@ -22,6 +23,36 @@ enum Place {
     Segments,
     /// `+` is a space.
     Query,
+}
+
+/// A name and a value in a query.
+pub(super) struct Parameter<'q> {
+    pub(super) name: Cow<'q, str>,
+    encoded_name: &'q str,
+    encoded_value: &'q str,
+}
+
+impl Parameter<'_> {
+    /// `book.labels[color]` has the path `book.labels`, and the key `color`.
+    pub(super) fn path_and_key(&self) -> (&str, Option<&str>) {
+        match self.name.strip_suffix(']').and_then(|name| name.split_once('[')) {
+            Some((path, key)) => (path, Some(key)),
+            None => (&self.name, None),
+        }
+    }
+
+    pub(super) fn refusal(&self, reason: impl Display) -> Status {
+        invalid_parameter(self.encoded_name, reason)
+    }
+}
+
+pub(super) fn parameters(query: &str) -> impl Iterator<Item = Result<Parameter<'_>, Status>> {
+    query.split('&').filter(|pair| !pair.is_empty()).map(|pair| {
+        let (encoded_name, encoded_value) = pair.split_once('=').unwrap_or((pair, ""));
+        let name = decode(encoded_name, Place::Query);
+        let name = name.map_err(|reason| invalid_parameter(encoded_name, reason))?;
+        Ok(Parameter { name, encoded_name, encoded_value })
+    })
 }
 
 /// `body` has the encoded fields that the body sets, which are not in `message`.
@@ -47,7 +78,7 @@ pub(super) fn apply_path(
     Ok(())
 }
 
-/// Parameters that name no field, or one of the path or the body, are ignored.
+/// Parameters that name no field, or one of the path or the body, are skipped here.
 pub(super) fn apply_query(
     route: &Route,
     query: &str,
@@ -63,19 +94,12 @@ pub(super) fn apply_query(
         matches!(&route.body, Some(Part::Field(field)) if !field.is_list() && !field.is_map());
     let body = if is_single { body } else { &[] };
     let mut seen = HashSet::new();
-    for pair in query.split('&') {
-        let (encoded_name, text) = pair.split_once('=').unwrap_or((pair, ""));
-        let refusal =
-            |reason: String| invalid(format!("invalid query parameter `{encoded_name}`: {reason}"));
-        let name = decode(encoded_name, Place::Query).map_err(refusal)?;
-        let (path, key) = match name.strip_suffix(']').and_then(|name| name.split_once('[')) {
-            Some((path, key)) => (path, Some(key)),
-            None => (&*name, None),
-        };
-        let Some(fields) = fields_along(&request, path).filter(|fields| !is_bound(route, fields))
-        else {
-            continue;
-        };
+    for parameter in parameters(query) {
+        let parameter = parameter?;
+        let refusal = |reason: String| parameter.refusal(reason);
+        let (path, key) = parameter.path_and_key();
+        let is_free = |fields: &Vec<_>| !is_in_body(route, fields) && !is_in_path(route, fields);
+        let Some(fields) = fields_along(&request, path).filter(is_free) else { continue };
         if fields.len() > MAX_DEPTH {
             return Err(nested_too_deeply());
         }
@@ -85,20 +109,27 @@ pub(super) fn apply_query(
         {
             return Err(refusal("it is given more than once".to_owned()));
         }
-        let text = decode(text, Place::Query).map_err(refusal)?;
+        let text = decode(parameter.encoded_value, Place::Query).map_err(refusal)?;
         check_oneofs(body, &fields).map_err(refusal)?;
         set(message, &fields, key, &text).map_err(refusal)?;
     }
     Ok(())
 }
 
-fn is_bound(route: &Route, fields: &[FieldDescriptor]) -> bool {
-    let is_in_body = matches!(&route.body, Some(Part::Field(body)) if fields.first() == Some(body));
-    is_in_body
-        || route
-            .path_fields
-            .iter()
-            .any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
+pub(super) fn is_in_body(route: &Route, fields: &[FieldDescriptor]) -> bool {
+    match &route.body {
+        None => false,
+        Some(Part::Whole) => true,
+        Some(Part::Field(body)) => fields.first() == Some(body),
+    }
+}
+
+pub(super) fn is_in_path(route: &Route, fields: &[FieldDescriptor]) -> bool {
+    route.path_fields.iter().any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
+}
+
+fn invalid_parameter(name: &str, reason: impl Display) -> Status {
+    invalid(format!("invalid query parameter `{name}`: {reason}"))
 }
 
 fn check_oneofs(body: &[u8], fields: &[FieldDescriptor]) -> Result<(), String> {
@@ -167,8 +198,9 @@ fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
         (Kind::Enum(enumeration), _) => {
             let numbered = text.parse().ok().and_then(|number| enumeration.get_value(number));
             let value = enumeration.get_value_by_name(text).or(numbered);
-            let value =
-                value.ok_or_else(|| format!("expected a value of `{}`", enumeration.name()))?;
+            let value = value.ok_or_else(|| {
+                format!("expected a value of `{}`, found `{text}`", enumeration.name())
+            })?;
             Ok(value.number().into())
         }
         (_, Some("Struct" | "Value")) => {

@@ -1,7 +1,6 @@
 //! Turns an HTTP request into a gRPC request.
 
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 
 use bytes::Bytes;
 use http_body::Frame;
@@ -15,6 +14,7 @@ use tonic::codegen::tokio_stream::{self, StreamExt as _};
 
 use super::message::Source;
 use super::routes::Matched;
+use super::settings::Settings;
 use crate::timeout::parse_timeout;
 
 /// tonic's default for a received message.
@@ -44,7 +44,7 @@ pub(super) fn deadline(headers: &HeaderMap) -> Result<Option<Instant>, Status> {
 pub(super) fn to_grpc(
     request: Request<Body>,
     matched: Matched,
-    body_timeout: Duration,
+    settings: Arc<Settings>,
 ) -> Request<Body> {
     let (mut parts, body) = request.into_parts();
     let uri = std::mem::replace(&mut parts.uri, matched.route.grpc_uri.clone());
@@ -62,8 +62,8 @@ pub(super) fn to_grpc(
 
     let reading = async move {
         let limit = limit.0.get().copied().unwrap_or(DEFAULT_LIMIT);
-        let body = if matched.route.body.is_some() {
-            let timed = tokio::time::timeout(body_timeout, read_body(body, limit)).await;
+        let body = if matched.route.body.is_some() || settings.is_strict(&matched.route) {
+            let timed = tokio::time::timeout(settings.body_timeout, read_body(body, limit)).await;
             timed.map_err(|_| {
                 Status::deadline_exceeded("the request body did not arrive in time")
             })??
@@ -74,6 +74,7 @@ pub(super) fn to_grpc(
             content_type.as_ref().and_then(|value| value.to_str().ok()).unwrap_or_default();
         let source = Source {
             matched: &matched,
+            settings: &settings,
             query: uri.query().unwrap_or_default(),
             content_type,
             limit,

@@ -6,6 +6,7 @@
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures_core::Stream;
@@ -22,11 +23,29 @@ use tonic::{Code, Status};
 use super::error::{self, internal, json_media_type};
 use super::frames::{Messages, Received};
 use super::routes::{Part, Route};
+use super::settings::Settings;
+use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Unset};
 
+/// How long the head of a stream waits for an error that would decide its HTTP status.
+const EARLY_ERROR_WAIT: Duration = Duration::from_millis(500);
+
+/// Header fields that belong to the connection. Metadata with such a name keeps its prefix.
+const CONNECTION_FIELDS: [&str; 7] = [
+    "connection",
+    "keep-alive",
+    "proxy-connection",
+    "te",
+    "trailer",
+    "transfer-encoding",
+    "upgrade",
+];
+
 /// The properties of a request that decide the form of its response.
+#[derive(Clone)]
 pub(super) struct Reply {
     route: Arc<Route>,
+    settings: Arc<Settings>,
     accepts_trailers: bool,
 }
 
@@ -37,11 +56,12 @@ struct Content {
 }
 
 impl Reply {
-    pub(super) fn new(route: Arc<Route>, headers: &HeaderMap) -> Self {
+    pub(super) fn new(route: Arc<Route>, settings: Arc<Settings>, headers: &HeaderMap) -> Self {
         let mut codings =
             headers.get_all(header::TE).iter().filter_map(|value| value.to_str().ok());
         Self {
             route,
+            settings,
             accepts_trailers: codings
                 .any(|coding| coding.to_ascii_lowercase().contains("trailers")),
         }
@@ -61,22 +81,39 @@ impl Reply {
         };
         let mut messages = Messages::new(body);
         let (first, headers) = match Status::from_header_map(&parts.headers) {
-            Some(status) => (Received::End(status), HeaderMap::new()),
-            None => (messages.receive().await, parts.headers),
+            Some(status) => (Some(Received::End(status)), HeaderMap::new()),
+            None => (self.receive_first(&mut messages).await, parts.headers),
         };
-        let result = if self.route.method.is_server_streaming() {
-            self.stream(first, messages)
-        } else {
-            self.single(first, messages).await
+        let result = match first {
+            Some(first) if self.route.method.is_server_streaming() => self.stream(first, messages),
+            Some(first) => self.single(first, messages).await,
+            None => Ok(success(lines_media_type()).map(|()| self.chunks(None, messages))),
         };
         let mut response = result.unwrap_or_else(|status| self.failure(&status));
-        append_metadata(response.headers_mut(), "grpc-metadata-", &headers);
+        self.add_headers(response.headers_mut(), &headers);
         *response.extensions_mut() = parts.extensions;
         response
     }
 
     pub(super) fn failure(&self, status: &Status) -> Response<Body> {
-        self.finish(error::head(status), error_bytes(&self.route, status), status)
+        let mut head = error::head(status);
+        // In gRPC, a call that fails at once has its headers in the status.
+        if !self.settings.prefixes_metadata(&self.route) {
+            self.add_headers(head.headers_mut(), status.metadata().as_ref());
+        }
+        self.finish(head, error_bytes(self, status), status)
+    }
+
+    /// Returns `None` if a stream stays quiet, and its head must not wait any longer. That of a
+    /// download does wait, because the first message has the media type.
+    async fn receive_first(&self, messages: &mut Messages) -> Option<Received> {
+        let route = &self.route;
+        let has_lines = route.method.is_server_streaming() && !is_raw(route);
+        if has_lines && route.defaults == Defaults::Strict {
+            tokio::time::timeout(EARLY_ERROR_WAIT, messages.receive()).await.ok()
+        } else {
+            Some(messages.receive().await)
+        }
     }
 
     async fn single(
@@ -96,14 +133,14 @@ impl Reply {
             Received::End(status) => return Err(status),
             Received::Message(_) => return Err(internal("the response has more than one message")),
         };
-        let Content { media_type, bytes } = content(&self.route, message)?;
+        let Content { media_type, bytes } = content(self, message)?;
         Ok(self.finish(success(media_type), bytes, &status))
     }
 
-    /// The head waits for the first message, so that an error before it decides the HTTP status.
+    /// An error in place of the first message decides the HTTP status.
     fn stream(&self, first: Received, messages: Messages) -> Result<Response<Body>, Status> {
         let Content { media_type, bytes } = match first {
-            Received::Message(message) => content(&self.route, message)?,
+            Received::Message(message) => content(self, message)?,
             Received::End(status) if status.code() == Code::Ok => {
                 let media_type =
                     if is_raw(&self.route) { bytes_media_type() } else { lines_media_type() };
@@ -111,21 +148,28 @@ impl Reply {
             }
             Received::End(status) => return Err(status),
         };
-        let chunks =
-            Chunks { route: Arc::clone(&self.route), first: Some(bytes), messages: Some(messages) };
-        Ok(success(media_type).map(|()| Body::new(StreamBody::new(chunks))))
+        Ok(success(media_type).map(|()| self.chunks(Some(bytes), messages)))
+    }
+
+    fn chunks(&self, first: Option<Bytes>, messages: Messages) -> Body {
+        Body::new(StreamBody::new(Chunks { reply: self.clone(), first, messages: Some(messages) }))
+    }
+
+    /// Sets the header fields for the metadata of a handler.
+    fn add_headers(&self, target: &mut HeaderMap, metadata: &HeaderMap) {
+        let has_prefix = self.settings.prefixes_metadata(&self.route);
+        target.extend(header_fields(metadata, |name| {
+            if has_prefix || CONNECTION_FIELDS.contains(&name) { "grpc-metadata-" } else { "" }
+        }));
     }
 
     /// Adds the body, and the metadata of the status as trailers if the caller accepts any.
     fn finish(&self, mut head: Response<()>, bytes: Bytes, status: &Status) -> Response<Body> {
-        let mut trailers = HeaderMap::new();
-        if self.accepts_trailers {
-            append_metadata(
-                &mut trailers,
-                "grpc-trailer-",
-                &status.metadata().clone().into_headers(),
-            );
-        }
+        let trailers = if self.accepts_trailers {
+            header_fields(status.metadata().as_ref(), |_| "grpc-trailer-")
+        } else {
+            HeaderMap::new()
+        };
         if trailers.is_empty() {
             return head.map(|()| Body::new(Full::new(bytes)));
         }
@@ -139,7 +183,7 @@ impl Reply {
 }
 
 struct Chunks {
-    route: Arc<Route>,
+    reply: Reply,
     first: Option<Bytes>,
     /// It is dropped when the stream ends.
     messages: Option<Messages>,
@@ -155,7 +199,7 @@ impl Stream for Chunks {
         }
         let Some(messages) = &mut this.messages else { return Poll::Ready(None) };
         let status = match ready!(messages.poll_receive(context)) {
-            Received::Message(message) => match content(&this.route, message) {
+            Received::Message(message) => match content(&this.reply, message) {
                 Ok(line) => return Poll::Ready(Some(Ok(Frame::data(line.bytes)))),
                 Err(status) => status,
             },
@@ -166,13 +210,14 @@ impl Stream for Chunks {
             Code::Ok => None,
             // JSON at the end of a download would pass for a part of the file, so the response is
             // cut off.
-            _ if is_raw(&this.route) => Some(Err(status)),
-            _ => Some(Ok(Frame::data(error_bytes(&this.route, &status)))),
+            _ if is_raw(&this.reply.route) => Some(Err(status)),
+            _ => Some(Ok(Frame::data(error_bytes(&this.reply, &status)))),
         })
     }
 }
 
-fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
+fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
+    let route = &reply.route;
     let descriptor = route.method.output();
     if is_raw(route) {
         let message = DynamicMessage::decode(descriptor, encoded).map_err(internal)?;
@@ -187,7 +232,8 @@ fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
         if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
-    let json = EncodedJson::new(&descriptor, &encoded, Unset::Write);
+    let json =
+        EncodedJson::new(&descriptor, &encoded, Unset::Write).with_names(reply.settings.names);
     let mut serializer = serde_json::Serializer::new(&mut bytes);
     let written = match &route.response_body {
         Part::Whole => json.serialize(&mut serializer),
@@ -210,8 +256,9 @@ fn raw_content(body: &DynamicMessage) -> Option<Content> {
     Some(Content { media_type, bytes: data.as_bytes()?.clone() })
 }
 
-fn error_bytes(route: &Route, status: &Status) -> Bytes {
-    let json = error::to_json(status, route.method.parent_pool());
+fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
+    let route = &reply.route;
+    let json = error::to_json(status, route.method.parent_pool(), reply.settings.names);
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()
     } else {
@@ -238,14 +285,16 @@ fn success(media_type: HeaderValue) -> Response<()> {
     head
 }
 
-/// Copies the metadata of the handler, without the headers of the protocol.
-fn append_metadata(target: &mut HeaderMap, prefix: &str, source: &HeaderMap) {
-    for (name, value) in source {
+/// The metadata of the handler, each name with its prefix, and without the headers of the protocol.
+fn header_fields(metadata: &HeaderMap, prefix: impl Fn(&str) -> &'static str) -> HeaderMap {
+    let mut fields = HeaderMap::new();
+    for (name, value) in metadata {
         let name = name.as_str();
         let is_protocol =
             name.starts_with("grpc-") || matches!(name, "content-type" | "content-length");
-        if !is_protocol && let Ok(name) = HeaderName::try_from(format!("{prefix}{name}")) {
-            target.append(name, value.clone());
+        if !is_protocol && let Ok(name) = HeaderName::try_from(format!("{}{name}", prefix(name))) {
+            fields.append(name, value.clone());
         }
     }
+    fields
 }

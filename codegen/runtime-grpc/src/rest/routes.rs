@@ -1,13 +1,13 @@
 //! Finds the method that an HTTP request calls.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use counterpart_formats::path_template::PathTemplate;
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
-use tonic::Status;
 use tonic::codegen::http::{Method, Uri};
 
-use crate::bindings::{Binding, RestBindings};
+use crate::bindings::{Binding, Defaults, RestBindings};
 
 /// The `kind` of a custom rule that accepts every HTTP method.
 const ANY_METHOD: &str = "*";
@@ -30,6 +30,8 @@ pub(super) struct Route {
     pub(super) response_body: Part,
     /// The field of a `PATCH` request that lists the properties of the body.
     pub(super) update_mask: Option<FieldDescriptor>,
+    /// Those of its own contract. A server can have several.
+    pub(super) defaults: Defaults,
 }
 
 #[derive(Debug)]
@@ -44,12 +46,19 @@ pub(super) struct Matched {
     pub(super) variables: Vec<String>,
 }
 
+pub(super) enum Unmatched {
+    Path,
+    /// The path has only these HTTP methods, and the defaults of its most specific route.
+    Method(Vec<&'static str>, Defaults),
+}
+
 impl Routes {
     pub(super) fn add(&mut self, contract: RestBindings) {
         let pool = crate::json::pool(contract.file_descriptor_set)
             .expect("the generator has compiled the protos");
         let route = |binding| {
-            Arc::new(Route::new(binding, &pool).expect("the generator has checked the rule"))
+            let route = Route::new(binding, &pool, contract.defaults);
+            Arc::new(route.expect("the generator has checked the rule"))
         };
         self.0.extend(contract.bindings.iter().map(route));
         self.0.sort_by_cached_key(|route| {
@@ -57,7 +66,7 @@ impl Routes {
         });
     }
 
-    pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Status> {
+    pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Unmatched> {
         for route in
             self.0.iter().filter(|route| [method.as_str(), ANY_METHOD].contains(&route.http_method))
         {
@@ -66,17 +75,16 @@ impl Routes {
                 return Ok(Matched { route: Arc::clone(route), variables });
             }
         }
-        let is_known = self.0.iter().any(|route| route.template.capture(path).is_some());
-        Err(if is_known {
-            Status::unimplemented("Method Not Allowed")
-        } else {
-            Status::not_found("Not Found")
-        })
+
+        let others = || self.0.iter().filter(|route| route.template.capture(path).is_some());
+        let Some(first) = others().next() else { return Err(Unmatched::Path) };
+        let allowed: BTreeSet<_> = others().map(|route| route.http_method).collect();
+        Err(Unmatched::Method(allowed.into_iter().collect(), first.defaults))
     }
 }
 
 impl Route {
-    fn new(binding: &Binding, pool: &DescriptorPool) -> Option<Self> {
+    fn new(binding: &Binding, pool: &DescriptorPool, defaults: Defaults) -> Option<Self> {
         let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
         let service = pool.get_service_by_name(service)?;
         let method = service.methods().find(|method| method.name() == name)?;
@@ -89,7 +97,7 @@ impl Route {
             if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
         let update_mask = match &body {
             Some(Part::Field(field)) if binding.http_method == "PATCH" => {
-                update_mask(&request, field)
+                update_mask(&request, field, defaults)
             }
             _ => None,
         };
@@ -105,6 +113,7 @@ impl Route {
             body,
             response_body,
             update_mask,
+            defaults,
         })
     }
 }
@@ -157,11 +166,20 @@ pub(super) fn fields_along(
     path.split('.').map(next).collect()
 }
 
-/// The only `FieldMask` of a request whose body is a message.
-fn update_mask(request: &MessageDescriptor, body: &FieldDescriptor) -> Option<FieldDescriptor> {
+/// The only `FieldMask` of a request whose body is a message. A `read_mask` concerns the response,
+/// although grpc-gateway counts it.
+fn update_mask(
+    request: &MessageDescriptor,
+    body: &FieldDescriptor,
+    defaults: Defaults,
+) -> Option<FieldDescriptor> {
     single_message(body)?;
-    let mut masks =
+    let counts = |mask: &FieldDescriptor| {
+        defaults == Defaults::Gateway || !mask.name().split('_').any(|word| word == "read")
+    };
+    let masks =
         request.fields().filter(|field| field != body && holds(field, "google.protobuf.FieldMask"));
+    let mut masks = masks.filter(counts);
     let first = masks.next();
     first.filter(|_| masks.next().is_none())
 }

@@ -1,11 +1,12 @@
-//! Derives the update mask of a `PATCH` request from the properties of its body.
+//! Derives the update mask of a `PATCH` request from the properties of its body, or checks the one
+//! that the caller has sent.
 
 use std::ops::Range;
 
 use prost_reflect::{FieldDescriptor, MessageDescriptor, Value};
 use tonic::Status;
 
-use super::message::invalid_body;
+use super::message::{invalid, invalid_body};
 use super::request::too_large;
 use super::routes::{find_field, single_message};
 use crate::json::document::Json;
@@ -18,6 +19,42 @@ const PATHS: u32 = 1;
 /// Returns true if the caller has sent a mask.
 pub(super) fn has_paths(mask: &Value) -> bool {
     mask.as_message().is_some_and(|mask| mask.has_field_by_number(PATHS))
+}
+
+/// Refuses a path that names no field, since a handler would not update the one that was meant.
+pub(super) fn check_paths(
+    mask: &FieldDescriptor,
+    value: &Value,
+    body: &FieldDescriptor,
+) -> Result<(), Status> {
+    let paths = value.as_message().and_then(|mask| mask.get_field_by_number(PATHS));
+    let paths = paths.as_deref().and_then(Value::as_list).unwrap_or_default();
+    // Some APIs begin their paths at the request, and not at the resource.
+    let is_known = |path: &str| {
+        Shape::of(body).has(path) || Shape::Fields(body.parent_message().clone()).has(path)
+    };
+    match paths.iter().filter_map(Value::as_str).find(|path| !is_known(path)) {
+        Some(path) => Err(invalid(format!(
+            "invalid query parameter `{}`: `{}` has no field `{path}`",
+            mask.json_name(),
+            body.json_name()
+        ))),
+        None => Ok(()),
+    }
+}
+
+/// Refuses a body from which an empty mask would be derived, since that stands for all fields.
+pub(super) fn check_derivable(
+    mask: &FieldDescriptor,
+    body: &FieldDescriptor,
+    json: Option<&Json<'_>>,
+) -> Result<(), Status> {
+    let has_properties = matches!(json, Some(Json::Object(object)) if !object.is_empty());
+    if has_properties && !matches!(Shape::of(body), Shape::Atomic) {
+        return Ok(());
+    }
+    let name = mask.json_name();
+    Err(invalid_body(format_args!("it names no field to update, and `{name}` is empty")))
 }
 
 /// The record of the field `mask`, with the innermost properties of `json`.
@@ -59,6 +96,17 @@ impl Shape {
             "google.protobuf.Any" => Self::Atomic,
             _ => Self::Fields(message),
         }
+    }
+
+    /// Only the names of fields are checked, and not what follows a map or a list.
+    fn has(self, path: &str) -> bool {
+        let mut shape = self;
+        for name in path.split('.').take_while(|name| *name != "*") {
+            let Self::Fields(message) = &shape else { return true };
+            let Some(field) = find_field(message, name) else { return false };
+            shape = Self::of(&field);
+        }
+        true
     }
 }
 

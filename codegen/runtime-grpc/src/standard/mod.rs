@@ -18,7 +18,7 @@
 //! | `server` | `server` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
-//! | `rest` | `rest`, which serves the same handlers as REST |
+//! | `rest` | `rest`, which serves the same handlers as REST and gRPC-Web |
 
 mod client;
 mod codec;

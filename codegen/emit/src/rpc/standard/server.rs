@@ -189,6 +189,9 @@ fn print_routes(
     ));
     sheet.open("pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {");
     sheet.line("grpc::Server::new(Routes(handlers))");
+    if interface.has(Difference::MaskedStatuses) {
+        sheet.line("    .mask_backend_statuses()");
+    }
     if let Some(sizes) = message_sizes(interface) {
         sheet.line(format!("    .with_message_sizes(&{sizes})"));
     }

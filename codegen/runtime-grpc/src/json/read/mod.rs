@@ -19,7 +19,7 @@ pub(super) use self::scalar::enum_number;
 use self::scalar::{map_key, read_scalar};
 use self::well_known::outline;
 use super::Form;
-use super::document::{Document, Json, Object};
+use super::document::{Document, Json, Object, Properties};
 use super::wire::{Content, Field, OpenRecord, Shape};
 
 /// The treatment of properties and names of enum values that the protos do not have.
@@ -103,6 +103,8 @@ pub(crate) struct Encoder {
     pub(crate) deepest: usize,
     depth: usize,
     unknown: Unknown,
+    /// Whether repeated names and extensions are errors too. A handler would not receive them.
+    is_lossless: bool,
     limit: usize,
 }
 
@@ -114,7 +116,14 @@ struct Placed {
 
 impl Encoder {
     pub(crate) fn new(unknown: Unknown, limit: usize) -> Self {
-        Self { bytes: Vec::new(), is_cut: false, deepest: 0, depth: 0, unknown, limit }
+        let bytes = Vec::new();
+        Self { bytes, is_cut: false, deepest: 0, depth: 0, unknown, is_lossless: false, limit }
+    }
+
+    /// An encoder that refuses all that it would have to drop.
+    #[cfg(feature = "rest")]
+    pub(crate) fn lossless(limit: usize) -> Self {
+        Self { is_lossless: true, ..Self::new(Unknown::Reject, limit) }
     }
 
     /// Appends the fields of a message.
@@ -124,7 +133,7 @@ impl Encoder {
         json: &Json<'_>,
     ) -> Result<(), ReadError> {
         match (Form::of(descriptor), json) {
-            (Form::Fields, _) => self.fields(descriptor, object(json)?.properties()),
+            (Form::Fields, _) => self.fields(descriptor, self.properties(object(json)?)?),
             (Form::Any, _) => self.any(descriptor, object(json)?),
             (Form::Wrapper, _) => match descriptor.get_field(1) {
                 Some(field) => self.single(&Field::from(&field), json),
@@ -151,6 +160,14 @@ impl Encoder {
             (Shape::Map, Kind::Message(entry), _) => self.map(field.number, entry, object(json)?),
             (Shape::List | Shape::Packed, ..) => self.list(field, json),
             _ => self.single(field, json),
+        }
+    }
+
+    fn properties<'d>(&self, object: Object<'d>) -> Result<Properties<'d>, ReadError> {
+        let properties = object.properties();
+        match properties.repeated.filter(|_| self.is_lossless) {
+            Some(name) => Err(ReadError::new("it is given more than once").inside(name)),
+            None => Ok(properties),
         }
     }
 
@@ -188,7 +205,10 @@ impl Encoder {
     ) -> Result<Option<Placed>, ReadError> {
         let declared =
             descriptor.get_field_by_json_name(name).or_else(|| descriptor.get_field_by_name(name));
-        let extension = || descriptor.get_extension_by_json_name(name).as_ref().map(Field::from);
+        let extension = || {
+            let found = descriptor.get_extension_by_json_name(name);
+            found.as_ref().filter(|_| !self.is_lossless).map(Field::from)
+        };
         let Some(field) = declared.as_ref().map(Field::from).or_else(extension) else {
             return match self.unknown {
                 Unknown::Ignore => Ok(None),
@@ -222,8 +242,16 @@ impl Encoder {
             let record = OpenRecord::of(field, &mut self.bytes);
             return self.nested(record, |encoder| encoder.message(message, json));
         }
-        if let Some(value) = read_scalar(&field.kind, json, self.unknown)? {
-            self.scalar(field, &value);
+        match (read_scalar(&field.kind, json, self.unknown), &field.kind, json) {
+            (Ok(Some(value)), ..) => self.scalar(field, &value),
+            (Ok(None), ..) => {}
+            (Err(_), Kind::Enum(enumeration), Json::String(name)) if self.is_lossless => {
+                let enumeration = enumeration.name();
+                return Err(ReadError::new(format_args!(
+                    "`{enumeration}` has no value `{name:.100}`"
+                )));
+            }
+            (Err(error), ..) => return Err(error),
         }
         Ok(())
     }
@@ -266,7 +294,7 @@ impl Encoder {
         let key_field = Field::from(&entry.map_entry_key_field());
         let value_field = Field::from(&entry.map_entry_value_field());
         let mut numbers = HashSet::new();
-        for (name, json) in object.properties() {
+        for (name, json) in self.properties(object)? {
             let refusal = |reason| ReadError::new(reason).inside(name);
             let key = map_key(&key_field.kind, name).ok_or_else(|| refusal("invalid key"))?;
             let is_ignored =

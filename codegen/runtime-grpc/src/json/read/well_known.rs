@@ -44,13 +44,13 @@ impl Encoder {
         // Go writes `Empty` in the property `value`, and other languages write no property.
         let is_empty_in_value =
             packed.full_name() == "google.protobuf.Empty" && any.get("value").is_some();
-        let others = || any.properties().filter(|(name, _)| *name != "@type");
+        let mut others = self.properties(any)?.filter(|(name, _)| *name != "@type");
         if Form::of(packed) == Form::Fields && !is_empty_in_value {
-            return self.fields(packed, others());
+            return self.fields(packed, others);
         }
 
         if self.unknown == Unknown::Reject
-            && let Some((name, _)) = others().find(|(name, _)| *name != "value")
+            && let Some((name, _)) = others.find(|(name, _)| *name != "value")
         {
             return Err(ReadError::new("unknown field").inside(name));
         }
@@ -101,7 +101,7 @@ impl Encoder {
             Json::Array(array) => {
                 array.items().try_for_each(|item| self.item(|encoder| value(encoder, 1, &item)))
             }
-            Json::Object(object) => object.properties().try_for_each(|(name, json)| {
+            Json::Object(object) => self.properties(*object)?.try_for_each(|(name, json)| {
                 self.item(|encoder| encoder.child(1, |encoder| entry(encoder, name, &json)))
             }),
             _ => Ok(()),
@@ -115,7 +115,7 @@ impl Encoder {
         mut text: &str,
     ) -> Result<(), ReadError> {
         /// prost-reflect needs 70 times the length of short paths, so it gets them in portions.
-        const PORTION: usize = 4 << 10;
+        const PORTION: usize = 256;
 
         while descriptor.name() == "FieldMask"
             && let Some(comma) = text.bytes().skip(PORTION).position(|byte| byte == b',')

@@ -22,9 +22,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// without the cause.
 /// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors.
 /// Otherwise it is an internal failure.
-/// An error that comes from another call is sent without its metadata, and
-/// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a
-/// `tonic::Status` altogether.
+/// So is a `tonic::Status` [from another call](super::Server::mask_backend_statuses). A problem
+/// from another call is sent without its metadata.
 ///
 /// ```
 /// use counterpart_grpc::standard::{Failure, StatusError};

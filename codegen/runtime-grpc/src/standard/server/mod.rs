@@ -104,7 +104,8 @@ impl<R: Routes> Server<R> {
     }
 
     /// Treats a `tonic::Status` from another call as an internal failure: it is logged, and the
-    /// caller receives `INTERNAL`.
+    /// caller receives `INTERNAL`. This is the default, except for crates with an interface before
+    /// `v4`.
     ///
     /// Otherwise `?` passes on the code and message of a backend, whose `UNAUTHENTICATED` is not
     /// about this caller. Every `Status` with metadata or a source counts as received, because
@@ -113,6 +114,13 @@ impl<R: Routes> Server<R> {
     #[must_use]
     pub fn mask_backend_statuses(self) -> Self {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Masked)
+    }
+
+    /// Sends the code, message and details of a `tonic::Status` from another call, if it is one of
+    /// the method's errors. That suits a proxy, whose callers are those of the backend.
+    #[must_use]
+    pub fn forward_backend_statuses(self) -> Self {
+        self.with(|settings| settings.backend_statuses = BackendStatuses::Sent)
     }
 
     /// Accepts requests that are compressed in this way.

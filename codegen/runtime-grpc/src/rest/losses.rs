@@ -1,0 +1,72 @@
+//! Refuses the parts of a request that would not reach the handler. A lenient server drops them.
+//!
+//! Those inside a body of JSON are found by its encoder, and those of a mask in `update_mask`.
+
+use std::collections::BTreeMap;
+
+use prost_reflect::FieldDescriptor;
+use tonic::Status;
+
+use super::merge::record_at;
+use super::message::invalid_body;
+use super::parameters::{Parameter, is_in_body, is_in_path, parameters};
+use super::routes::{Route, fields_along};
+use crate::json::document::{Document, Json};
+
+/// Each parameter must have a field of its own, unless it is `ignored`.
+pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Result<(), Status> {
+    let request = route.method.input();
+    let mut by_numbers: BTreeMap<Vec<u32>, Parameter<'_>> = BTreeMap::new();
+    for parameter in parameters(query) {
+        let parameter = parameter?;
+        let reason = match fields_along(&request, parameter.path_and_key().0) {
+            None => "the request has no such field",
+            Some(fields) if is_in_path(route, &fields) => "the path sets this field",
+            Some(fields) if is_in_body(route, &fields) => "this field belongs in the body",
+            Some(fields) => {
+                by_numbers.insert(fields.iter().map(FieldDescriptor::number).collect(), parameter);
+                continue;
+            }
+        };
+        if !ignored.iter().any(|name| *name == parameter.name) {
+            return Err(parameter.refusal(reason));
+        }
+    }
+
+    // Of `since` and `since.seconds`, the later one would replace the other.
+    for ((outer, whole), (inner, part)) in by_numbers.iter().zip(by_numbers.iter().skip(1)) {
+        if inner.starts_with(outer) {
+            return Err(part.refusal(format_args!("`{}` sets this field too", whole.name)));
+        }
+    }
+    Ok(())
+}
+
+/// The body may repeat a variable of the path, but not contradict it. Both are encoded.
+pub(super) fn check_path(route: &Route, body: &[u8], parameters: &[u8]) -> Result<(), Status> {
+    for (variable, fields) in route.template.variables.iter().zip(&route.path_fields) {
+        if record_at(body, fields).is_some_and(|own| Some(own) != record_at(parameters, fields)) {
+            let field = &variable.field;
+            return Err(invalid_body(format_args!("`{field}` has another value in the path")));
+        }
+    }
+    Ok(())
+}
+
+/// For a route without a body. Some clients always send one, so `{}` and `null` pass.
+pub(super) fn check_unused_body(body: &[u8]) -> Result<(), Status> {
+    const REASON: &str = "this route takes no body";
+
+    if body.trim_ascii().is_empty() {
+        return Ok(());
+    }
+    let document = serde_json::from_slice::<Document>(body).map_err(|_| invalid_body(REASON))?;
+    match document.root() {
+        Json::Null => Ok(()),
+        Json::Object(object) => match object.properties().next() {
+            None => Ok(()),
+            Some((name, _)) => Err(invalid_body(format_args!("{name}: {REASON}"))),
+        },
+        _ => Err(invalid_body(REASON)),
+    }
+}

@@ -1,0 +1,51 @@
+//! The options of a server, and what they amount to for one route.
+
+use std::time::Duration;
+
+use super::routes::Route;
+use crate::bindings::Defaults;
+use crate::json::Names;
+
+#[derive(Debug, Clone)]
+pub(super) struct Settings {
+    pub(super) body_timeout: Duration,
+    pub(super) timeout: Option<Duration>,
+    /// `None` leaves it to the contract of each route.
+    pub(super) reading: Option<Reading>,
+    pub(super) ignored_parameters: Vec<String>,
+    pub(super) names: Names,
+    pub(super) prefixes_metadata: bool,
+}
+
+/// The treatment of the parts of a request that would not reach the handler.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reading {
+    Strict,
+    Lenient,
+}
+
+impl Settings {
+    pub(super) fn is_strict(&self, route: &Route) -> bool {
+        match self.reading {
+            Some(reading) => reading == Reading::Strict,
+            None => route.defaults == Defaults::Strict,
+        }
+    }
+
+    pub(super) fn prefixes_metadata(&self, route: &Route) -> bool {
+        self.prefixes_metadata || route.defaults == Defaults::Gateway
+    }
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            body_timeout: Duration::from_secs(30),
+            timeout: None,
+            reading: None,
+            ignored_parameters: Vec::new(),
+            names: Names::Json,
+            prefixes_metadata: false,
+        }
+    }
+}

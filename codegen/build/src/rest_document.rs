@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use counterpart_model::interface::Difference;
 use counterpart_proto::openapi::{self, Forms};
 
 use crate::build::Build;
@@ -17,7 +18,16 @@ impl Build {
     ///
     /// The input is no proto, has errors, or has no method that is served as REST.
     pub fn rest_document(&self) -> Result<String, String> {
-        self.rest_document_with(Forms::Canonical, &mut Vec::new())
+        self.rest_document_with(self.document_forms(), &mut Vec::new())
+    }
+
+    /// Those of the document from which clients are generated.
+    pub(crate) fn document_forms(&self) -> Forms {
+        if self.interface.has(Difference::EvolvingDocuments) {
+            Forms::Evolving
+        } else {
+            Forms::Canonical
+        }
     }
 
     /// Adds the files that it reads to `files`, even if they have errors.

@@ -7,7 +7,7 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::{Layout, Options, Runtime, rpc};
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
-use counterpart_proto::openapi::{self, Forms};
+use counterpart_proto::openapi;
 use counterpart_proto::{CelRules, Input, Model, Purpose, Request, Role, Search};
 
 use super::{UNVERSIONED, count};
@@ -115,7 +115,7 @@ impl Stages for Protos {
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
         product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
         if let Layout::Crate(_) = options.layout {
-            let document = openapi::document(&self.0, Forms::Canonical, &options.header());
+            let document = openapi::document(&self.0, build.document_forms(), &options.header());
             product
                 .files
                 .extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));

@@ -27,6 +27,7 @@ pub struct Hints {
     pub(super) tags: Vec<Vec<String>>,
     /// About the actions of overlays that have no effect.
     pub(super) warnings: Vec<String>,
+    pub(super) is_from_protos: bool,
     /// `None` for protos.
     pub(super) texts: Option<super::overlay::Texts>,
 }

@@ -1,6 +1,7 @@
 //! The OpenAPI 3.1 document of the REST interface of a contract.
 
 mod errors;
+mod evolving;
 mod integers;
 mod keywords;
 mod operation;
@@ -30,6 +31,9 @@ pub enum Forms {
     /// Also the other forms that servers accept: `null` for an unset field, and numbers for enums
     /// and 64-bit integers.
     Accepted,
+    /// Like `Canonical`, but a response may also come from a compatible version of the protos, and
+    /// requests lack the `OUTPUT_ONLY` fields.
+    Evolving,
 }
 
 /// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the

@@ -99,7 +99,11 @@ impl Operation<'_, '_> {
             let is_mask = |kind: Kind| {
                 kind.as_message().is_some_and(|one| one.full_name() == "google.protobuf.FieldMask")
             };
-            let masks: Vec<_> = request.fields().filter(|field| is_mask(field.kind())).collect();
+            let mut masks: Vec<_> =
+                request.fields().filter(|field| is_mask(field.kind())).collect();
+            if self.schemas.forms == Forms::Evolving {
+                masks.retain(|mask| !mask.name().split('_').any(|word| word == "read"));
+            }
             if let [mask] = masks.as_slice()
                 && let Some(parameter) =
                     parameters.iter_mut().find(|one| one["name"] == mask.json_name())
@@ -133,7 +137,12 @@ impl Operation<'_, '_> {
                     }
                     _ => self.schemas.field(field, usage, Syntax::Json),
                 };
-                let is_required = self.schemas.is_required(field, usage);
+                // A variable of the path sets the message around it, with or without a body.
+                let is_required = if below.is_empty() {
+                    self.schemas.is_required(field, usage)
+                } else {
+                    schema.get("required").is_some()
+                };
                 (
                     field.kind(),
                     if is_lenient && !is_required { nullable(schema) } else { schema },
@@ -144,6 +153,8 @@ impl Operation<'_, '_> {
         let media_type =
             if binding.method.is_client_streaming() { LINES } else { "application/json" };
         let content = raw_content(&kind).unwrap_or_else(|| content(media_type, schema));
+        // A stream can have no messages, whatever each of them requires.
+        let is_required = is_required && !binding.method.is_client_streaming();
         Some(json!({ "required": is_required || !is_lenient, "content": content }))
     }
 

@@ -83,6 +83,7 @@ impl Level<'_> {
         let is_required = self.is_required && schemas.is_required(field, self.usage);
         let value_kind = match field.kind() {
             _ if omitted.iter().any(|path| path.is_empty()) => return Vec::new(),
+            _ if schemas.is_never_sent(field, self.usage) => return Vec::new(),
             Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
             kind => kind,
         };

@@ -1,7 +1,7 @@
 //! The schemas of messages and their fields.
 //!
-//! A message has one schema for responses and others for requests. Servers write every field, and
-//! check rules only in requests, so a client must not find these in the schema of a response.
+//! A message has one schema for responses and others for requests. Servers check rules only in
+//! requests, so a client must not find these in the schema of a response.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +16,9 @@ use serde_json::{Map, Value, json};
 
 use super::integers::Integers;
 use super::keywords::{accepts_zero, add, restricted};
-use super::{Forms, any_of, described, reference};
+use super::{Forms, any_of, described, evolving, reference};
 use crate::Model;
+use crate::lower::is_output_only;
 use crate::options::flag;
 use crate::place::FilePlaces;
 
@@ -148,17 +149,25 @@ impl<'a> Schemas<'a> {
             let below = paths_below(omitted, &field);
             let schema = match field.kind() {
                 _ if below.iter().any(|path| path.is_empty()) => continue,
+                _ if self.is_never_sent(&field, usage) => continue,
                 Kind::Message(inner) if !below.is_empty() => {
                     self.object(&inner, self.inner_use(&field, usage), &below)
                 }
                 _ => self.field(&field, usage, Syntax::Json),
             };
             let is_required = below.is_empty() && self.is_required(&field, usage);
+            let is_evolving = self.forms == Forms::Evolving && usage == Use::Response;
             let is_nullable = match usage {
-                Use::Response => is_required && field.supports_presence(),
+                Use::Response => (is_required || is_evolving) && field.supports_presence(),
                 _ => !is_required && self.forms == Forms::Accepted,
             };
-            let schema = if is_nullable { nullable(schema) } else { schema };
+            let mut schema = if is_nullable { nullable(schema) } else { schema };
+            if let Some(default) = evolving::default(&field).filter(|_| is_evolving) {
+                schema["default"] = default;
+            }
+            if self.forms != Forms::Canonical && is_output_only(&field) {
+                schema["readOnly"] = true.into();
+            }
             properties.insert(field.json_name().to_owned(), self.annotated(schema, &field));
             required.extend(is_required.then(|| field.json_name().to_owned()));
         }
@@ -212,12 +221,17 @@ impl<'a> Schemas<'a> {
 
     pub(super) fn is_required(&self, field: &FieldDescriptor, usage: Use) -> bool {
         if usage == Use::Response {
-            return field.containing_oneof().is_none();
+            return self.forms != Forms::Evolving && field.containing_oneof().is_none();
         }
         // The rules of an unset field without presence apply to its zero.
         let value = self.rules(field, usage).value;
         let refuses_zero = !value.skip_zero && !value.rules.iter().all(accepts_zero);
         self.must_be_set(field, usage) || (refuses_zero && !field.supports_presence())
+    }
+
+    /// Returns true for a field that servers accept, but that clients have no reason to set.
+    pub(super) fn is_never_sent(&self, field: &FieldDescriptor, usage: Use) -> bool {
+        self.forms == Forms::Evolving && usage != Use::Response && is_output_only(field)
     }
 
     /// The use of the message in a field.
@@ -249,6 +263,11 @@ impl<'a> Schemas<'a> {
             }
             (_, Some(range)) => {
                 let allowed = range.allowed_by(rules);
+                if self.forms == Forms::Evolving
+                    && let Some(schema) = evolving::long_integer(&range, &allowed)
+                {
+                    return schema;
+                }
                 let is_brief = self.forms == Forms::Canonical && allowed == range;
                 let brief = if range.contains(-1) { "-?[0-9]+" } else { "[0-9]+" };
                 let pattern = if is_brief { brief.to_owned() } else { allowed.pattern() };
@@ -256,7 +275,13 @@ impl<'a> Schemas<'a> {
                 return if is_lenient { any_of(vec![text, allowed.number_schema()]) } else { text };
             }
             (Kind::Enum(enumeration), _) if is_lenient => {
-                return self.lenient_enumeration(enumeration, rules);
+                let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
+                return any_of(vec![self.enumeration(enumeration, rules), allowed.number_schema()]);
+            }
+            (Kind::Enum(enumeration), _)
+                if self.forms == Forms::Evolving && usage == Use::Response =>
+            {
+                return self.open_enumeration(enumeration);
             }
             (Kind::Enum(enumeration), _)
                 if self.forms == Forms::Accepted && usage == Use::Response =>
@@ -306,16 +331,13 @@ impl<'a> Schemas<'a> {
         self.component(self.short_name(enumeration.full_name()).to_owned(), schema)
     }
 
-    fn lenient_enumeration(&mut self, enumeration: &EnumDescriptor, rules: &ValueRules) -> Value {
-        let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
-        let mut forms = vec![self.enumeration(enumeration, rules), allowed.number_schema()];
-        if allowed.contains(0) {
-            // A name that the enum lacks leaves the field unset.
-            let names: Vec<String> =
-                enumeration.values().map(|value| value.name().to_owned()).collect();
-            forms.push(json!({ "type": "string", "not": { "enum": names } }));
+    fn open_enumeration(&mut self, enumeration: &EnumDescriptor) -> Value {
+        let known = self.enumeration(enumeration, &ValueRules::default());
+        if known["type"] == "null" {
+            return known;
         }
-        any_of(forms)
+        let name = format!("{}-Output", self.short_name(enumeration.full_name()));
+        self.component(name, evolving::open_enumeration(&known))
     }
 
     /// Allows at most one field of each `oneof`, and demands one where the rules do.
@@ -361,7 +383,7 @@ impl<'a> Schemas<'a> {
     fn presence(&self, field: &FieldDescriptor) -> Value {
         let name = field.json_name();
         let unset = match field.kind() {
-            _ if field.supports_presence() && self.forms == Forms::Canonical => {
+            _ if field.supports_presence() && self.forms != Forms::Accepted => {
                 return json!({ "required": [name] });
             }
             _ if field.supports_presence() => json!([null]),

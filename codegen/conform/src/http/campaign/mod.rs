@@ -30,6 +30,7 @@
 //! - `security` repeats the baseline with missing and wrong credentials.
 //! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
 //!   `combination` combines those that were accepted. `agenda` shares the time among these tasks.
+//!   `protos` knows what ProtoJSON leaves open.
 //! - `life_cycle` takes new resources through their operations up to their removal.
 //! - `clean_up` removes the rest, and `damage` reads again what `existing_data` has recorded.
 //!   `pathless` counts what cannot be removed.
@@ -75,6 +76,7 @@ mod own_references;
 mod ownership;
 mod path_keys;
 mod pathless;
+mod protos;
 mod references;
 mod referents;
 mod renaming;

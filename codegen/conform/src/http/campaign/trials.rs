@@ -128,6 +128,7 @@ impl<'c> Campaign<'c> {
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
         trials.extend(omission(base, index, input));
+        self.relax_for_protos(input, &mut trials);
         if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
             let draft = base.with(index, Some(value));
             let edit = Edit::AddQuery(input.name.to_owned(), text);

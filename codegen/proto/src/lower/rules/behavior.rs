@@ -85,6 +85,10 @@ impl Behavior<'_> {
     }
 }
 
+pub(crate) fn is_output_only(field: &FieldDescriptor) -> bool {
+    has_behavior(field, OUTPUT_ONLY)
+}
+
 pub(super) fn has_behavior(field: &FieldDescriptor, behavior: i32) -> bool {
     let options = field.options();
     let all = option_value(&options, "google.api.field_behavior").and_then(Value::as_list);

@@ -1,9 +1,10 @@
 //! What a first program needs next to the generated crate, and how it begins.
 
-use counterpart_build::config::Side;
+use counterpart_build::config::{InterfaceName, Side};
 use counterpart_build::{Generation, Language};
 
 use crate::project::library_name;
+use crate::service::serves_rest;
 use crate::target::Target;
 
 /// All crates that a project can get from `init`. The generated one cannot have such a name.
@@ -70,13 +71,15 @@ impl Needs {
         let is_types = target.config.only == Some(Side::Types);
         let has_client = !is_types && (has_file("/client.rs") || !target.has_own_client());
         let has_server = !is_types && has_file("/server.rs");
+        let interface = target.config.interface.unwrap_or(InterfaceName::PRESENT).into();
+        let has_rest = generation.grpc_contract().is_some_and(|one| serves_rest(one, interface));
 
         let wanted: &[(&str, bool)] = match generation.language() {
             Language::OpenApi => {
                 &[("reqwest", has_client && !target.config.sdk), ("serve", has_server)]
             }
             // The server of another party needs TLS.
-            Language::Proto => &[("tls", has_client && !has_server)],
+            Language::Proto => &[("tls", has_client && !has_server), ("rest", has_rest)],
             _ => &[],
         };
         let manifest = files.iter().find(|file| file.path == "Cargo.toml");

@@ -1,6 +1,7 @@
 //! The code of a new gRPC service.
 
-use counterpart_build::Generation;
+use counterpart_build::{Generation, Interface};
+use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
 
 use super::{Code, DOCKERFILE, DOCKERIGNORE, Service};
@@ -25,11 +26,20 @@ const TEMPLATES: [(&str, &str); 10] = [
 
 /// The parts of the templates that depend on the contract.
 const NAMES: &str = "\"shop.v1.Shop\"";
-const ROUTE: &str =
-    ".add_service(my_service_api::shop::service(app.clone()).mask_backend_statuses())";
+const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
+const BUILDER: &str = "grpc::server()";
+const DEPENDENCY: &str = "my-service-api = { path = \"api\" }";
+const VARIABLES: &str = "| variable | meaning | default |";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
+
+/// A part of the README, before its [`VARIABLES`].
+const ABOUT_REST: &str = "\
+The same port serves gRPC, gRPC-Web, and REST at the routes of `google.api.http`.
+`openapi.json` in the generated crate describes these routes.
+
+";
 
 /// Every new server has these services, so they need no handlers even if the contract includes
 /// them.
@@ -52,11 +62,10 @@ pub(super) fn code(
     let api = project.library();
     let names: Vec<String> =
         services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
+    let is_masked = project.interface.has(Difference::MaskedStatuses);
+    let masking = if is_masked { "" } else { ".mask_backend_statuses()" };
     let route = |service: &&StandardService| {
-        format!(
-            ".add_service({api}::{}::service(app.clone()).mask_backend_statuses())",
-            service.name.rust
-        )
+        format!(".add_service({api}::{}::service(app.clone()){masking})", service.name.rust)
     };
     let routes: Vec<String> = services.iter().map(route).collect();
     let call = services.iter().find_map(|service| {
@@ -72,12 +81,37 @@ pub(super) fn code(
             (CALL, call.clone()),
         ]);
     }
+    let has_rest = serves_rest(contract, project.interface);
+    if has_rest {
+        parts.extend(rest_parts(project));
+    }
 
     let mut templates = TEMPLATES.to_vec();
     templates.retain(|(_, template)| call.is_some() || !template.contains(CALL));
     let mut files = project.fill_in(&templates, &parts);
     files.extend(handlers::new_grpc_files(&services, generation, &api));
-    Ok(Code { files, next: NEXT.to_owned() })
+    let protocols = if has_rest { " as gRPC, gRPC-Web and REST\n" } else { "\n" };
+    Ok(Code { files, next: NEXT.replacen('\n', protocols, 1) })
+}
+
+/// Returns true if a project should serve REST: a method has a route other than its default one.
+pub(crate) fn serves_rest(contract: &Contract, interface: Interface) -> bool {
+    let has_routes = |service: &StandardService| {
+        service.methods.iter().any(|method| {
+            let default = format!("/{}/{}", service.name.wire, method.name.wire);
+            method.bindings.iter().any(|binding| binding.template != default)
+        })
+    };
+    interface.has(Difference::StrictRest) && contract.standard_services.iter().any(has_routes)
+}
+
+fn rest_parts(project: &Service) -> [(&'static str, String); 3] {
+    let folder = toml::Value::from(project.api_folder.as_str());
+    [
+        (BUILDER, format!("grpc::rest::server({}::REST_BINDINGS)", project.library())),
+        (DEPENDENCY, format!("{} = {{ path = {folder}, features = [\"rest\"] }}", project.api)),
+        (VARIABLES, format!("{ABOUT_REST}{VARIABLES}")),
+    ]
 }
 
 fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {

@@ -341,3 +341,30 @@ fn other_commands_read_the_document_as_its_crate_does() {
     run(&root, "init openapi.yaml", 0);
     assert!(run(&root, "check openapi.yaml", 0).contains("1 of 1 operations"));
 }
+
+#[test]
+fn a_proto_with_routes_is_served_as_rest() {
+    let annotations = "syntax = 'proto3'; package google.api; import 'google/protobuf/descriptor.proto';
+        message Http { string get = 2; } extend google.protobuf.MethodOptions { Http http = 72295728; }";
+    let has_rest = |root: PathBuf, option: &str, command: &str| {
+        let proto = format!(
+            "syntax = 'proto3'; import 'google/api/annotations.proto'; message Item {{}}
+            service Stock {{ rpc Get(Item) returns (Item) {{ {option} }} }}"
+        );
+        write_if_changed(&root.join("protos/stock.proto"), &proto);
+        write_if_changed(&root.join("protos/google/api/annotations.proto"), annotations);
+        run(&root, &format!("{command} protos/stock.proto -I protos"), 0);
+
+        let mentions = |(file, text): (&str, &str)| {
+            fs::read_to_string(root.join(file)).is_ok_and(|content| content.contains(text))
+        };
+        [("Cargo.toml", "[\"rest\"]"), ("src/lib.rs", "rest::server("), ("README.md", "REST")]
+            .map(mentions)
+    };
+
+    let route = "option (google.api.http).get = '/item';";
+    assert_eq!(has_rest(empty("init-rest"), route, "init"), [true; 3]);
+    assert_eq!(has_rest(package("init-rest-package"), route, "init"), [true, false, false]);
+    assert_eq!(has_rest(empty("init-without-rest"), "", "init"), [false; 3]);
+    assert_eq!(has_rest(empty("new-without-rest"), route, "new . --from"), [false; 3]);
+}

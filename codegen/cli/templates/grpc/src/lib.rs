@@ -34,7 +34,7 @@ impl Server {
         let (health, health_service) = tonic_health::server::health_reporter();
         report(&health, ServingStatus::Serving).await;
         let routes = Routes::new(health_service)
-            .add_service(my_service_api::shop::service(app.clone()).mask_backend_statuses())
+            .add_service(my_service_api::shop::service(app.clone()))
             .add_service(reflection().build_v1()?)
             .add_service(reflection().build_v1alpha()?);
         Ok(Self { routes, health })

@@ -1,11 +1,13 @@
 //! Generates the code that the tests call.
 
+mod evolution;
 mod progenitor;
 
 use counterpart_build::{Build, Interface, Prost, Sides};
 
 fn main() {
     billing();
+    evolution::generate();
     fastapi();
     grpc();
     library_client();
@@ -44,6 +46,11 @@ fn grpc() {
         .include("../grpc/rest")
         .include("../protos")
         .name("library")
+        .compile();
+    Build::new("../grpc/rest/archive.proto")
+        .include("../grpc/rest")
+        .include("../protos")
+        .interface(Interface::V4)
         .compile();
     Build::new("../grpc/desk/desk.proto").interface(Interface::V3).compile();
     Build::new("../grpc/sizes/sizes.proto").interface(Interface::V4).compile();

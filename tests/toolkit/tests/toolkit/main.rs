@@ -38,6 +38,7 @@ mod pass_through;
 mod plain;
 #[cfg(feature = "compile-tests")]
 mod readme;
+mod rest_service;
 mod rustfmt;
 #[cfg(feature = "compile-tests")]
 mod sdk;

@@ -6,9 +6,9 @@ use std::process::Command;
 use std::time::Duration;
 
 use counterpart::client::{CallError, ReqwestTransport};
-use counterpart_build::{Build, LoadedDocument, Severity};
+use counterpart_build::{Build, Interface, LoadedDocument, Severity};
 use counterpart_conform::http::{
-    self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Topic,
+    self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Selection, Topic,
 };
 use counterpart_document::load::Disk;
 use counterpart_interop_tests::library_client::client::Client;
@@ -23,6 +23,7 @@ use crate::projects::{folder, write_files};
 use crate::public::apis;
 
 const LIBRARY: &str = "../grpc/rest/library.proto";
+const ARCHIVE: &str = "../grpc/rest/archive.proto";
 const INCLUDES: [&str; 2] = ["../grpc/rest", "../protos"];
 
 #[test]
@@ -66,6 +67,32 @@ fn the_details_of_errors_have_examples_for_mocks() {
     assert_eq!(*examples("Internal"), json!([[]]));
 }
 
+#[test]
+fn an_output_only_field_is_read_only_and_no_field_of_a_response_is_required() {
+    let document = |interface| -> Value {
+        let build = INCLUDES.iter().fold(Build::new(ARCHIVE), Build::include);
+        serde_json::from_str(&build.interface(interface).rest_document().unwrap()).unwrap()
+    };
+    let present = document(Interface::V4);
+    let schemas = &present["components"]["schemas"];
+    let book = &schemas["Book"]["properties"];
+    assert_eq!(book["createTime"]["readOnly"], true);
+    assert_eq!(book["title"], json!({ "type": "string", "default": "" }));
+    assert_eq!(book["access"]["default"], "ACCESS_UNSPECIFIED");
+    assert_eq!(schemas["Book"]["required"], Value::Null);
+    assert_eq!(schemas["Book-Input"]["required"], json!(["title"]));
+
+    let patch = &present["paths"]["/v1/books/{booksId}"]["patch"];
+    let body = &patch["requestBody"]["content"]["application/json"]["schema"];
+    for request in [&schemas["Book-Input"]["properties"], &body["properties"]] {
+        assert!(request.get("title").is_some() && request.get("createTime").is_none(), "{request}");
+    }
+
+    let earlier = &document(Interface::V3)["components"]["schemas"];
+    assert_eq!(earlier["Book-Input"]["properties"]["createTime"]["format"], "date-time");
+    assert_eq!(earlier["Book"]["required"][0], "name");
+}
+
 #[tokio::test]
 async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     let client = Client::new(ReqwestTransport::new(format!("http://{}", serve())));
@@ -95,13 +122,27 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
 }
 
 #[test]
-fn conform_finds_no_difference_between_the_proto_and_its_server() {
+fn conform_finds_no_difference_between_the_proto_and_a_lenient_server() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let url = format!("http://{}", runtime.block_on(async { serve() }));
+    check_conformance(LIBRARY, &url, &[]);
+}
+
+#[test]
+fn conform_finds_no_difference_between_the_proto_and_a_strict_server() {
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let url = runtime.block_on(async { crate::archive::serve() });
+    // A quiet stream is read until the timeout, and an `Any` gets an invented type.
+    let report = check_conformance(ARCHIVE, &url, &["WatchBook".to_owned(), "Pack".to_owned()]);
+    assert_eq!(report["causes"], json!([]), "there are warnings");
+}
+
+/// Returns the report.
+fn check_conformance(proto: &str, url: &str, skipped: &[String]) -> Value {
     let (document, hints) =
-        Document::read_with_includes(LIBRARY.as_ref(), &INCLUDES.map(PathBuf::from), &[]).unwrap();
+        Document::read_with_includes(proto.as_ref(), &INCLUDES.map(PathBuf::from), &[]).unwrap();
     assert_eq!(document.skipped, [""; 0]);
-    let client = conform::Client::new(&url, Vec::new(), Duration::from_secs(30)).unwrap();
+    let client = conform::Client::new(url, Vec::new(), Duration::from_secs(30)).unwrap();
     let options = Options {
         calls: Calls::All,
         seed: seed(),
@@ -109,8 +150,12 @@ fn conform_finds_no_difference_between_the_proto_and_its_server() {
         ..Options::default()
     };
     let mut report = Report::new(Format::Json);
+    let selection = Selection::new(&document, &hints, &[], skipped).unwrap();
     // The handlers store nothing.
-    Plan::new(options)
+    let operations = document.contract.operations.iter();
+    operations
+        .fold(Plan::new(options), Plan::overwrite)
+        .select(selection)
         .hints(hints)
         .skip(Topic::LifeCycle)
         .check_server(&client, &document, &mut report)
@@ -120,6 +165,7 @@ fn conform_finds_no_difference_between_the_proto_and_its_server() {
         "{}",
         report.json()
     );
+    serde_json::from_str(&report.json()).unwrap()
 }
 
 #[test]
@@ -132,7 +178,8 @@ fn the_documents_of_public_apis_are_valid_and_have_only_supported_operations() {
     let chosen = |name: &str| sample_or_all(has_annotations(name), name != "editions-tour");
     for api in apis(&protos).iter().filter(|api| chosen(&api.name)) {
         let folder = folder("documents").join(&api.name);
-        write_files(&folder, [("openapi.json", api.build.rest_document().unwrap().as_str())]);
+        let text = api.build.clone().interface(Interface::V4).rest_document().unwrap();
+        write_files(&folder, [("openapi.json", text.as_str())]);
         let path = folder.join("openapi.json");
         let output = Command::new(&validator).arg(&path).output().unwrap();
         let text = [output.stdout, output.stderr].concat();

@@ -1,6 +1,8 @@
 //! The memory of a REST call is a small multiple of its bodies and its message, for any JSON.
 
 use bytes::Bytes;
+use counterpart_interop_tests::archive::types::archive::v1::Parcel;
+use counterpart_interop_tests::archive::{self, archive::service};
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
 use counterpart_interop_tests::library::types::library::v1::Book;
 use counterpart_interop_tests::library::{REST_BINDINGS, library};
@@ -8,8 +10,10 @@ use http::Request;
 use http_body_util::{BodyExt as _, Full};
 use prost::Message as _;
 use tonic::codegen::Service as _;
+use tonic::service::Routes;
 use tower_layer::Layer as _;
 
+use crate::archive::Archive;
 use crate::library::Library;
 
 /// The factor in `docs/reference/limits.md`.
@@ -19,6 +23,10 @@ const LIMIT: usize = 64 << 10;
 const CREATE: &str = "POST /v1/shelves/1/books?bookId=emma";
 const UPDATE: &str = "PATCH /v1/shelves/1/books/2";
 const IMPORT: &str = "POST /v1/books:import";
+
+/// Routes of a strict server.
+const PACK: &str = "POST /v1/parcels";
+const DELETE: &str = "DELETE /v1/books/1";
 
 /// Replaces `…` with items, up to about this length.
 fn filled(template: &str, length: usize, item: impl Fn(usize) -> String) -> String {
@@ -35,8 +43,10 @@ fn check(route: &str, body: &str, status: u16, messages: usize) {
     let (method, path) = route.split_once(' ').unwrap();
     let request = Request::builder().method(method).uri(path);
     let request = request.body(Full::new(Bytes::from(body.to_owned()))).unwrap();
-    let service = library::service(Library).max_decoding_message_size(LIMIT);
-    let mut server = RestLayer::new(REST_BINDINGS).layer(service);
+    let routes = Routes::new(library::service(Library).max_decoding_message_size(LIMIT))
+        .add_service(service(Archive).max_decoding_message_size(LIMIT));
+    let layer = RestLayer::new(REST_BINDINGS).with_bindings(archive::REST_BINDINGS);
+    let mut server = layer.layer(routes);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
 
     let mut response = (0, Bytes::new());
@@ -75,6 +85,9 @@ fn json_that_is_dropped_takes_no_more_than_a_multiple_of_its_text() {
         (CREATE, filled(r#"{"notes":{"a":[…]}}"#, length, same(r#"{"":0}"#)), 400),
         (UPDATE, filled(r#"{"notes":{…}}"#, length, |index| format!(r#""{index}":0"#)), 400),
         // These are invalid.
+        (DELETE, filled("{…}", length, same(r#""":0"#)), 400),
+        (PACK, filled(r#"{"content":{…}}"#, length, same(r#""":0"#)), 400),
+        (PACK, filled(r#"{"unknown":[…]}"#, length, same(r#"{"a":0}"#)), 400),
         (CREATE, filled(r#"{"title":[…]}"#, length, same(r#"{"a":0}"#)), 400),
         (CREATE, filled(r#"{"notes":[…]}"#, length, same(r#"{"a":0}"#)), 400),
         (CREATE, filled(r#"{"notes":"…"}"#, length, same("\u{7f}\u{7f}\u{7f}")), 400),
@@ -91,4 +104,25 @@ fn a_struct_that_is_sent_back_takes_little_more_than_its_message() {
     }
     let body = filled(r#"{"notes":{…}}"#, LIMIT / 4, |index| format!(r#""{index}":0"#));
     check(UPDATE, &body, 200, 2 * decoded_size(&body));
+}
+
+#[test]
+fn an_any_that_is_sent_back_takes_little_more_than_its_message() {
+    let packed = |name: &str, fields: &str| format!(r#"{{"@type":"x/{name}",{fields}}}"#);
+    let nested = |levels, innermost: String| {
+        let wrap = |inner, _| packed("archive.v1.Parcel", &format!(r#""content":{inner}"#));
+        format!(r#"{{"content":{}}}"#, (0..levels).fold(innermost, wrap))
+    };
+    let list = packed("google.protobuf.ListValue", r#""value":[…]"#);
+    let book = packed("archive.v1.Book", r#""earlierAccess":[…]"#);
+    let mask = packed("google.protobuf.FieldMask", r#""value":"…""#);
+
+    for (innermost, item) in [(&list, "0"), (&list, r#"{"a":0}"#), (&book, "1"), (&mask, "a")] {
+        for levels in [0, 30] {
+            let template = nested(levels, innermost.clone());
+            let body = filled(&template, LIMIT / 8, |_| item.to_owned());
+            let encoded = serde_json::from_str::<Parcel>(&body).unwrap().encoded_len();
+            check(PACK, &body, 200, 2 * encoded);
+        }
+    }
 }

@@ -1,9 +1,12 @@
-//! The handlers of [`crate::library`] as REST.
+//! The handlers of [`crate::library`] and [`crate::archive`] as REST.
 
+mod evolution;
 mod guards;
 mod guide;
 mod memory;
+mod port;
 mod requests;
+mod strict;
 
 fn http_client() -> reqwest::Client {
     reqwest::Client::builder().tls_certs_only([]).no_proxy().build().unwrap()

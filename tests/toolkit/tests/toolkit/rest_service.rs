@@ -1,0 +1,130 @@
+//! `counterpart init` with a proto that has routes: `conform` passes on the service, and a page in
+//! Chromium calls it over REST and gRPC-Web on one port.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::io::Read as _;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use counterpart_test_support::cargo::shared_target;
+use counterpart_test_support::components::component;
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::programs::{Program, program};
+use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::root;
+
+use crate::browser::ARGUMENTS;
+
+const PROTO: &str = r#"syntax = "proto3";
+package notes.v1;
+import "google/api/annotations.proto";
+import "google/api/httpbody.proto";
+import "google/protobuf/empty.proto";
+
+service Notes {
+  rpc GetNote(Note) returns (Note) { option (google.api.http).get = "/v1/{name=notes/*}"; }
+  rpc WatchNotes(google.protobuf.Empty) returns (stream Note) { option (google.api.http).get = "/v1/notes:watch"; }
+  rpc GetPage(google.protobuf.Empty) returns (google.api.HttpBody) { option (google.api.http).get = "/page"; }
+  rpc Report(Note) returns (Note) { option (google.api.http) = { post: "/report" body: "*" }; }
+}
+
+message Note { string name = 1; }
+"#;
+
+/// The bodies of the handlers, in the order of the methods.
+const HANDLERS: [&str; 4] = [
+    "Ok(_request)",
+    "std::future::pending().await",
+    r#"Ok(types::google::api::HttpBody {
+        content_type: "text/html".to_owned(),
+        data: include_bytes!("page.html").to_vec(),
+    })"#,
+    r#"println!("{}", _request.name); std::process::exit(0)"#,
+];
+
+const PAGE: &str = r#"<!doctype html><script type="module">
+const results = [];
+try {
+  results.push((await (await fetch("/v1/notes/7")).json()).name);
+  results.push((await fetch("/v1/notes:watch")).status);
+
+  const name = new TextEncoder().encode("notes/8");
+  const body = new Uint8Array([0, 0, 0, 0, name.length + 2, 10, name.length, ...name]);
+  const headers = { "content-type": "application/grpc-web+proto" };
+  const response = await fetch("/notes.v1.Notes/GetNote", { method: "POST", headers, body });
+  results.push(...(await response.text()).match(/notes\/8|grpc-status:\d+/g));
+} catch (error) {
+  results.push(error);
+}
+await fetch("/report", { method: "POST", body: JSON.stringify({ name: results.join(" ") }) });
+</script>"#;
+
+#[test]
+fn conform_and_chromium_call_a_new_service() {
+    let is_soak = sample_or_all(false, true);
+    let Some(chromium) = is_soak.then(|| component("COUNTERPART_CHROMIUM")).flatten() else {
+        return;
+    };
+    let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-notes");
+    create_service(&project);
+    let mut command = Command::new(shared_target().join("debug/rest-notes"));
+    let mut server = Program::start(command.env("ADDRESS", "127.0.0.1:0").stdout(Stdio::piped()));
+    let url = format!("http://{}", server.read_address().unwrap());
+
+    // Without `--all`, it only reads, so it does not end the server. Each request for the quiet
+    // stream lasts until the timeout.
+    let arguments = ["conform", &url, "notes.proto", "-I", ".", "--requests", "1"];
+    let report = run(counterpart(&project).args(arguments));
+    assert!(report.contains("GET /v1/notes:watch"), "{report}");
+
+    let mut command = Command::new(chromium);
+    command.args(ARGUMENTS).arg(format!("--user-data-dir={}", project.join("profile").display()));
+    let _browser =
+        Program::start(command.arg(url + "/page").stdout(Stdio::null()).stderr(Stdio::null()));
+    let mut results = String::new();
+    server.stdout.as_mut().unwrap().read_to_string(&mut results).unwrap();
+    assert_eq!(results, "notes/7 200 notes/8 grpc-status:0\n");
+}
+
+fn create_service(project: &Path) {
+    let _ = fs::remove_dir_all(project);
+    // `init` looks for no project above a repository.
+    fs::create_dir_all(project.join(".git")).unwrap();
+    write_if_changed(&project.join("notes.proto"), PROTO);
+    for name in ["annotations.proto", "http.proto", "httpbody.proto"] {
+        let text = fs::read_to_string(root().join("tests/toolkit/protos/google/api").join(name));
+        write_if_changed(&project.join("google/api").join(name), &text.unwrap());
+    }
+    let runtime = root().join("codegen/runtime");
+    run(counterpart(project).args(["init", "notes.proto", "-I", ".", "--runtime"]).arg(runtime));
+
+    let edit = |file: &str, change: &dyn Fn(String) -> String| {
+        let path = project.join(file);
+        fs::write(&path, change(fs::read_to_string(&path).unwrap())).unwrap();
+    };
+    let fill_in =
+        |text: String, body: &&str| text.replacen("Err(grpc::Failure::Unimplemented)", body, 1);
+    edit("src/handlers/notes.rs", &|text| HANDLERS.iter().fold(text, fill_in));
+    edit("Cargo.toml", &|text| text + &manifest_table());
+    write_if_changed(&project.join("src/handlers/page.html"), PAGE);
+    fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
+
+    let printed = run(reusing_cargo(project).args(["build", "--quiet"]));
+    assert!(!printed.contains("warning"), "{printed}");
+}
+
+fn counterpart(folder: &Path) -> Command {
+    let mut command = Command::new(program("counterpart"));
+    command.current_dir(folder);
+    command
+}
+
+fn run(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(output.status.success(), "{command:?}\n{text}");
+    text
+}

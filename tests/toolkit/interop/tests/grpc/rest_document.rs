@@ -134,7 +134,9 @@ fn conform_finds_no_difference_between_the_proto_and_a_strict_server() {
     let url = runtime.block_on(async { crate::archive::serve() });
     // A quiet stream is read until the timeout, and an `Any` gets an invented type.
     let report = check_conformance(ARCHIVE, &url, &["WatchBook".to_owned(), "Pack".to_owned()]);
-    assert_eq!(report["causes"], json!([]), "there are warnings");
+    // Nor is there a warning, except that the number of requests is limited.
+    let causes = report["causes"].as_array().unwrap();
+    assert!(causes.iter().all(|cause| cause["kind"] == "untested"), "{causes:?}");
 }
 
 /// Returns the report.

@@ -3,6 +3,7 @@
 use super::Boxed;
 use super::acceptor::{Permit, Phase, Shared, Shutdown};
 use super::head::{self, HeaderLimit};
+use super::ping;
 use super::refusal::{self, Refused};
 use super::reply::Reply;
 use super::rerun::rerun_when_woken;
@@ -18,7 +19,7 @@ use http::{Method, Request, Uri};
 use http_body::Body as _;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
-use hyper_util::rt::TokioIo;
+use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use std::net::SocketAddr;
 use std::ops::Deref;
@@ -26,6 +27,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
+use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::sync::oneshot;
 
@@ -79,13 +81,13 @@ impl Connection {
         R: Fn(Request<Body>, Peer) -> F + Send + 'static,
         F: Future<Output = Reply> + Send + 'static,
     {
+        let send_timeout = self.server.limits.send_timeout;
         let (mut keep_writing, stop_writing) = oneshot::channel();
-        let socket = Socket::new(stream, self.socket.clone(), stop_writing);
+        let socket = Socket::new(stream, self.socket.clone(), stop_writing, send_timeout);
         self.serve_requests(socket, respond).await;
 
         // After an upgrade, such as to WebSocket, the application has the socket. That neither
         // counts as a connection nor delays a shutdown, but `send_timeout` still applies.
-        let send_timeout = self.server.limits.send_timeout;
         let socket = self.socket.clone();
         drop(self);
         tokio::select! {
@@ -103,7 +105,7 @@ impl Connection {
         let socket = TokioIo::new(socket);
         let this = self.clone();
         let service = service_fn(move |request| this.start(request, &respond));
-        let protocols = protocols(self.server.header_limit);
+        let protocols = protocols(self.server.header_limit, self.server.limits.send_timeout);
         let mut connection = pin!(protocols.serve_connection_with_upgrades(socket, service));
 
         // hyper serves requests until the caller leaves, or the watchdog ends the connection.
@@ -159,6 +161,7 @@ impl Connection {
         // A connection with HTTP/2 holds many header sections at once, so the budget counts them.
         let mut has_room = true;
         if summary.is_multiplexed() {
+            self.socket.mark_multiplexed();
             head::restore_header_fields(&mut request);
             has_room = summary
                 .head
@@ -245,7 +248,7 @@ impl Drop for OpenRequest {
     }
 }
 
-fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
+fn protocols(header: HeaderLimit, send_timeout: Duration) -> Builder<StreamExecutor> {
     let mut protocols = Builder::new(StreamExecutor);
     // hyper's timeout knows neither HTTP/2 nor the bytes that tell the versions apart.
     protocols.http1().header_read_timeout(None).max_buf_size(header.bytes as usize);
@@ -253,9 +256,11 @@ fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
         protocols.http1().max_headers(header.fields);
     }
 
-    // A ping of HTTP/2 would wait behind the data for a slow caller, and so look unanswered. The
-    // keepalive of TCP finds callers that have vanished.
     let mut http2 = protocols.http2();
+    http2
+        .timer(TokioTimer::new())
+        .keep_alive_interval(ping::INTERVAL)
+        .keep_alive_timeout(ping::answer_timeout(send_timeout));
     http2
         .max_concurrent_streams(MAX_STREAMS)
         .max_header_list_size(header.bytes)

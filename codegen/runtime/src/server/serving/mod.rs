@@ -25,7 +25,7 @@
 //! | does not read, so the socket is full | `send_timeout` | watchdog | close |
 //! | does not read one stream of HTTP/2 | `send_timeout` | watchdog | reset |
 //! | is slow to send the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
-//! | has vanished | keepalive and retransmissions of TCP | the operating system | close |
+//! | has vanished, with HTTP/2 | `send_timeout` after a `ping.rs` | the kernel | close |
 //!
 //! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads,
 //! which `message/body/watch.rs` times. After a timeout without a request, the connection ends in
@@ -52,6 +52,7 @@ mod limits;
 mod log;
 mod metrics;
 mod open_files;
+mod ping;
 mod refusal;
 mod reply;
 mod rerun;

@@ -2,8 +2,8 @@
 //! no response.
 
 use super::kernel_queue::{KernelQueue, LONGEST_FOR_HTTP_1, LONGEST_FOR_HTTP_2};
+use super::ping;
 use crate::clock::PeerTimeout;
-use socket2::{SockRef, TcpKeepalive};
 use std::io::{self, IoSlice};
 use std::pin::Pin;
 use std::sync::Arc;
@@ -21,11 +21,6 @@ const LINGER: Duration = Duration::from_secs(2);
 /// `send` has a shorter path than `writev`, which saves 3 to 4 % of the CPU time for a small
 /// request.
 const SHORT_WRITE: usize = 1 << 10;
-/// The silence after which the operating system asks whether the caller still exists.
-const KEEPALIVE_TIME: Duration = Duration::from_mins(1);
-/// The time between its questions. It gives up after 8 to 10 of them.
-#[cfg(any(target_os = "linux", target_os = "macos", windows))]
-const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// State that a socket shares with its connection.
 #[derive(Default)]
@@ -66,6 +61,8 @@ pub(super) struct Socket {
     state: Arc<SocketState>,
     queue: KernelQueue,
     completed_writes: usize,
+    /// It is handed to the kernel once the connection turns out to have HTTP/2.
+    acknowledgement_timeout: Option<Duration>,
     /// Blocked writes fail once its sender is dropped, and it is `None` from then on.
     stop_writing: Option<oneshot::Receiver<()>>,
     linger: Option<PeerTimeout>,
@@ -79,13 +76,17 @@ impl Socket {
         stream: TcpStream,
         state: Arc<SocketState>,
         stop_writing: oneshot::Receiver<()>,
+        send_timeout: Duration,
     ) -> Self {
-        set_options(&stream);
+        // Nagle's algorithm would delay small responses and events.
+        let _ = stream.set_nodelay(true);
+
         Self {
             queue: KernelQueue::new(&stream),
             stream,
             state,
             completed_writes: 0,
+            acknowledgement_timeout: Some(ping::acknowledgement_timeout(send_timeout)),
             stop_writing: Some(stop_writing),
             linger: None,
             resets_on_close: false,
@@ -111,8 +112,12 @@ impl Socket {
             self.set_close_timeout(Some(Duration::ZERO))?;
         }
 
+        let is_multiplexed = self.state.is_multiplexed.load(Ordering::Relaxed);
+        if is_multiplexed && let Some(timeout) = self.acknowledgement_timeout.take() {
+            ping::set_acknowledgement_timeout(&self.stream, timeout);
+        }
+
         if let Poll::Ready(result) = &written {
-            let is_multiplexed = self.state.is_multiplexed.load(Ordering::Relaxed);
             let longest = if is_multiplexed { LONGEST_FOR_HTTP_2 } else { LONGEST_FOR_HTTP_1 };
             self.queue.note_written(&self.stream, *result.as_ref().unwrap_or(&0), longest);
             self.completed_writes = self.completed_writes.wrapping_add(1);
@@ -129,17 +134,6 @@ impl Socket {
         }
         Poll::Ready(Err(io::ErrorKind::TimedOut.into()))
     }
-}
-
-/// The server also works if the operating system refuses an option.
-fn set_options(stream: &TcpStream) {
-    // Nagle's algorithm would delay small responses and events.
-    let _ = stream.set_nodelay(true);
-
-    let keepalive = TcpKeepalive::new().with_time(KEEPALIVE_TIME);
-    #[cfg(any(target_os = "linux", target_os = "macos", windows))]
-    let keepalive = keepalive.with_interval(KEEPALIVE_INTERVAL);
-    let _ = SockRef::from(stream).set_tcp_keepalive(&keepalive);
 }
 
 impl AsyncRead for Socket {
@@ -214,5 +208,35 @@ impl AsyncWrite for Socket {
             *linger = PeerTimeout::new(LINGER);
         }
         Poll::Ready(Ok(()))
+    }
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use super::*;
+    use tokio::net::TcpListener;
+
+    /// Loopback loses no packets, so this can only check what the kernel is told.
+    #[tokio::test]
+    async fn only_http_2_limits_the_time_for_an_acknowledgement() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        for (send_timeout, expected) in [(1, 20), (60, 60), (u64::MAX, 20 * 24 * 60 * 60)] {
+            let stream = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+            let (_keep_writing, stop_writing) = oneshot::channel();
+            let state = Arc::new(SocketState::default());
+            let send_timeout = Duration::from_secs(send_timeout);
+            let mut socket = Socket::new(stream, state.clone(), stop_writing, send_timeout);
+
+            assert_eq!(timeout_after_a_write(&mut socket).await, None);
+            state.mark_multiplexed();
+            let expected = Duration::from_secs(expected);
+            assert_eq!(timeout_after_a_write(&mut socket).await, Some(expected));
+        }
+    }
+
+    async fn timeout_after_a_write(socket: &mut Socket) -> Option<Duration> {
+        let write = |context: &mut Context<'_>| Pin::new(&mut *socket).poll_write(context, b"a");
+        std::future::poll_fn(write).await.unwrap();
+        socket2::SockRef::from(&socket.stream).tcp_user_timeout().unwrap()
     }
 }

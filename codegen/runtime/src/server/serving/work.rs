@@ -87,7 +87,6 @@ impl Work {
     ) -> Response<ResponseBody> {
         let summary = &self.summary;
         if summary.is_multiplexed() {
-            request.socket.mark_multiplexed();
             // hyper would send the body.
             if summary.method == Method::HEAD {
                 *response.body_mut() = Body::empty();

@@ -2,7 +2,7 @@
 //!
 //! The sockets are real, but the clock only moves when a test advances it.
 
-use super::serving::{NEVER, Running, SHORT, hold_clock, rest, soon};
+use super::serving::{NEVER, Running, SHORT, feed, hold_clock, rest, soon};
 use super::shop::Shop;
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
@@ -15,7 +15,7 @@ use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt, DuplexStream};
-use tokio::net::TcpSocket;
+use tokio::net::{TcpSocket, TcpStream};
 use tokio::sync::mpsc;
 use tokio::time::advance;
 
@@ -130,6 +130,51 @@ async fn a_slow_reader_of_http_2_gets_all_of_its_responses() {
             assert_eq!(to_bytes(body, usize::MAX).await.unwrap().len(), length);
         }
     }
+}
+
+/// Reads frames of HTTP/2 up to the next one of this type. Returns false if the connection ends.
+async fn skip_to_frame(stream: &mut TcpStream, wanted: u8) -> bool {
+    let mut head = [0; 9];
+    while stream.read_exact(&mut head).await.is_ok() {
+        let length = u16::from_be_bytes([head[1], head[2]]);
+        stream.read_exact(&mut vec![0; length.into()]).await.unwrap();
+        if head[3] == wanted {
+            return true;
+        }
+    }
+    false
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_quiet_stream_of_http_2_gets_a_ping_that_has_to_be_answered_within_an_hour() {
+    const HEADERS: u8 = 1;
+    const PING: u8 = 6;
+    const PREFACE: &str = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
+    /// `GET http://a/` on the first stream.
+    const REQUEST: &[u8] = b"\0\0\x06\x01\x05\0\0\0\x01\x82\x86\x84\x01\x01a";
+
+    let _hold = hold_clock();
+    let (report, mut feeds) = mpsc::unbounded_channel();
+    let quiet = move || async move {
+        let (sender, body) = feed();
+        report.send(sender).unwrap();
+        body
+    };
+    let running = Running::with(Router::new().route("/", get(quiet)), |server| server).await;
+    let mut caller = running.send(PREFACE).await;
+    caller.write_all(REQUEST).await.unwrap();
+    assert!(skip_to_frame(&mut caller, HEADERS).await);
+    let feed = feeds.recv().await.unwrap();
+
+    advance(61 * SECOND).await;
+    assert!(soon(skip_to_frame(&mut caller, PING)).await);
+
+    advance(3500 * SECOND).await;
+    catch_up(&running).await;
+    assert!(!feed.is_closed());
+
+    advance(200 * SECOND).await;
+    soon(feed.closed()).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -30,6 +30,7 @@ pub(super) struct SocketState {
     is_lingering: AtomicBool,
     end_is_delimiter: AtomicBool,
     is_multiplexed: AtomicBool,
+    multiplexed_bytes: AtomicUsize,
 }
 
 impl SocketState {
@@ -46,6 +47,11 @@ impl SocketState {
 
     pub(super) fn mark_multiplexed(&self) {
         self.is_multiplexed.store(true, Ordering::Relaxed);
+    }
+
+    /// The bytes that have been written since the first request with HTTP/2.
+    pub(super) fn multiplexed_bytes(&self) -> usize {
+        self.multiplexed_bytes.load(Ordering::Relaxed)
     }
 
     /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends
@@ -118,8 +124,14 @@ impl Socket {
         }
 
         if let Poll::Ready(result) = &written {
+            let bytes = *result.as_ref().unwrap_or(&0);
+            if is_multiplexed {
+                let total = self.state.multiplexed_bytes().saturating_add(bytes);
+                self.state.multiplexed_bytes.store(total, Ordering::Relaxed);
+            }
+
             let longest = if is_multiplexed { LONGEST_FOR_HTTP_2 } else { LONGEST_FOR_HTTP_1 };
-            self.queue.note_written(&self.stream, *result.as_ref().unwrap_or(&0), longest);
+            self.queue.note_written(&self.stream, bytes, longest);
             self.completed_writes = self.completed_writes.wrapping_add(1);
             self.state.blocked_write.store(0, Ordering::Relaxed);
             return written;

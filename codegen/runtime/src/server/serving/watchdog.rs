@@ -24,6 +24,10 @@ const OVERDRAFT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time for a connection without requests to end in order. hyper would wait forever for the rest of
 /// a header section.
 const GRACE: Duration = Duration::from_secs(1);
+/// A caller gets one `send_timeout` to read this many bytes that the server has already written.
+const UNREAD_STEP: usize = 128 << 10;
+/// Some idle callers never answer a ping, so the time for that is limited.
+const MAX_UNREAD_STEPS: u32 = 10;
 /// How often a connection is checked within the shortest of its timeouts. A stall is noticed up to
 /// three intervals late, which is a quarter of the timeout.
 const CHECKS_PER_TIMEOUT: u32 = 12;
@@ -62,8 +66,22 @@ pub(super) fn spawn(connection: Arc<Connection>) -> oneshot::Receiver<Ending> {
 }
 
 /// Completes when a connection that is ending in order makes no progress.
+///
+/// A connection with HTTP/2 looks idle while a slow caller still reads the end of a response from
+/// the buffers of the kernels. The caller sends frames meanwhile, which a closed socket would answer
+/// with a reset that destroys the rest. hyper closes when the caller has read everything and has
+/// answered a last ping, so that gets more time, unless the server is shutting down.
 pub(super) async fn watch_ending(connection: &Connection) {
-    wait_for_timeout(connection, IdleTimeouts { first: GRACE, further: GRACE }).await;
+    let steps = connection.socket.multiplexed_bytes() / UNREAD_STEP;
+    let steps = u32::try_from(steps).unwrap_or(u32::MAX).min(MAX_UNREAD_STEPS);
+    let time_to_read = connection.server.limits.send_timeout.saturating_mul(steps).max(GRACE);
+
+    let wait = |time| wait_for_timeout(connection, IdleTimeouts { first: time, further: time });
+    tokio::select! {
+        _ = wait(time_to_read) => return,
+        () = connection.shutdown.reached(Phase::Closing) => {}
+    }
+    wait(GRACE).await;
 }
 
 /// Completes when a socket that the application has taken over accepts no bytes for too long.

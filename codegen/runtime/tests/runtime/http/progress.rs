@@ -132,13 +132,41 @@ async fn a_slow_reader_of_http_2_gets_all_of_its_responses() {
     }
 }
 
-/// Reads frames of HTTP/2 up to the next one of this type. Returns false if the connection ends.
-async fn skip_to_frame(stream: &mut TcpStream, wanted: u8) -> bool {
+/// The type and the flags of a frame of HTTP/2.
+type FrameKind = [u8; 2];
+const LAST_DATA: FrameKind = [0, 1];
+const HEADERS: FrameKind = [1, 4];
+const LAST_HEADERS: FrameKind = [1, 5];
+const SETTINGS: FrameKind = [4, 0];
+const PING: FrameKind = [6, 0];
+const PING_ANSWER: FrameKind = [6, 1];
+const WINDOW_UPDATE: FrameKind = [8, 0];
+
+async fn send_frame(caller: &mut TcpStream, kind: FrameKind, stream: u8, content: &[u8]) {
+    let head = [0, 0, content.len().try_into().unwrap(), kind[0], kind[1], 0, 0, 0, stream];
+    caller.write_all(&[&head, content].concat()).await.unwrap();
+}
+
+/// Sends a `GET` with windows of 16 MiB. Unlike hyper's client, this caller answers no ping.
+async fn get_with_frames(running: &Running, path: &str) -> TcpStream {
+    let mut caller = running.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").await;
+    caller.set_nodelay(true).unwrap();
+    send_frame(&mut caller, SETTINGS, 0, &[0, 4, 1, 0, 0, 0]).await;
+    send_frame(&mut caller, WINDOW_UPDATE, 0, &[1, 0, 0, 0]).await;
+
+    // The method, the scheme, the authority `a`, and the name of the path in HPACK.
+    let fields = [0x82, 0x86, 1, 1, b'a', 4, path.len().try_into().unwrap()];
+    send_frame(&mut caller, LAST_HEADERS, 1, &[&fields, path.as_bytes()].concat()).await;
+    caller
+}
+
+/// Reads frames up to the next one of this kind. Returns false if the connection ends.
+async fn skip_to_frame(stream: &mut TcpStream, wanted: FrameKind) -> bool {
     let mut head = [0; 9];
     while stream.read_exact(&mut head).await.is_ok() {
         let length = u16::from_be_bytes([head[1], head[2]]);
         stream.read_exact(&mut vec![0; length.into()]).await.unwrap();
-        if head[3] == wanted {
+        if head[3..5] == wanted {
             return true;
         }
     }
@@ -146,13 +174,26 @@ async fn skip_to_frame(stream: &mut TcpStream, wanted: u8) -> bool {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_quiet_stream_of_http_2_gets_a_ping_that_has_to_be_answered_within_an_hour() {
-    const HEADERS: u8 = 1;
-    const PING: u8 = 6;
-    const PREFACE: &str = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
-    /// `GET http://a/` on the first stream.
-    const REQUEST: &[u8] = b"\0\0\x06\x01\x05\0\0\0\x01\x82\x86\x84\x01\x01a";
+async fn an_idle_connection_with_http_2_stays_open_while_its_caller_may_still_be_reading() {
+    let _hold = hold_clock();
+    let running = start(usize::MAX).await;
+    // The server cannot know whether a response has been read, or waits in the caller's kernel.
+    let mut small = get_with_frames(&running, "/zeros/1000").await;
+    let mut large = get_with_frames(&running, "/zeros/200000").await;
+    assert!(skip_to_frame(&mut small, LAST_DATA).await);
+    assert!(skip_to_frame(&mut large, LAST_DATA).await);
 
+    let_pass(&running, 50).await;
+    assert!(!soon(skip_to_frame(&mut small, PING_ANSWER)).await);
+    send_frame(&mut large, PING, 0, &[0; 8]).await;
+    assert!(skip_to_frame(&mut large, PING_ANSWER).await);
+
+    let_pass(&running, 70).await;
+    assert!(!soon(skip_to_frame(&mut large, PING_ANSWER)).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_quiet_stream_of_http_2_gets_a_ping_that_has_to_be_answered_within_an_hour() {
     let _hold = hold_clock();
     let (report, mut feeds) = mpsc::unbounded_channel();
     let quiet = move || async move {
@@ -161,8 +202,7 @@ async fn a_quiet_stream_of_http_2_gets_a_ping_that_has_to_be_answered_within_an_
         body
     };
     let running = Running::with(Router::new().route("/", get(quiet)), |server| server).await;
-    let mut caller = running.send(PREFACE).await;
-    caller.write_all(REQUEST).await.unwrap();
+    let mut caller = get_with_frames(&running, "/").await;
     assert!(skip_to_frame(&mut caller, HEADERS).await);
     let feed = feeds.recv().await.unwrap();
 

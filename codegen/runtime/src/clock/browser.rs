@@ -10,7 +10,7 @@ pub(crate) use web_time::Instant;
 /// `setTimeout` fires at once if the number of milliseconds does not fit in an `i32`.
 const LONGEST_TIMER: u32 = i32::MAX.cast_unsigned();
 /// Longer times count as this one, so that adding them to an instant cannot overflow.
-const FOREVER: Duration = Duration::from_hours(24 * 365 * 30);
+const FOREVER: Duration = Duration::from_secs(30 * 365 * 24 * 60 * 60);
 
 pub(crate) fn system_time() -> SystemTime {
     web_time::web::SystemTimeExt::to_std(web_time::SystemTime::now())

@@ -114,7 +114,7 @@ impl Default for ConnectionLimits {
             header_fields: 400,
             header_timeout: Duration::from_secs(10),
             idle_timeout: Duration::from_secs(30),
-            send_timeout: Duration::from_mins(1),
+            send_timeout: Duration::from_secs(60),
             shutdown_delay: Duration::ZERO,
             // Kubernetes kills a process after 30 s.
             shutdown_timeout: Duration::from_secs(20),

@@ -35,7 +35,7 @@ pub fn documents_with_operations_up_to(most: u64) -> Vec<PathBuf> {
 fn sample(is_wanted: impl Fn(&Row<'_>) -> bool) -> Vec<PathBuf> {
     let Some(folder) = component("COUNTERPART_CORPUS") else { return Vec::new() };
     let index = std::fs::read_to_string(folder.join("INDEX.tsv")).expect("the corpus has an index");
-    let rows = index.lines().skip(1).map(Row::parse).filter(is_wanted);
+    let rows = parse_index(&index).filter(is_wanted);
     let sample = sample_within(rows.collect(), SAMPLE_BYTES, |row| row.bytes);
     assert!(!sample.is_empty(), "the corpus has no documents");
     sample.iter().map(|row| folder.join(row.file)).collect()
@@ -47,13 +47,35 @@ struct Row<'a> {
     bytes: u64,
 }
 
-impl<'a> Row<'a> {
-    fn parse(line: &'a str) -> Self {
-        let cells: Vec<&str> = line.split('\t').collect();
-        Self {
-            file: cells[0],
-            operations: cells[3].parse().expect("the fourth column counts operations"),
-            bytes: cells[6].parse().expect("the seventh column is the size"),
-        }
+/// Columns are found by their names, so an index may have further ones.
+fn parse_index(index: &str) -> impl Iterator<Item = Row<'_>> {
+    let mut lines = index.lines().map(|line| line.split('\t').collect::<Vec<_>>());
+    let names = lines.next().expect("the index has a header");
+    let [file, operations, bytes] = ["file", "operations", "bytes"].map(|wanted| {
+        let column = names.iter().position(|name| *name == wanted);
+        column.expect("the index has the columns `file`, `operations` and `bytes`")
+    });
+
+    lines.map(move |cells| Row {
+        file: cells[file],
+        operations: cells[operations].parse().expect("`operations` is a number"),
+        bytes: cells[bytes].parse().expect("`bytes` is a number"),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_list_of_sources_serves_as_an_index() {
+        let sources = crate::root().join("tests/toolkit/corpus/sources.tsv");
+        let index = std::fs::read_to_string(sources).unwrap();
+        let first = parse_index(&index).next().unwrap();
+        assert_eq!(
+            (first.file, first.operations, first.bytes),
+            ("oai31-non-oauth-scopes.json", 1, 535)
+        );
+        assert!(parse_index(&index).all(|row| row.bytes > 0));
     }
 }

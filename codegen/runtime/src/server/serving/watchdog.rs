@@ -68,9 +68,9 @@ pub(super) fn spawn(connection: Arc<Connection>) -> oneshot::Receiver<Ending> {
 /// Completes when a connection that is ending in order makes no progress.
 ///
 /// A connection with HTTP/2 looks idle while a slow caller still reads the end of a response from
-/// the buffers of the kernels. The caller sends frames meanwhile, which a closed socket would answer
-/// with a reset that destroys the rest. hyper closes when the caller has read everything and has
-/// answered a last ping, so that gets more time, unless the server is shutting down.
+/// the buffers of the kernels. The caller sends frames meanwhile, which a closed socket would
+/// answer with a reset that destroys the rest. hyper closes when the caller has read everything and
+/// has answered a last ping, so that gets more time, unless the server is shutting down.
 pub(super) async fn watch_ending(connection: &Connection) {
     let steps = connection.socket.multiplexed_bytes() / UNREAD_STEP;
     let steps = u32::try_from(steps).unwrap_or(u32::MAX).min(MAX_UNREAD_STEPS);

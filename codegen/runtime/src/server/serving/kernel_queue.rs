@@ -13,9 +13,10 @@ use tokio::net::TcpStream;
 use tokio::time::Instant;
 
 const SHORTEST: u32 = 64 << 10;
-/// Longer queues gained no throughput. HTTP/2 needs more, since it writes in smaller pieces.
+/// A longer queue gained no throughput.
 pub(super) const LONGEST_FOR_HTTP_1: u32 = 512 << 10;
-pub(super) const LONGEST_FOR_HTTP_2: u32 = 2 << 20;
+/// All that Linux takes by default. HTTP/2 writes in small pieces, and lost 10 % with half of it.
+pub(super) const LONGEST_FOR_HTTP_2: u32 = 4 << 20;
 /// A write that has to wait for this long shows that a shorter queue suffices.
 const LONG_WAIT: Duration = Duration::from_millis(50);
 /// The queue doubles when this many times its length is written without a long wait. At first even

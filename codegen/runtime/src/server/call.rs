@@ -85,6 +85,10 @@ impl<P: Permission> Witness for Granted<P> {
 ///     // ...
 /// }
 /// ```
+///
+/// To pass it to several handlers, clone it. Every clone refers to the same call. A call with the
+/// proof [`Granted`] cannot be cloned.
+#[derive(Clone)]
 pub struct Call<W = ()> {
     pub(super) context: Arc<Context>,
     pub(super) caller: Caller,

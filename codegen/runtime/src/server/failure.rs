@@ -4,6 +4,7 @@ use super::context::Context;
 use super::error_mapping::{DeclaredErrors, Mapped};
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::Fault;
+use super::widening::Widen;
 use crate::message::{InternalCause, Read, Reader, Response};
 use crate::types::ConstraintError;
 use std::any::Any;
@@ -80,10 +81,12 @@ impl<E> Failure<E> {
     /// Turns the failure of one handler into that of another, whose operation documents all of its
     /// problems too: `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
     ///
-    /// The error enums of operations with the same tag have the `From` for this. For others, use
-    /// [`map_problem`](Self::map_problem).
-    pub fn widen<F: From<E>>(self) -> Failure<F> {
-        self.map_problem(F::from)
+    /// If it lacks one, or gives it another body, use [`map_problem`](Self::map_problem).
+    pub fn widen<F>(self) -> Failure<F>
+    where
+        E: Widen<F>,
+    {
+        self.map_problem(E::into_wider)
     }
 
     /// Converts a problem, and keeps any other failure with its cause and its location.

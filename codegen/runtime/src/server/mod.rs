@@ -18,7 +18,7 @@
 //   the texts of `response_text.rs`. `challenge.rs` adds `WWW-Authenticate` to a 401 that has none.
 // - `exchange.rs` decodes the request, and calls the generated `handler.rs` with a `call.rs`.
 // - The handler's error is a `failure.rs`. `error_mapping.rs` may turn an internal one into a
-//   problem.
+//   problem, and `widening.rs` lets another handler pass it on.
 // - `completion.rs` filters rows, seals cursors and writes audit entries. `response_check.rs`
 //   compares the result with the contract, and `response.rs` turns it into HTTP.
 
@@ -73,6 +73,7 @@ mod spool;
 pub mod status;
 mod surface;
 mod upload;
+mod widening;
 
 pub use audit::{AuditEntry, AuditOutcome, EventEntry};
 pub use authorization::{Check, RowCheck, Unavailable};
@@ -97,6 +98,7 @@ pub use serving::{
     log_response, serve, serve_connections,
 };
 pub use surface::{Fault, Operation, ServiceError, Surface};
+pub use widening::Widen;
 
 // only generated code uses these
 #[doc(hidden)]
@@ -115,6 +117,7 @@ pub use {
     response::{HandlerFuture, HandlerResponse},
     security::{ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind},
     surface::{Form, Members, Precheck, PreparedResponse, Reject, Source, joined},
+    widening::{HasVariant, variant_key},
 };
 
 #[doc(hidden)]

@@ -4,6 +4,7 @@
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::error::Error;
+use std::marker::PhantomData;
 use std::sync::Arc;
 use std::{fmt, io};
 
@@ -11,7 +12,7 @@ use anyhow::Context as _;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response};
 use counterpart::message::InternalCause;
-use counterpart::server::{Options, OriginalRequest};
+use counterpart::server::{Options, OriginalRequest, Widen};
 use counterpart::webhooks::Receiver;
 use futures_util::StreamExt as _;
 use generated::prelude::*;
@@ -209,8 +210,8 @@ async fn a_function_returns_a_status_of_any_operation_that_declares_it() {
 #[test]
 fn a_failure_is_passed_on_with_its_problem_or_its_cause() {
     fn outer(inner: ConvertResult) -> Result<(), Failure<BareError>> {
-        let not_found = |ConvertError::NotFound| BareError::NotFound;
-        inner.map_err(|failure| failure.map_problem(not_found)).map_err(Failure::widen)?;
+        // The operations have different tags.
+        inner.map_err(Failure::widen)?;
         Ok(())
     }
 
@@ -219,6 +220,50 @@ fn a_failure_is_passed_on_with_its_problem_or_its_cause() {
 
     let passed = outer(Err(StoreError::Busy.into()));
     assert!(matches!(passed, Err(Failure::Internal(cause)) if cause.cause().is::<StoreError>()));
+}
+
+#[test]
+fn a_widened_problem_keeps_its_content() {
+    fn widened<E: Widen<F>, F>(problem: E) -> F {
+        let Failure::Problem(problem) = Failure::Problem(problem).widen() else { panic!() };
+        problem
+    }
+
+    let missing: ReasonedError = widened(ForwardError::NotFound(reason("gone")));
+    assert_eq!(missing, ReasonedError::NotFound(reason("gone")));
+
+    let busy = ReasonedError::TooManyRequests { retry_after: 3 };
+    for problem in [busy, problem::Closed::new("too late").into()] {
+        assert_eq!(widened::<_, ReasonedError>(problem.clone()), problem);
+    }
+
+    let range = RangedError::ClientError { status: 418, body: reason("tea") };
+    assert_eq!(widened::<_, RangedError>(range.clone()), range);
+}
+
+#[test]
+fn errors_only_widen_to_an_operation_that_has_them_all() {
+    // The method of the struct is found first, if its bound holds.
+    struct Pair<E, F>(PhantomData<(E, F)>);
+    impl<E: Widen<F>, F> Pair<E, F> {
+        fn widens() -> bool {
+            true
+        }
+    }
+    trait Otherwise {
+        fn widens() -> bool {
+            false
+        }
+    }
+    impl<T> Otherwise for T {}
+
+    assert!(Pair::<ConvertError, BareError>::widens());
+    assert!(Pair::<AddNotesError, RangedError>::widens(), "it has no errors");
+
+    assert!(!Pair::<BareError, ConvertError>::widens(), "429 is missing");
+    assert!(!Pair::<ForwardError, BareError>::widens(), "404 has no body");
+    assert!(!Pair::<ReportedError, ReasonedError>::widens(), "404 has another body");
+    assert!(!Pair::<ForwardError, RangedError>::widens(), "the status is a range");
 }
 
 #[tokio::test]

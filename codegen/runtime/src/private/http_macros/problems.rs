@@ -47,6 +47,11 @@ macro_rules! problems {
             fn from(body: $body) -> Self { Self::$body_variant(body) }
         })*
         $($crate::__status_conversions! { $name $($named $(($named_body))?)+ })?
+        $crate::__widening! { $first $second $name $(
+            $status
+            $($coded { 0 problem: $problem, })?
+            $($variant { $($($field $field: $field_type,)*)? $(0 body: $type,)? })?
+        )* }
         impl $crate::message::Response for $name {
             const SPECS: &'static [$crate::message::ResponseSpec] = &[$(
                 $(<$problem as $crate::message::CodedProblem>::SPEC)?
@@ -152,6 +157,51 @@ macro_rules! __status_conversions {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __status_conversions {
+    ($($ignored:tt)*) => {};
+}
+
+/// Implements `Widen` and `HasVariant`, unless the enum is of an interface before `v4`.
+///
+/// Each field has its name or index, a name for its value, and its type.
+#[cfg(feature = "server")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __widening {
+    (pub enum $($ignored:tt)*) => {};
+    (impl for $name:ident $($status:literal $variant:ident { $($field:tt $value:ident: $type:ty,)* })*) => {
+        $crate::__widening! { @keyed $name $(
+            { $crate::server::variant_key(concat!($status, " ", stringify!($variant) $(, " ", stringify!($field))*)) }
+            $variant { $($field $value: $type,)* }
+        )* }
+    };
+    (@keyed $name:ident $($key:tt $variant:ident { $($field:tt $value:ident: $type:ty,)* })*) => {
+        $(impl $crate::server::HasVariant<$key, ($($type,)*)> for $name {
+            #[inline]
+            fn from_fields(($($value,)*): ($($type,)*)) -> Self { Self::$variant { $($field: $value,)* } }
+        })*
+        // The compiler then reports the message of `Widen`, and not a key.
+        #[diagnostic::do_not_recommend]
+        impl<Wider> $crate::server::Widen<Wider> for $name
+        where
+            $(Wider: $crate::server::HasVariant<$key, ($($type,)*)>,)*
+        {
+            #[inline]
+            #[allow(non_shorthand_field_patterns, reason = "an index has no shorthand")]
+            fn into_wider(self) -> Wider {
+                match self {
+                    $(Self::$variant { $($field: $value,)* } => {
+                        <Wider as $crate::server::HasVariant<$key, _>>::from_fields(($($value,)*))
+                    })*
+                }
+            }
+        }
+    };
+}
+
+#[cfg(not(feature = "server"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __widening {
     ($($ignored:tt)*) => {};
 }
 

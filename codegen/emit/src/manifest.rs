@@ -158,9 +158,11 @@ fn sdk_features(parts: &Features) -> Vec<String> {
     lines.extend(CLIENT_EXTRAS.map(|name| extra(name, "client")));
     lines.push(forwarded("serde"));
 
+    // Without `client`, the compiler would find no `Client`, and would not say why.
     let mut all: Vec<&str> = parts.tags().into_keys().collect();
+    let mut of_parts: Vec<String> = all.iter().map(|name| feature(name, ["client"])).collect();
     all.push(OTHER_TYPES);
-    let mut of_parts: Vec<String> = all.iter().map(|name| feature(name, [])).collect();
+    of_parts.push(feature(OTHER_TYPES, []));
     if parts.has_webhooks() {
         all.push(WEBHOOKS);
         of_parts.push(feature(WEBHOOKS, ["client", "counterpart/server"]));

@@ -80,6 +80,7 @@ fn tags_and_paths_name_the_features() {
     let files = files(&sdk(&zoo(), "zoo"));
     assert_eq!(enabled_by("default", &files), ["client", "reqwest", "full"]);
     assert_eq!(enabled_by("client", &files), ["counterpart/client"]);
+    assert_eq!(enabled_by("tag-pets", &files), ["client"]);
     assert_eq!(
         enabled_by("full", &files).join(" "),
         "tag-baths tag-care-feeding tag-client tag-pets tag-root other-types webhooks"
@@ -111,7 +112,7 @@ fn each_feature_compiles_alone() {
     for feature in enabled_by("full", &files) {
         assert_compiles(&folder, &format!("client,{feature}"));
     }
-    for features in ["", "client", "tag-pets", "full"] {
+    for features in ["", "client", "other-types", "full"] {
         assert_compiles(&folder, features);
     }
 }

@@ -55,7 +55,7 @@ impl Default for ClientOptions {
             retries: true,
             repetition: None,
             retry_policy: None,
-            longest_delay: Duration::from_mins(1),
+            longest_delay: Duration::from_secs(60),
             headers: http::HeaderMap::new(),
             credential: None,
             sends_all_credentials: false,

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 /// Without a limit, a stream over a connection that has died silently would wait for ever. Proxies
 /// close a quiet connection much sooner, so servers send heartbeats well within this time.
-const STREAM_TIMEOUT: Duration = Duration::from_mins(5);
+const STREAM_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 
 impl Client {
     /// Creates a client with the recommended defaults.

@@ -56,13 +56,12 @@ impl Draft {
         let text = unquoted(json).filter(|_| parameter.kind.is_scalar() && !parameter.is_passed);
         let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
         match (parameter.place, parameter.style) {
-            (Place::Path, Style::Simple)
-                if parameter.segments.is_none()
-                    && let Some(text) = plain() =>
-            {
+            (Place::Path, Style::Simple) if parameter.segments.is_none() => {
+                let Some(text) = plain() else { return self.styled_field(parameter, json) };
                 self.path(parameter, Some(text.to_owned()));
             }
-            (Place::Query, Style::Form) if let Some(text) = plain() => {
+            (Place::Query, Style::Form) => {
+                let Some(text) = plain() else { return self.styled_field(parameter, json) };
                 if self.query.is_empty() {
                     self.query = String::with_capacity(USUAL_QUERY);
                 } else {
@@ -102,13 +101,12 @@ impl Draft {
             Place::Path if parameter.is_passed => {
                 self.rest(parameter, &scalar(value).unwrap_or_default());
             }
-            Place::Path if let Some(pattern) = parameter.segments => {
-                match segments::encode(parameter, pattern, &scalar(value).unwrap_or_default()) {
-                    Ok(text) => self.path(parameter, Some(text)),
-                    Err(message) => self.fault(parameter, &message),
+            Place::Path => match parameter.segments {
+                Some(pattern) => {
+                    self.segments(parameter, pattern, &scalar(value).unwrap_or_default());
                 }
-            }
-            Place::Path => self.path(parameter, text(parameter, value)),
+                None => self.path(parameter, text(parameter, value)),
+            },
             Place::Header => {
                 self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes));
             }
@@ -143,6 +141,13 @@ impl Draft {
                 self.fault(parameter, "must not contain a dot segment");
             }
             _ => self.path.push((parameter.name, text)),
+        }
+    }
+
+    fn segments(&mut self, parameter: &'static Parameter, pattern: &str, value: &str) {
+        match segments::encode(parameter, pattern, value) {
+            Ok(text) => self.path(parameter, Some(text)),
+            Err(message) => self.fault(parameter, &message),
         }
     }
 

@@ -3,13 +3,14 @@
 //! Only tolerant clients look for one. It is used only if it can be decoded, so any other response
 //! stays undocumented.
 
-use super::decoding::{Decoding, Refusal};
+use super::decoding::{Decoding, Refusal, is_web_page};
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
 use crate::json::Mode;
-use crate::message::media::{choose_lenient, is_json};
+use crate::message::media::{choose_lenient, essence, is_json};
 use crate::message::{Format, Media, Place, Read, Reader, Response, Statuses};
 use bytes::Bytes;
 use http::StatusCode;
+use http::header::CONTENT_DISPOSITION;
 
 /// A documented response, and the index of its media type.
 pub(super) type Match = (Candidate, usize);
@@ -63,6 +64,10 @@ impl ExpectedResponses {
     /// because any other text would be a stream without events.
     pub(super) fn mislabelled_stream(self, head: &Head) -> Option<Match> {
         self.tolerated?;
+        if is_problem(head) || may_be_web_page(head) {
+            return None;
+        }
+
         let covering = || self.covering(head.status.as_u16());
         let accepts =
             |other: Candidate| choose_lenient(head.media_type(), other.spec.media()).is_some();
@@ -175,6 +180,10 @@ impl Unlisted<'_> {
     /// Decoding tells whether a body is XML or multipart. Any text is a form and a stream of
     /// events, so those have to look like one.
     fn as_only_body(&self, candidate: Candidate) -> Option<Match> {
+        if is_problem(self.head) || may_be_web_page(self.head) && is_web_page(self.body) {
+            return None;
+        }
+
         let body = self.body.trim_ascii();
         let fits = match only_body(candidate)?.format {
             Format::Json | Format::Empty => false,
@@ -222,6 +231,23 @@ fn only_body(candidate: Candidate) -> Option<&'static Media> {
     let is_one = media.len() == 1 || media.iter().all(|one| matches!(one.format, Format::Bytes));
     let is_listed = candidate.spec.statuses != Statuses::Default && candidate.spec.code.is_none();
     media.first().filter(|_| is_one && is_listed)
+}
+
+/// Returns true if the response calls itself an error, as in RFC 9457.
+fn is_problem(head: &Head) -> bool {
+    has_label(head, ["application/problem+json", "application/problem+xml"])
+}
+
+/// A proxy sends its sign-in page with the status 200, and so does a web server for a wrong path.
+/// Only the body tells, because PHP labels everything as HTML. A download has a disposition.
+fn may_be_web_page(head: &Head) -> bool {
+    has_label(head, ["text/html", "application/xhtml+xml"])
+        && !head.headers.contains_key(CONTENT_DISPOSITION)
+}
+
+fn has_label(head: &Head, media_types: [&str; 2]) -> bool {
+    let label = head.media_type().map_or("", essence);
+    media_types.iter().any(|media_type| label.eq_ignore_ascii_case(media_type))
 }
 
 fn is_in_forms(byte: u8) -> bool {

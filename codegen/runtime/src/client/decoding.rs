@@ -112,7 +112,7 @@ impl Decoding<'_> {
             {
                 false
             }
-            _ => self.mode.is_tolerant() && is_no_json_value(self.body),
+            _ => self.mode.is_tolerant() && is_no_json_value(self.body) && !is_web_page(self.body),
         };
         let text = Media::new("text/plain", Format::text());
         is_text
@@ -154,6 +154,16 @@ impl Decoding<'_> {
         let fields = faults.fields.iter().filter_map(|fault| self.spec.fields.get(fault.index));
         fields.filter_map(|field| field.name.parse().ok()).collect()
     }
+}
+
+/// Returns true if a body begins like a whole document of HTML.
+pub(super) fn is_web_page(body: &[u8]) -> bool {
+    /// Comments and a declaration of XML can come before the first tag.
+    const SEARCHED_BYTES: usize = 1024;
+
+    let start = body.get(..SEARCHED_BYTES).unwrap_or(body);
+    let has = |tag: &[u8]| start.windows(tag.len()).any(|text| text.eq_ignore_ascii_case(tag));
+    has(b"<!doctype html") || has(b"<html")
 }
 
 /// Returns false for what begins like a string, an array or an object, and for no value at all.

@@ -107,6 +107,7 @@ pub enum Tolerance {
     /// - JSON may repeat a property with an equal value, or have another media type. Broken
     ///   characters become U+FFFD.
     /// - The only body of a status may have any media type, and a string may lack its quotes.
+    ///   A web page or a problem is not taken for that body.
     /// - A header field may be ISO-8859-1, or repeated with an equal value. An optional one that
     ///   cannot be read is absent.
     /// - An unlisted 2xx status other than 206 and 207 is read as a documented success that can

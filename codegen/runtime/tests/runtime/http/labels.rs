@@ -136,6 +136,31 @@ async fn an_error_or_an_unlisted_status_is_not_taken_for_a_file() {
 }
 
 #[tokio::test]
+async fn a_web_page_or_a_problem_is_not_taken_for_the_only_body() {
+    const PAGE: &[u8] = b"<!-- proxy -->\n<HTML lang=en>Sign in</HTML>";
+    for (label, body) in [
+        ("text/html; charset=utf-8", PAGE),
+        ("text/html", b"<!DOCTYPE html><title>Shop</title>"),
+        ("application/problem+json", br#"{"title":"Expired"}"#),
+    ] {
+        let reply = Reply::labelled(label, body);
+        assert_eq!(reply.shown::<Report>().await, ["undocumented"; 2], "{label}");
+        assert_eq!(reply.shown::<Plain>().await, ["undocumented"; 2], "{label}");
+        assert_eq!(reply.shown::<RunLines>().await, ["undocumented"; 2], "{label}");
+    }
+    let page = Reply::labelled("application/json", PAGE);
+    assert_eq!(page.shown::<JsonString>().await, ["invalid"; 2]);
+
+    let from_php = Reply::labelled("text/html", b"%PDF");
+    let mut stored_page = Reply::labelled("text/html", PAGE);
+    stored_page.headers.push(("content-disposition", b"attachment"));
+    for reply in [from_php, stored_page] {
+        let Report::Ok(body) = reply.read::<_, RunError>(Tolerance::Tolerant, 99).await.unwrap();
+        assert_eq!(body.bytes(99).await.unwrap(), reply.body);
+    }
+}
+
+#[tokio::test]
 async fn texts_and_forms_are_read_under_any_label() {
     for (label, body) in [("text/html", &b"hello"[..]), ("application/json", b"\"hello\"")] {
         let shown = Reply::labelled(label, body).shown::<Plain>().await;

@@ -7,10 +7,10 @@ use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::{Body, BodyError};
 use crate::message::fields::{Fields, Sources};
-use crate::message::media::{choose_lenient, field_text, is_json};
+use crate::message::media::{choose, choose_lenient, field_text, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
-use crate::message::{Format, Read, Reader, Response, ResponseSpec, Retry, Statuses};
+use crate::message::{Format, Media, Read, Reader, Response, ResponseSpec, Retry, Statuses};
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
@@ -128,8 +128,7 @@ impl ExpectedResponses {
         if matches!(rule.format, Format::Json) {
             return Ok(Received::whole(body.clone(), rule, label));
         }
-        // ASP.NET sends a text as a string of JSON to a client that accepts JSON at all.
-        if matches!(rule.format, Format::Text(_)) && is_json(label) && body.starts_with(b"\"") {
+        if is_text_as_json(rule, label, body) {
             return Ok(Ok(Received::Json(body.clone())));
         }
         within(self.limit, |meter| Received::whole_metered(body.clone(), rule, label, meter))
@@ -278,6 +277,16 @@ impl Awaited {
             choose_lenient(media_type, media).map(|media| (*candidate, media))
         })
     }
+}
+
+/// ASP.NET sends a text as a string of JSON to a client that accepts JSON at all. A text under a
+/// label that the contract allows keeps its quotes, and so does CSV that begins with one.
+fn is_text_as_json(documented: &Media, label: &str, body: &[u8]) -> bool {
+    matches!(documented.format, Format::Text(_))
+        && is_json(label)
+        && choose(label, std::slice::from_ref(documented)).is_none()
+        && body.starts_with(b"\"")
+        && Mode::Tolerant.scan(body).is_ok()
 }
 
 fn incoming(

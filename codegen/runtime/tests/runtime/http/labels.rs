@@ -80,6 +80,11 @@ responses! {
     }
 }
 responses! {
+    pub enum AnyText {
+        200 Ok(String) = text("text/*") => string,
+    }
+}
+responses! {
     pub enum Form {
         200 Ok(Json) = form("application/x-www-form-urlencoded", &[]) => value,
     }
@@ -173,6 +178,15 @@ async fn texts_and_forms_are_read_under_any_label() {
     assert_eq!(form.as_raw(), r#"{"a":"b"}"#);
     let page = Reply::labelled("text/html", b"<a href=b>");
     assert_eq!(page.shown::<Form>().await, ["undocumented"; 2]);
+}
+
+#[tokio::test]
+async fn a_text_keeps_the_quotes_that_belong_to_it() {
+    let table = Reply::labelled("application/json", br#""a","b""#);
+    assert_eq!(table.shown::<Plain>().await, ["undocumented", r#"Ok("\"a\",\"b\"")"#]);
+
+    let valid = Reply::labelled("text/json", br#""a""#);
+    assert_eq!(valid.shown::<AnyText>().await, [r#"Ok("\"a\"")"#; 2]);
 }
 
 #[tokio::test]

@@ -56,16 +56,17 @@ pub(crate) fn has_fixed_pattern(request: &RequestSpec) -> bool {
     request.fields.iter().any(|field| field.segments.is_some_and(|pattern| pattern != ANY))
 }
 
-/// The whole path of a request with such a parameter, and the parameters for its variables.
+/// The path of a request with such a parameter, without its query, and the parameters for its variables.
 ///
 /// `None` for other requests, and if a parameter shares its segment with other text than a final
 /// `:verb`.
 pub(crate) fn template_of(request: &RequestSpec) -> Option<(PathTemplate, Vec<&'static str>)> {
     request.fields.iter().find(|field| field.segments.is_some())?;
 
+    let path = request.path.split_once('?').map_or(request.path, |(path, _)| path);
     let mut text = String::new();
     let mut names = Vec::new();
-    for part in parts(request.path) {
+    for part in parts(path) {
         match part {
             Part::Literal(literal) => text.push_str(literal),
             Part::Parameter(name) => {

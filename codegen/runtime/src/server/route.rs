@@ -142,7 +142,7 @@ impl Routes {
             Found::OtherMethods(others) => others,
             Found::Nothing => Vec::new(),
         };
-        let mut others = match self.spanning.find(method, &spelled, others) {
+        let mut others = match self.spanning.find(method, &spelled, query, others) {
             Found::OtherMethods(others) if self.depth > 0 => others,
             Found::Nothing if self.depth > 0 => Vec::new(),
             found => return found,
@@ -195,6 +195,26 @@ fn split_segment(path: &str) -> (&str, Option<&str>) {
     (segment, rest.strip_prefix('/'))
 }
 
+/// The names and values that a template has after its path, as in `/files?trashed=true`.
+pub(super) type FixedQuery = Vec<(&'static str, &'static str)>;
+
+pub(super) fn split_query(template: &'static str) -> (&'static str, FixedQuery) {
+    let (path, query) = template.split_once('?').unwrap_or((template, ""));
+    let pairs = query.split('&').filter(|pair| !pair.is_empty());
+    (path, pairs.map(|pair| pair.split_once('=').unwrap_or((pair, ""))).collect())
+}
+
+/// Returns true if the query of a request has all of these names and values.
+pub(super) fn has_pairs(query: &str, pairs: &[(&str, &str)]) -> bool {
+    pairs.iter().all(|(name, value)| {
+        query.split('&').any(|pair| {
+            let (own_name, own_value) = pair.split_once('=').unwrap_or((pair, ""));
+            let same = |raw, text: &str| decode(raw, Plus::Space).is_some_and(|own| own == text);
+            same(own_name, name) && same(own_value, value)
+        })
+    })
+}
+
 /// A tree of path segments.
 #[derive(Debug)]
 struct Tree {
@@ -224,7 +244,7 @@ struct End {
     method: &'static str,
     operation: usize,
     names: Vec<&'static str>,
-    query: Vec<(&'static str, &'static str)>,
+    query: FixedQuery,
 }
 
 impl Tree {
@@ -253,9 +273,7 @@ impl Tree {
     }
 
     fn add(&mut self, method: &'static str, template: &'static str, operation: usize) {
-        let (path, query) = template.split_once('?').unwrap_or((template, ""));
-        let query = query.split('&').filter(|pair| !pair.is_empty());
-        let query = query.map(|pair| pair.split_once('=').unwrap_or((pair, ""))).collect();
+        let (path, query) = split_query(template);
         let mut names = Vec::new();
         let mut at = 0;
         for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
@@ -406,7 +424,7 @@ impl<'s> Search<'s> {
 
     fn end(&mut self, node: &'s Node) -> Option<(usize, &'s [&'static str])> {
         for end in &node.ends {
-            if !self.has(&end.query) {
+            if !has_pairs(self.query, &end.query) {
                 continue;
             }
             if end.method == self.method || end.method == ANY_METHOD {
@@ -417,17 +435,6 @@ impl<'s> Search<'s> {
             }
         }
         None
-    }
-
-    fn has(&self, pairs: &[(&str, &str)]) -> bool {
-        pairs.iter().all(|(name, value)| {
-            self.query.split('&').any(|pair| {
-                let (own_name, own_value) = pair.split_once('=').unwrap_or((pair, ""));
-                let same =
-                    |raw, text: &str| decode(raw, Plus::Space).is_some_and(|own| own == text);
-                same(own_name, name) && same(own_value, value)
-            })
-        })
     }
 }
 

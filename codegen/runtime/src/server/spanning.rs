@@ -5,11 +5,12 @@
 //! for requests that the tree does not take.
 
 use super::captures::Captures;
-use super::route::Found;
+use super::route::{FixedQuery, Found, has_pairs, split_query};
 use super::surface::Operation;
 use crate::message::RequestSpec;
 use crate::message::segments::template_of;
 use counterpart_formats::path_template::PathTemplate;
+use std::cmp::Reverse;
 
 #[derive(Debug)]
 pub(super) struct SpanningRoutes(Vec<Route>);
@@ -18,6 +19,7 @@ pub(super) struct SpanningRoutes(Vec<Route>);
 struct Route {
     method: &'static str,
     template: PathTemplate,
+    query: FixedQuery,
     /// The parameters, in the order of the template's variables.
     names: Vec<&'static str>,
     operation: usize,
@@ -30,14 +32,21 @@ impl SpanningRoutes {
             .enumerate()
             .filter_map(|(index, one)| Route::new(one.request, index))
             .collect();
-        routes.sort_by_cached_key(|route| route.template.precedence());
+        routes
+            .sort_by_cached_key(|route| (route.template.precedence(), Reverse(route.query.len())));
         Self(routes)
     }
 
     /// Finds the operation of a request. `others` are the methods that the tree has for its path.
-    pub(super) fn find(&self, method: &str, path: &str, mut others: Vec<&'static str>) -> Found {
+    pub(super) fn find(
+        &self,
+        method: &str,
+        path: &str,
+        query: &str,
+        mut others: Vec<&'static str>,
+    ) -> Found {
         let matching = || {
-            self.0.iter().filter_map(|route| {
+            self.0.iter().filter(|route| has_pairs(query, &route.query)).filter_map(|route| {
                 let values = route.template.capture(path)?;
                 values.iter().all(|value| !value.is_empty()).then_some((route, values))
             })
@@ -67,6 +76,7 @@ impl SpanningRoutes {
 impl Route {
     fn new(request: &RequestSpec, operation: usize) -> Option<Self> {
         let (template, names) = template_of(request)?;
-        Some(Self { method: request.method, template, names, operation })
+        let (_, query) = split_query(request.path);
+        Some(Self { method: request.method, template, query, names, operation })
     }
 }

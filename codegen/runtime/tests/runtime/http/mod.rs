@@ -45,6 +45,7 @@ mod server;
 mod serving;
 mod shop;
 mod shortcut;
+mod spanning;
 mod streams;
 mod styles;
 mod surface;

@@ -333,7 +333,7 @@ impl Incoming {
         let mut value = None;
         let mut visit = |reader: &mut Reader<'_>| {
             // The value of an earlier attempt must not take memory during this one.
-            value = None;
+            drop(value.take());
             value = T::read(reader);
             value.is_some()
         };

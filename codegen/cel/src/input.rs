@@ -12,7 +12,7 @@ use prost_reflect::Kind;
 use crate::Value;
 use crate::budget::{BYTES_PER_STEP, Budget};
 use crate::error::{EvaluationError, malformed};
-use crate::message::Message;
+use crate::message::{Message, nesting_cost};
 use crate::types::Subject;
 
 /// Encoding takes longer than copying.
@@ -86,7 +86,9 @@ impl<'a> Input<'a> {
             }
             Borrowed::Message(message) => {
                 let descriptor = kind.as_message().ok_or_else(malformed)?.clone();
-                Message::new(descriptor, message.encode_within(budget)?, budget).into_value()?
+                let encoded = message.encode_within(budget)?;
+                budget.spend(nesting_cost(&descriptor, &encoded))?;
+                Message::new(descriptor, encoded, budget).into_value()?
             }
             Borrowed::List(items) => {
                 let items = items.map(|item| item.into_value(kind, budget));

@@ -39,6 +39,9 @@ const DURATIONS: RangeInclusive<i64> = -315_576_000_000..=315_576_000_000;
 /// Skipping a record takes much less than a step.
 const RECORDS_PER_STEP: usize = 16;
 
+/// A view takes about this much memory, also for an empty message.
+const BYTES_OF_VIEW: usize = 256;
+
 #[derive(Debug, Clone)]
 pub(crate) struct Message(Arc<View>);
 
@@ -75,7 +78,10 @@ impl Message {
     /// The message itself, or what a well-known type stands for.
     pub(crate) fn into_value(self) -> Result<Value, ExecutionError> {
         Ok(match Form::of(&self.0.descriptor) {
-            Form::Fields => Box::new(self),
+            Form::Fields => {
+                self.0.budget.spend(BYTES_OF_VIEW / BYTES_PER_STEP)?;
+                Box::new(self)
+            }
             Form::Wrapper | Form::Collection => self.numbered(1)?.value,
             Form::Any => self.unpacked()?,
             Form::Json => {
@@ -133,7 +139,7 @@ impl Message {
         let View { descriptor, fields, budget, .. } = &*self.0;
         let count = descriptor.fields().len();
         if fields.get().is_none() {
-            budget.spend(count / RECORDS_PER_STEP)?;
+            budget.spend(count * size_of::<OnceLock<Box<Field>>>() / BYTES_PER_STEP)?;
         }
         let fields = fields.get_or_init(|| (0..count).map(|_| OnceLock::new()).collect());
         let (field, cell) = (descriptor.fields().zip(fields))
@@ -303,6 +309,29 @@ pub(crate) fn from_reflection(
         }
         Reflected::Map(_) => return Err(malformed()),
     })
+}
+
+/// The steps that the nesting of a message has added to encoding it.
+///
+/// prost measures a nested message again for each message around it. Without these steps, a
+/// recursive message could take 100 times as long as a flat one of its size.
+pub(crate) fn nesting_cost(descriptor: &MessageDescriptor, encoded: &[u8]) -> usize {
+    measurements(descriptor, encoded, 0) / RECORDS_PER_STEP
+}
+
+/// Counts each value once for each level of its depth.
+fn measurements(descriptor: &MessageDescriptor, mut encoded: &[u8], depth: usize) -> usize {
+    let mut count: usize = 0;
+    while let Some((number, _, content)) = take_record(&mut encoded) {
+        let inside = match descriptor.get_field(number).map(|field| field.kind()) {
+            Some(Kind::Message(inner)) => measurements(&inner, content, depth + 1),
+            Some(Kind::String | Kind::Bytes) | None => 0,
+            // A packed list of numbers can hold an item in each byte.
+            Some(_) => content.len().saturating_mul(depth),
+        };
+        count = count.saturating_add(depth).saturating_add(inside);
+    }
+    count
 }
 
 /// Returns the number of the first record, all of it, and its content if it has a length.

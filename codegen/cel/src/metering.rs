@@ -188,7 +188,12 @@ fn call<'b, 'v>(style: Style, mut head: Arguments<'b, 'v>) -> Outcome<'b, 'v> {
             let function =
                 declared.and_then(|all| all.find_overload(style == Style::Method, &arguments));
             budget.spend(cost(name, &arguments).saturating_add(1))?;
-            function.ok_or_else(wrong_types)?(arguments)
+            let result = function.ok_or_else(wrong_types)?(arguments)?;
+            if name == "getField" {
+                // The field is copied, which can take much more than its encoding.
+                budget.spend(weight(result.as_ref()))?;
+            }
+            Ok(result)
         }
     }
 }

@@ -6,6 +6,7 @@ use prost_reflect::DynamicMessage;
 use crate::{evaluate, order};
 
 const STEPS: usize = 20_000;
+const TOO_LARGE: &str = "the request is too large for its rules";
 
 /// Lists of 300 items, and a text of 300 steps.
 fn large() -> DynamicMessage {
@@ -52,7 +53,35 @@ fn quadratic_work_does_not() {
         // `||` ignores other errors.
         "this.numbers.all(n, n in this.numbers) || true",
     ] {
-        let error = "the request is too large for its rules".to_owned();
-        assert_eq!(evaluate(rule, &order, STEPS), Err(error), "{rule}");
+        assert_eq!(evaluate(rule, &order, STEPS), Err(TOO_LARGE.to_owned()), "{rule}");
+    }
+}
+
+#[test]
+fn a_copied_list_costs_more_than_its_encoding() {
+    let order = order(&"numbers: 1 ".repeat(300));
+    let in_place = "this.numbers.all(n, size(this.numbers) > 0)";
+    assert_eq!(evaluate(in_place, &order, STEPS), Ok(Verdict::Valid));
+
+    let copied = "this.numbers.all(n, size(getField(this, 'numbers')) > 0)";
+    assert_eq!(evaluate(copied, &order, STEPS), Err(TOO_LARGE.to_owned()));
+}
+
+#[test]
+fn empty_messages_pay_for_their_memory() {
+    let size = |count| evaluate("size(this.parts) > 0", &order(&"parts {} ".repeat(count)), 1000);
+    assert_eq!(size(150), Ok(Verdict::Valid));
+    assert_eq!(size(250), Err(TOO_LARGE.to_owned()));
+}
+
+#[test]
+fn encoding_costs_more_at_each_level() {
+    for items in ["parts {} ", "numbers: 1 "] {
+        let at_depth = |depth| {
+            let text = "parent { ".repeat(depth) + &items.repeat(1000) + &"}".repeat(depth);
+            evaluate("true", &order(&text), 1000)
+        };
+        assert_eq!(at_depth(3), Ok(Verdict::Valid), "{items}");
+        assert_eq!(at_depth(20), Err(TOO_LARGE.to_owned()), "{items}");
     }
 }

@@ -127,10 +127,10 @@ fn all_rules_of_a_message_share_one_budget() {
         "days: cannot be checked: the request is too large for its rules"
     );
 
-    let guests = (0..100).map(|number| guest(&number.to_string(), 1)).collect();
+    let guests = (0..20).map(|number| guest(&number.to_string(), 1)).collect();
     let booking = Booking { guests, ..Booking::default() };
     assert_eq!(booking.validate_with_budget(10_000), Ok(()));
-    let unchecked = booking.validate_with_budget(1500).unwrap_err();
+    let unchecked = booking.validate_with_budget(100).unwrap_err();
     assert!(unchecked.iter().any(|violation| violation.is_within("days")), "{unchecked}");
 }
 

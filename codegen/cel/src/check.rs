@@ -12,11 +12,13 @@ use prost_reflect::DescriptorPool;
 use crate::error::CompileError;
 use crate::functions::{Style, environment};
 use crate::types::Type;
-use crate::{patterns, signatures};
+use crate::{literals, signatures};
 
 /// Without optimisations, the interpreter needs up to 53 KB of stack for a level. A thread of tokio
 /// has 2 MiB.
 const DEEPEST: usize = 24;
+
+const MACROS: [&str; 5] = ["all", "exists", "exists_one", "filter", "map"];
 
 pub(crate) struct Checker<'a> {
     pool: &'a DescriptorPool,
@@ -123,6 +125,13 @@ impl<'a> Checker<'a> {
 
     fn call(&mut self, call: &CallExpr) -> Result<Type, CompileError> {
         let qualified = qualified_function(call);
+        let name = qualified.as_deref().unwrap_or(&call.func_name);
+        if MACROS.contains(&name) {
+            // The parser has expanded those that have the right arguments.
+            let reason = format!("`{name}` is written as `list.{name}(item, expression)`");
+            return Err(CompileError::Invalid(reason));
+        }
+
         let receiver = call.target.as_deref().filter(|_| qualified.is_none());
         let arguments = receiver.into_iter().chain(&call.args).map(|one| self.check(one));
         let arguments = arguments.collect::<Result<Vec<_>, _>>()?;
@@ -130,14 +139,10 @@ impl<'a> Checker<'a> {
             return result;
         }
 
-        if call.func_name == "matches"
-            && let Some(Expr::Literal(LiteralValue::String(pattern))) =
-                call.args.last().map(|last| &last.expr)
-        {
-            patterns::check(pattern.inner())?;
-        }
         let style = if receiver.is_some() { Style::Method } else { Style::Function };
-        signatures::function(qualified.as_deref().unwrap_or(&call.func_name), style, &arguments)
+        let result = signatures::function(name, style, &arguments)?;
+        literals::check(call, style)?;
+        Ok(result)
     }
 
     /// What a macro such as `all` or `map` expands to.

@@ -9,6 +9,7 @@
 //! |---|---|
 //! | `program.rs` | the variables of a rule, and the meaning of its result |
 //! | `types.rs`, `check.rs`, `signatures.rs` | types, so that a wrong field is found early |
+//! | `literals.rs` | the same for a wrong duration, time or time zone |
 //! | `input.rs`, `message.rs` | the values of Protocol Buffers |
 //! | `functions.rs`, `patterns.rs` | protovalidate's functions, and patterns of RE2 |
 //! | `budget.rs`, `metering.rs` | a cost for all work that grows with the request |
@@ -18,6 +19,7 @@ mod check;
 mod error;
 mod functions;
 mod input;
+mod literals;
 mod message;
 mod metering;
 mod patterns;

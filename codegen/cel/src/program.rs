@@ -59,6 +59,9 @@ impl Program {
         subject: &Subject,
         predefined: Option<Predefined<'_>>,
     ) -> Result<Self, CompileError> {
+        if source.trim().is_empty() {
+            return Err(CompileError::Invalid("its `expression` is missing or empty".to_owned()));
+        }
         let mut expression = parse(source)?;
 
         let mut variables =

@@ -26,6 +26,20 @@ fn faults_are_named() {
         ("this.parts.all(p, true) && p == 1", "`p` is neither a variable nor a full name"),
         ("size(this.name)", "the result is `int`, but must be `bool` or `string`"),
         ("this.name.matches('[a')", "the pattern `[a` is invalid: a class is not closed"),
+        ("", "its `expression` is missing or empty"),
+        ("this.words.all(i, w, w != '')", "`all` is written as `list.all(item, expression)`"),
+        (
+            "this.wait < duration('1d')",
+            "`1d` is not a duration such as `1h30m`, whose largest unit is `h`",
+        ),
+        (
+            "this.time > timestamp('2030-01-31')",
+            "`2030-01-31` is not a time such as `2030-01-31T12:00:00Z`",
+        ),
+        (
+            "this.time.getHours('Paris') > 8",
+            "`Paris` is not a time zone such as `Europe/Paris` or `+01:00`",
+        ),
     ];
     let found = cases.map(|(expression, _)| (expression, compile(expression).err()));
     let wanted = cases.map(|(one, reason)| (one, Some(CompileError::Invalid(reason.to_owned()))));

@@ -118,6 +118,11 @@ fn errors_are_no_verdict_and_have_no_values() {
             "this.wait > duration('1s')",
             "a value is malformed or out of range",
         ),
+        (
+            "name: '9999999999h'",
+            "now + duration(this.name) > now",
+            "a value is malformed or out of range",
+        ),
         ("packed { type_url: 'a/b' }", "this.packed != 1", "a value is malformed or out of range"),
     ];
     for (fields, rule, error) in cases {

@@ -125,9 +125,16 @@ impl Gap {
             )
         };
         let in_handler = "check the condition in the handler";
-        let in_present = "the interface `v4` enforces them; or check the condition in the handler";
+        // `check` also reports this for a proto that has no crate yet.
+        let before_present = |what: &str| {
+            let message = format!("{what} are not enforced before the interface `v4`");
+            Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, message).help(
+                "`counterpart init` creates a crate with `v4`, which enforces them; otherwise \
+                 check the condition in the handler",
+            )
+        };
         match self {
-            Self::Cel => rule("rules in CEL are").help(in_present),
+            Self::Cel => before_present("rules in CEL"),
             Self::CelWith(what) => Diagnostic::unsupported(
                 codes::proto::RULE_EXPRESSION,
                 format!("rules in CEL with {what} are not enforced"),
@@ -138,9 +145,7 @@ impl Gap {
                 "rules in CEL need the feature `cel` of `counterpart-build`",
             )
             .help("in `Cargo.toml`, enable `cel` for `counterpart-build` and `counterpart-grpc`"),
-            Self::Predefined => {
-                rule("predefined rules are").note("they are written in CEL").help(in_present)
-            }
+            Self::Predefined => before_present("predefined rules").note("they are written in CEL"),
             Self::Legacy => rule("rules of protoc-gen-validate are")
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),

@@ -69,12 +69,12 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
     let (contract, lines) = load(documents(declarations, &validate));
     assert_eq!(with_rules(&contract.unwrap()), [""; 0]);
     assert_snapshot!(lines.join("\n"), @r"
-    unsupported CP5063: rules in CEL are not enforced (the first of 3 uses)
+    unsupported CP5063: rules in CEL are not enforced before the interface `v4` (the first of 3 uses)
     unsupported CP5063: rules of protoc-gen-validate are not enforced (the first of 2 uses)
     unsupported CP5064: `REQUIRED` is not enforced on numbers, booleans and enums whose zero is a value (here)
     unsupported CP5064: `REQUIRED` is not enforced on fields of a `oneof` that also has other fields (here)
     unsupported CP5064: `REQUIRED` is not enforced on fields whose comment limits them to the first message of a stream (here)
-    unsupported CP5063: predefined rules are not enforced (here)
+    unsupported CP5063: predefined rules are not enforced before the interface `v4` (here)
     ");
 }
 
@@ -90,7 +90,7 @@ fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
     assert!(contract.unwrap().rules.messages.is_empty());
     assert_snapshot!(lines.join("\n"), @r"
     unsupported CP5063: rules behind a field of an extern message are not enforced (here)
-    unsupported CP5063: rules in CEL are not enforced (here)
+    unsupported CP5063: rules in CEL are not enforced before the interface `v4` (here)
     unsupported CP5063: the rules of an extern message with an invalid rule are not enforced (here)
     ");
 

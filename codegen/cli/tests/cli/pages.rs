@@ -403,6 +403,34 @@ fn nothing_is_suggested_for_what_only_looks_like_a_list() {
 }
 
 #[test]
+fn no_offset_is_suggested_if_some_have_no_item() {
+    let offset = "name: offset, schema: { type: integer }";
+    for (description, is_suggested) in [
+        ("The last offset plus one. The number of entries may be less.", false),
+        ("The number of entries for any offset.", true),
+    ] {
+        let total = format!("total_count: {{ type: integer, description: {description} }}");
+        let printed = suggested("pages-gaps", &[(offset, &total)], &[]);
+        assert_eq!(printed.contains("[[pages]]"), is_suggested, "{description}: {printed}");
+    }
+}
+
+#[test]
+fn nothing_is_suggested_for_an_array_of_pages() {
+    let page = "name: page, schema: { type: integer }";
+    let in_array = [
+        ("schema: { type: object", "schema: { type: array, items: { type: object"),
+        ("num_pages: {} }", "num_pages: {} } }"),
+    ];
+    for (properties, is_suggested) in
+        [("per_page: {}, num_pages: {}", false), ("num_pages: {}", true)]
+    {
+        let printed = suggested("pages-in-array", &[(page, properties)], &in_array);
+        assert_eq!(printed.contains("[[pages]]"), is_suggested, "{properties}: {printed}");
+    }
+}
+
+#[test]
 fn no_rule_is_suggested_whose_types_disagree() {
     let text = |name: &str| format!("name: {name}, schema: {{ type: string }}");
     let integer = |name: &str| format!("name: {name}, schema: {{ type: integer }}");

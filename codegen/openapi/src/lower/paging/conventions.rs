@@ -78,7 +78,7 @@ const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat", "startindex"];
 const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
-const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
+pub(super) const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
 const ITEMS: &[&str] = &["data", "items", "entries", "results", "value", "resources"];
 
 /// A parameter or a property.

@@ -1,7 +1,7 @@
 //! Recognizes operations that have the names and types of a paged list, but are none, or are paged
 //! in another way. No rule is suggested for them.
 
-use super::conventions::{folded, mentions};
+use super::conventions::{PAGE_COUNTS, folded, mentions};
 use super::fit::{declaration, query};
 use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Types};
 
@@ -14,6 +14,8 @@ const PAGE_WORDS: &[&str] = &[
 ];
 /// Parameters next to which a page number is only for display, as at Twilio.
 const TOKENS: &[&str] = &["pagetoken", "nextpagetoken", "nexttoken", "continuationtoken"];
+/// Properties of a page that state its size.
+const PAGE_SIZES: &[&str] = &["perpage", "pagesize", "itemsperpage"];
 /// What a number can be, other than a count of items or pages.
 const OTHER_NUMBERS: &[&str] = &[
     "id",
@@ -42,10 +44,14 @@ pub(super) fn is_look_alike(paging: &Paging, operation: &Operation, types: &Type
             parameters.iter().any(|name| TOKENS.contains(&name.as_str()))
                 || is_no_count(input, operation, types)
         }
-        PagingStyle::Offset { input, .. } => is_no_count(input, operation, types),
+        PagingStyle::Offset { input, .. } => {
+            is_no_count(input, operation, types) || has_gaps(operation, types)
+        }
         _ => false,
     };
-    is_other_style || has_only_remarks(paging, operation)
+    is_other_style
+        || has_only_remarks(paging, operation)
+        || has_pages_as_items(paging, operation, types)
 }
 
 /// Telegram's `offset` is the "identifier of the first update to be returned".
@@ -54,6 +60,30 @@ fn is_no_count(input: &PageInput, operation: &Operation, types: &Types) -> bool 
     let description = declared.and_then(|declared| declared.docs.description.as_deref());
     let first_sentence = description.and_then(|text| text.split(['.', '\n']).next());
     first_sentence.is_some_and(|sentence| mentions(sentence, OTHER_NUMBERS))
+}
+
+/// Box's total is defined by an offset, and the number of entries "may be less". So some offsets
+/// have no item, and a pager that counts the items would repeat some.
+fn has_gaps(operation: &Operation, types: &Types) -> bool {
+    let Some(body) = operation.page_body() else { return false };
+    let properties = types.properties_of(body.ty);
+    let totals = properties.filter(|property| folded(&property.name.wire).contains("total"));
+    totals.filter_map(|total| total.docs.description.as_deref()).any(|description| {
+        let words = folded(description);
+        mentions(description, &["offset"])
+            && ["maybeless", "maybefewer"].iter().any(|phrase| words.contains(phrase))
+    })
+}
+
+/// Some documents wrap a page in an array. A pager would deliver the pages in place of their items.
+fn has_pages_as_items(paging: &Paging, operation: &Operation, types: &Types) -> bool {
+    let item = operation.page_body().and_then(|body| types.item_at(body.ty, &paging.items));
+    let properties = item.into_iter().flat_map(|item| types.properties_of(item));
+    let names: Vec<String> = properties.map(|property| folded(&property.name.wire)).collect();
+    let has = |usual: &[&str]| names.iter().any(|name| usual.contains(&name.as_str()));
+
+    // A book has a number of pages too, so that is not enough.
+    paging.items.is_empty() && has(PAGE_SIZES) && (has(PAGE_COUNTS) || has(&["numpages"]))
 }
 
 /// The array `errors` has the items of `/errors`, but not those of `/orders`.

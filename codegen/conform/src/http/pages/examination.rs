@@ -1,11 +1,14 @@
 //! Turns rounds of walks through one list into its result, and finds the key to correct.
 
 use counterpart::client::PageErrorKind;
-use counterpart_model::{Paging, PagingStyle};
+use counterpart_model::{Method, Paging, PagingStyle};
 
 use super::fault::{Fault, Kind};
 use super::round::Round;
-use super::rule::{assumed_first, later_ends, other_starts, other_styles, position_keys};
+use super::rule::{
+    assumed_first, counted_ends, cursor_as_url, later_ends, other_starts, other_styles,
+    position_keys,
+};
 use super::walk::{End, Walk, Walker};
 use crate::http::client::SendError;
 use crate::http::report::Outcome;
@@ -74,7 +77,16 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
         return Ok(format!("set `items = \"{pointer}\"` in the rule"));
     }
 
-    let variants = [other_starts(paging), later_ends(paging), other_styles(paging)];
+    // A `POST` is never sent to a URL that the server names.
+    let may_follow = walker.list.operation.method == Method::Get;
+    let by_url = round.walks().find_map(|walk| cursor_as_url(paging, walk)).filter(|_| may_follow);
+    let variants = [
+        other_starts(paging),
+        later_ends(paging),
+        counted_ends(paging, &round.large),
+        by_url.into_iter().collect(),
+        other_styles(paging),
+    ];
     for variant in variants.into_iter().flatten().filter(|variant| variant.paging != *paging) {
         if walker.is_used_up() {
             break;
@@ -92,9 +104,8 @@ fn advice(walker: &mut Walker<'_, '_>, fault: &Fault, round: &Round) -> Result<S
 
     let is_counted =
         matches!(paging.style, PagingStyle::PageNumber { .. } | PagingStyle::Offset { .. });
-    let finds_more = |(search, _): &&(Walk, String)| {
-        round.walks().all(|walk| Fault::missing(walk, search).is_some())
-    };
+    // Searches have the large size. With the small one, a rule may lose nothing.
+    let finds_more = |(search, _): &&(Walk, String)| Fault::missing(&round.large, search).is_some();
     Ok(match (&fault.kind, round.searches.iter().find(finds_more)) {
         (_, Some((_, change))) => format!("{change} in the rule, which finds more items"),
         (Kind::Error(PageErrorKind::ForeignUrl, _), _) => {
@@ -124,6 +135,10 @@ fn summary(round: &Round, paging: &Paging) -> (Outcome, String) {
     for walk in round.walks() {
         let reason = match &walk.end {
             End::Unavailable(reason) => reason.clone(),
+            End::Refused(status @ 300..400) => format!(
+                "the server redirects with the status {status}, so check the scheme and the base \
+                 path of the URL"
+            ),
             End::Refused(status) => {
                 format!("the response has the status {status}; `--value` sets parameters")
             }

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use counterpart::client::PageErrorKind;
+use serde_json::Value;
 
-use super::walk::{End, MOST_EMPTY_PAGES, Walk};
+use super::walk::{End, MOST_EMPTY_PAGES, Walk, pointer};
 
 /// The most characters of an item in a message.
 const MOST_SHOWN: usize = 80;
@@ -95,12 +96,15 @@ impl Fault {
         if small.page_lengths.first()? != large.page_lengths.first()? {
             return None;
         }
-        let grows = |pointer: &String| {
-            large.arrays.iter().any(|(other, length)| other == pointer && *length > size)
+
+        let length = |value: &Value| value.as_array().map(Vec::len);
+        let larger = large.first_values();
+        let grows = |path: &[String]| {
+            larger.iter().any(|(other, value)| other == path && length(value) > Some(size))
         };
-        let mut arrays = small.arrays.iter();
-        let (pointer, _) = arrays.find(|(pointer, length)| *length == size && grows(pointer))?;
-        Some(Self::new(small, Kind::OtherArray(pointer.clone()), 0))
+        let mut values = small.first_values().into_iter();
+        let (path, _) = values.find(|(path, value)| length(value) == Some(size) && grows(path))?;
+        Some(Self::new(small, Kind::OtherArray(pointer(&path)), 0))
     }
 
     /// Returns true if a second look has shown the same. The count depends on how far a walk came.

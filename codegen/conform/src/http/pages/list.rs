@@ -232,7 +232,7 @@ fn size(draft: &Draft<'_>, paging: &Paging, types: &Types) -> Option<Size> {
     Some(Size { spot: spot(draft, input)?, allowed })
 }
 
-fn folded(name: &str) -> String {
+pub(super) fn folded(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 

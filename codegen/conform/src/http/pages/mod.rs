@@ -111,6 +111,11 @@ impl PageCheck {
             report.add(check(list.operation, list.paging, verdict));
         }
 
+        let reason = if lists.is_empty() && skipped.is_empty() {
+            "no selected operation has one"
+        } else {
+            "no list with two pages was read"
+        };
         skipped.into_iter().for_each(|check| report.add(check));
         if !has_compared {
             report.add(Check {
@@ -118,7 +123,7 @@ impl PageCheck {
                 rule: String::new(),
                 level: Level::Must,
                 outcome: Outcome::Fail,
-                message: "no rule was checked, since no list with two pages was read".to_owned(),
+                message: format!("no rule was checked, since {reason}"),
                 curl: None,
             });
         }

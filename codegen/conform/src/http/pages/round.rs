@@ -91,7 +91,7 @@ impl Round {
     }
 
     pub(super) fn has_two_pages(&self) -> bool {
-        self.walks().any(|walk| walk.page_lengths.iter().filter(|length| **length > 0).count() > 1)
+        self.walks().any(|walk| walk.filled_pages() > 1)
     }
 
     pub(super) fn longest(&self) -> usize {

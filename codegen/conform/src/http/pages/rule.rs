@@ -3,6 +3,9 @@
 use counterpart::client as runtime;
 use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle};
 
+use super::list::folded;
+use super::walk::{End, Walk, pointer};
+
 /// A rule that may be right if the user's rule is wrong.
 pub(super) struct Variant {
     pub(super) paging: Paging,
@@ -70,6 +73,48 @@ pub(super) fn other_styles(paging: &Paging) -> Vec<Variant> {
             with_end(ListEnd::EmptyPage, "empty-page"),
         ],
     }
+}
+
+/// The rules that end at a count of the responses, for a server that has no empty page after the
+/// last one. Django REST framework responds with 404 there.
+pub(super) fn counted_ends(paging: &Paging, walk: &Walk) -> Vec<Variant> {
+    let counts_pages = matches!(paging.style, PagingStyle::PageNumber { .. });
+    let counts_items = matches!(paging.style, PagingStyle::Offset { .. });
+    if !(counts_pages || counts_items) || !matches!(walk.end, End::Refused(_) | End::Error(..)) {
+        return Vec::new();
+    }
+
+    let mut variants = Vec::new();
+    for (path, value) in walk.first_values() {
+        // Another number, such as the highest id, may be equal by chance.
+        let name = folded(&path.concat());
+        if !["total", "count", "pages"].iter().any(|word| name.contains(word)) {
+            continue;
+        }
+
+        let advice = |key: &str| format!("set `{key} = \"{}\"`", pointer(&path));
+        let rule = paging.clone();
+        if *value == walk.items.len() {
+            let paging = Paging { total: Some(path.clone()), ..rule };
+            variants.push(Variant { paging, advice: advice("total") });
+        } else if counts_pages && *value == walk.filled_pages() {
+            let paging = Paging { page_count: Some(path.clone()), ..rule };
+            variants.push(Variant { paging, advice: advice("page-count") });
+        }
+    }
+    variants
+}
+
+/// The rule that follows the cursor as a URL, if it is one. Any other text would be a relative URL,
+/// and lead to a path that the user has not selected.
+pub(super) fn cursor_as_url(paging: &Paging, walk: &Walk) -> Option<Variant> {
+    let PagingStyle::Cursor { next, .. } = &paging.style else { return None };
+    let (_, cursor) = walk.first_values().into_iter().find(|(path, _)| path == next)?;
+    let is_url = cursor.as_str().is_some_and(|text| text.contains("://") || text.contains('?'));
+    is_url.then(|| Variant {
+        paging: Paging { style: PagingStyle::NextUrl { next: next.clone() }, ..paging.clone() },
+        advice: "set `style = \"next-url\"`".to_owned(),
+    })
 }
 
 /// The keys by which a rule finds the next page.

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use counterpart::Json;
 use counterpart::client::{ListWalk, PageError, PageErrorKind};
-use counterpart_model::Paging;
+use counterpart_model::{Paging, PropertyPath};
 use http::{HeaderName, HeaderValue, StatusCode};
 use serde_json::Value;
 
@@ -38,8 +38,8 @@ pub(super) struct Walk {
     /// The id of each item, or else the whole item, as JSON.
     pub(super) items: Vec<String>,
     pub(super) page_lengths: Vec<usize>,
-    /// The pointer and the length of each array in the first response.
-    pub(super) arrays: Vec<(String, usize)>,
+    /// The body of the first response; `null` if there is none.
+    first_body: Value,
     pub(super) end: End,
     /// The last request, as a command line.
     pub(super) curl: Option<String>,
@@ -80,6 +80,16 @@ impl Budget {
 impl Walk {
     pub(super) fn longest_page(&self) -> usize {
         self.page_lengths.iter().copied().max().unwrap_or(0)
+    }
+
+    /// The number of pages that have items.
+    pub(super) fn filled_pages(&self) -> usize {
+        self.page_lengths.iter().filter(|length| **length > 0).count()
+    }
+
+    /// The arrays and scalars of the first response, without those in arrays.
+    pub(super) fn first_values(&self) -> Vec<(PropertyPath, &Value)> {
+        values_in(&self.first_body, &[])
     }
 
     /// Returns true if no response was a page.
@@ -155,7 +165,7 @@ impl<'w, 'c> Walker<'w, 'c> {
             size,
             items: Vec::new(),
             page_lengths: Vec::new(),
-            arrays: Vec::new(),
+            first_body: Value::Null,
             end: End::Cut,
             curl: None,
         };
@@ -196,7 +206,7 @@ impl<'w, 'c> Walker<'w, 'c> {
                 Err(error) => return Err(error),
             };
             if sent == 1 {
-                collect_arrays(&response.json().unwrap_or_default(), "", &mut walk.arrays);
+                walk.first_body = response.json().unwrap_or_default();
             }
             match receive(&mut steps, response) {
                 Ok(Some(items)) => walk.add(&items, paging),
@@ -258,7 +268,7 @@ fn identity(item: &Json, paging: &Paging) -> String {
     // Some servers write the properties of a map in another order each time.
     value.sort_all_objects();
 
-    let stated = (!paging.id.is_empty()).then(|| paging.id.iter().map(|name| step(name)).collect());
+    let stated = (!paging.id.is_empty()).then(|| pointer(&paging.id));
     let usual = IDS.iter().map(|name| step(name));
     let mut pointers = stated.into_iter().chain(usual);
     let id =
@@ -266,14 +276,12 @@ fn identity(item: &Json, paging: &Paging) -> String {
     id.unwrap_or(&value).to_string()
 }
 
-fn collect_arrays(value: &Value, pointer: &str, arrays: &mut Vec<(String, usize)>) {
-    match value {
-        Value::Array(items) => arrays.push((pointer.to_owned(), items.len())),
-        Value::Object(members) => {
-            for (name, member) in members {
-                collect_arrays(member, &format!("{pointer}{}", step(name)), arrays);
-            }
-        }
-        _ => {}
-    }
+pub(super) fn pointer(path: &[String]) -> String {
+    path.iter().map(|name| step(name)).collect()
+}
+
+fn values_in<'v>(value: &'v Value, path: &[String]) -> Vec<(PropertyPath, &'v Value)> {
+    let Value::Object(members) = value else { return vec![(path.to_vec(), value)] };
+    let below = |name: &String| [path, std::slice::from_ref(name)].concat();
+    members.iter().flat_map(|(name, member)| values_in(member, &below(name))).collect()
 }

@@ -222,6 +222,65 @@ fn a_list_that_keeps_changing_is_no_failure() {
     assert!(check.outcome == Outcome::Warn && check.message.contains("differs each"), "{check:?}");
 }
 
+/// Serves nine items in pages of at most four, and nothing after the last page.
+fn without_empty_page(count: &'static str) -> String {
+    listen(move |request| {
+        let number = |name| request.query(name).map(|text| text.parse::<usize>().ok());
+        let size = number("size").flatten().unwrap().min(4);
+        let all: Vec<usize> = (0..9).collect();
+        let pages: Vec<&[usize]> = all.chunks(size).collect();
+        let page = number("position").unwrap_or(Some(1)).unwrap_or(0);
+        let Some(items) = pages.get(page.wrapping_sub(1)) else { return Reply::empty(404) };
+
+        let url = (page < pages.len()).then(|| format!("?position={}&size={size}", page + 1));
+        let number = if count == "pages" { pages.len() } else { all.len() };
+        Reply::json(200, &json!({ "items": items, "url": url, "next": 9, count: number }))
+    })
+}
+
+#[test]
+fn a_server_without_an_empty_page_shows_the_key_that_ends_its_list() {
+    let numbers = "style = 'page-number'\nfirst = 1";
+    let with_limit = format!("{numbers}\nlimit = 'size'");
+    for (count, keys, advice) in [
+        ("count", numbers, "set `total = \"/count\"` in the rule, which corrects this"),
+        ("pages", numbers, "set `page-count = \"/pages\"` in the rule, which corrects this"),
+        ("count", &with_limit, "remove `limit` in the rule, which finds more items"),
+        ("count", "style = 'cursor'\nnext = '/url'", "set `style = \"next-url\"` in the rule"),
+    ] {
+        let rule = format!("parameter = 'position'\nitems = '/items'\n{keys}");
+        let url = without_empty_page(count);
+        let check = checks("no-empty-page", &url, (DOCUMENT, &rule), options()).remove(0);
+        assert!(check.outcome == Outcome::Fail && check.message.contains(advice), "{check:?}");
+    }
+}
+
+#[test]
+fn no_request_goes_to_another_server() {
+    let requests = Arc::new(Mutex::new(0));
+    let received = Arc::clone(&requests);
+    let other = listen(move |_| {
+        *received.lock().unwrap() += 1;
+        Reply::json(200, &json!({ "items": [2] }))
+    });
+    let target = format!("{other}/v1/list");
+    let page = json!({ "items": [1], "url": target });
+    let naming = listen(move |_| Reply::json(200, &page));
+    let redirecting = listen(move |_| Reply::empty(302).with("Location", &target));
+
+    for (url, style, expected) in [
+        (&naming, "next-url", "but the base URL is on"),
+        (&naming, "cursor", "check `next` and `parameter`"),
+        (&redirecting, "next-url", "the server redirects"),
+    ] {
+        let keys = "parameter = 'position'\nnext = '/url'\nitems = '/items'";
+        let rule = format!("style = '{style}'\n{keys}");
+        let check = checks("other-server", url, (DOCUMENT, &rule), options()).remove(0);
+        assert!(check.message.contains(expected), "{check:?}");
+    }
+    assert_eq!(*requests.lock().unwrap(), 0);
+}
+
 const SEARCH: &str = "
 openapi: 3.1.0
 info: { title: Search, version: 1.0.0 }

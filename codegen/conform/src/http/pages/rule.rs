@@ -1,7 +1,7 @@
 //! A rule as the runtime takes it, and the rules that differ from it in one key.
 
 use counterpart::client as runtime;
-use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle};
+use counterpart_model::{ListEnd, PageInput, Paging, PagingStyle, PropertyPath};
 
 use super::list::folded;
 use super::walk::{End, Walk, pointer};
@@ -92,14 +92,17 @@ pub(super) fn counted_ends(paging: &Paging, walk: &Walk) -> Vec<Variant> {
             continue;
         }
 
-        let advice = |key: &str| format!("set `{key} = \"{}\"`", pointer(&path));
-        let rule = paging.clone();
+        let advice = |key: &str, other_key: &str, other: Option<&PropertyPath>| {
+            let removal = other.map(|_| format!(" in place of `{other_key}`")).unwrap_or_default();
+            format!("set `{key} = \"{}\"`{removal}", pointer(&path))
+        };
+        let rule = Paging { total: None, page_count: None, ..paging.clone() };
         if *value == walk.items.len() {
-            let paging = Paging { total: Some(path.clone()), ..rule };
-            variants.push(Variant { paging, advice: advice("total") });
+            let advice = advice("total", "page-count", paging.page_count.as_ref());
+            variants.push(Variant { paging: Paging { total: Some(path), ..rule }, advice });
         } else if counts_pages && *value == walk.filled_pages() {
-            let paging = Paging { page_count: Some(path.clone()), ..rule };
-            variants.push(Variant { paging, advice: advice("page-count") });
+            let advice = advice("page-count", "total", paging.total.as_ref());
+            variants.push(Variant { paging: Paging { page_count: Some(path), ..rule }, advice });
         }
     }
     variants

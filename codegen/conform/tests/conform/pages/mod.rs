@@ -242,7 +242,9 @@ fn without_empty_page(count: &'static str) -> String {
 fn a_server_without_an_empty_page_shows_the_key_that_ends_its_list() {
     let numbers = "style = 'page-number'\nfirst = 1";
     let with_limit = format!("{numbers}\nlimit = 'size'");
+    let with_count = format!("{numbers}\npage-count = '/count'");
     for (count, keys, advice) in [
+        ("count", &*with_count, "set `total = \"/count\"` in place of `page-count`"),
         ("count", numbers, "set `total = \"/count\"` in the rule, which corrects this"),
         ("pages", numbers, "set `page-count = \"/pages\"` in the rule, which corrects this"),
         ("count", &with_limit, "remove `limit` in the rule, which finds more items"),

@@ -98,12 +98,18 @@ impl Shape {
         }
     }
 
-    /// Only the names of fields are checked, and not what follows a map or a list.
+    /// Only the names of fields are checked, and not what follows a map or a list. A handler looks
+    /// for the names of the proto, so a `json_name` does not count.
     fn has(self, path: &str) -> bool {
         let mut shape = self;
-        for name in path.split('.').take_while(|name| *name != "*") {
+        let mut names = path.split('.').take_while(|name| *name != "*");
+        while let Some(name) = names.next() {
             let Self::Fields(message) = &shape else { return true };
-            let Some(field) = find_field(message, name) else { return false };
+            let Some(field) = message.get_field_by_name(name) else { return false };
+            let is_scalar = !field.is_list() && field.kind().as_message().is_none();
+            if is_scalar {
+                return names.next().is_none();
+            }
             shape = Self::of(&field);
         }
         true

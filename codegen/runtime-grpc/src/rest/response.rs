@@ -90,7 +90,7 @@ impl Reply {
             None => Ok(success(lines_media_type()).map(|()| self.chunks(None, messages))),
         };
         let mut response = result.unwrap_or_else(|status| self.failure(&status));
-        self.add_headers(response.headers_mut(), &headers);
+        self.add_headers(&mut response, &headers);
         *response.extensions_mut() = parts.extensions;
         response
     }
@@ -99,7 +99,7 @@ impl Reply {
         let mut head = error::head(status);
         // In gRPC, a call that fails at once has its headers in the status.
         if !self.settings.prefixes_metadata(&self.route) {
-            self.add_headers(head.headers_mut(), status.metadata().as_ref());
+            self.add_headers(&mut head, status.metadata().as_ref());
         }
         self.finish(head, error_bytes(self, status), status)
     }
@@ -156,11 +156,16 @@ impl Reply {
     }
 
     /// Sets the header fields for the metadata of a handler.
-    fn add_headers(&self, target: &mut HeaderMap, metadata: &HeaderMap) {
-        let has_prefix = self.settings.prefixes_metadata(&self.route);
-        target.extend(header_fields(metadata, |name| {
-            if has_prefix || CONNECTION_FIELDS.contains(&name) { "grpc-metadata-" } else { "" }
-        }));
+    fn add_headers<B>(&self, response: &mut Response<B>, metadata: &HeaderMap) {
+        // A handler can compress its download, but not the JSON that is written here.
+        let is_download = is_raw(&self.route) && response.status().is_success();
+        let has_prefix = |name: &str| {
+            self.settings.prefixes_metadata(&self.route)
+                || CONNECTION_FIELDS.contains(&name)
+                || (name == "content-encoding" && !is_download)
+        };
+        let prefix = |name: &str| if has_prefix(name) { "grpc-metadata-" } else { "" };
+        response.headers_mut().extend(header_fields(metadata, prefix));
     }
 
     /// Adds the body, and the metadata of the status as trailers if the caller accepts any.

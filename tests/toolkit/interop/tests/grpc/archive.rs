@@ -38,6 +38,8 @@ impl archive::Handlers for Archive {
             headers.append("set-cookie", "a=1".parse().unwrap());
             headers.append("set-cookie", "b=2".parse().unwrap());
             if request.name == "books/missing" {
+                headers.insert("content-encoding", "gzip".parse().unwrap());
+                headers.insert("content-length", "1".parse().unwrap());
                 headers.insert("transfer-encoding", "gzip".parse().unwrap());
             }
         });

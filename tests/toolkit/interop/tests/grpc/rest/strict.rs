@@ -95,7 +95,9 @@ async fn metadata_becomes_header_fields_also_with_an_error() {
         assert_eq!(headers["cache-control"], "max-age=60");
         assert_eq!(headers["content-type"], "application/json");
         assert_eq!(headers.get_all("set-cookie").iter().collect::<Vec<_>>(), ["a=1", "b=2"]);
-        assert!(!headers.contains_key("transfer-encoding") && !headers.contains_key("grpc-status"));
+        for name in ["content-encoding", "content-length", "grpc-status", "transfer-encoding"] {
+            assert!(!headers.contains_key(name), "{line}: {name}");
+        }
     }
 
     let prefixed = call(&layer().prefix_metadata(), "GET /v1/books/1", "").await;

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use counterpart_formats::ip_address::is_loopback;
+use counterpart_values::resources::percent_encoded;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
@@ -170,7 +171,9 @@ impl Client {
             .filter(|(name, _)| is_cookie(name))
             .flat_map(|(_, value)| value.split(';'));
         let cookies = cookies.filter_map(|cookie| Some(cookie.split_once('=')?.1.trim()));
-        let secrets = values.flatten().chain(cookies).map(str::to_owned).collect();
+        // It may also repeat them in a URL.
+        let forms = |secret: &str| [secret.to_owned(), percent_encoded(secret)];
+        let secrets = values.flatten().chain(cookies).flat_map(forms).collect();
         Ok(Self {
             http,
             base: base.as_str().trim_end_matches('/').to_owned(),

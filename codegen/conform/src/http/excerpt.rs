@@ -48,7 +48,7 @@ fn without_secrets(response: &Response, client: &Client) -> String {
         Mask { client, is_error: response.status >= 400 }.apply(&mut masked, "");
         // Otherwise the text stays as the server has written it, with its order of properties.
         if masked != original {
-            return client.redact(&masked.to_string());
+            return without_secret_pairs(&client.redact(&masked.to_string()));
         }
     }
 

@@ -47,6 +47,8 @@ fn secrets_are_hidden() {
     let cases = [
         (400, "unknown token open/sesame", "unknown token ***"),
         (400, r#"{"got":"open\/sesame"}"#, r#"{"got":"***"}"#),
+        (400, "see /login?next=open%2Fsesame", "see /login?next=***"),
+        (200, r#"{"key":"a","url":"/a?token=abc"}"#, r#"{"key":"***","url":"/a?token=***"}"#),
         (200, r#"{"accessToken":"abc"}"#, r#"{"accessToken":"***"}"#),
         (200, r#"{"session":{"id":"abc"}}"#, r#"{"session":{"id":"***"}}"#),
         (200, "access_token=abc&scope=all", "access_token=***&scope=all"),

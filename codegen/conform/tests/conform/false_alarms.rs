@@ -80,6 +80,42 @@ fn a_list_that_is_refused_for_its_length_is_a_failure() {
     );
 }
 
+/// The server takes a `title` of up to 20 characters unless `refuses` says so.
+fn check_title(
+    reason: &'static str,
+    mut refuses: impl FnMut(&str) -> bool + Send + 'static,
+) -> String {
+    let title = json!({ "type": "string", "minLength": 1, "maxLength": 20 });
+    let post = writing_operation(200, &object(&json!({ "title": title }), &["title"]));
+    let url = listen(move |request| {
+        let body = request.json();
+        let title = body["title"].as_str().filter(|text| (1..=20).contains(&text.chars().count()));
+        match title {
+            _ if request.method != "POST" || request.target != "/check" => Reply::empty(404),
+            Some(title) if refuses(title) => Reply::json(400, &json!({ "title": [reason] })),
+            Some(_) => Reply::json(200, &json!({})),
+            None => Reply::json(400, &json!({})),
+        }
+    });
+    let paths = json!({ "/check": { "post": post } });
+    complaints(&run(&url, &document(&paths), &[], Plan::new(all())))
+}
+
+#[test]
+fn a_value_that_another_resource_has_may_be_refused() {
+    let mut taken = None;
+    let text = check_title("existiert bereits", move |title| {
+        title.len() == 1 && taken.get_or_insert_with(|| title.to_owned()) == title
+    });
+    assert_eq!(text, "");
+
+    let text = check_title("book with this title already exists.", |title| title.len() == 1);
+    assert!(text.starts_with("warn POST /check: requests are refused by a rule"), "{text}");
+
+    let text = check_title("is too short", |title| title.len() == 1);
+    assert!(text.starts_with("fail POST /check: valid requests are refused"), "{text}");
+}
+
 fn compressed(mut encoder: impl Read) -> Vec<u8> {
     let mut body = Vec::new();
     encoder.read_to_end(&mut body).unwrap();

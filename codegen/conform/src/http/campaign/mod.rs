@@ -31,6 +31,7 @@
 //! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
 //!   `combination` combines those that were accepted. `agenda` shares the time among these tasks.
 //!   `protos` knows what ProtoJSON leaves open.
+//!   `duplicates` recognises a value that is only refused because another resource has it.
 //! - `life_cycle` takes new resources through their operations up to their removal.
 //! - `clean_up` removes the rest, and `damage` reads again what `existing_data` has recorded.
 //!   `pathless` counts what cannot be removed.
@@ -62,6 +63,7 @@ mod clean_up;
 mod combination;
 mod damage;
 mod distant;
+mod duplicates;
 mod exchange;
 mod existing_data;
 mod fields;

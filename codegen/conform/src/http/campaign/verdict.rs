@@ -8,6 +8,7 @@ use counterpart_values::names::is_id;
 use serde_json::Value;
 
 use super::baseline::USUAL;
+use super::duplicates::says_value_is_taken;
 use super::exchange::{Exchange, Probe, Purpose};
 use super::findings::Cause;
 use super::trials::{Expectation, Trial};
@@ -215,6 +216,7 @@ impl<'c> Campaign<'c> {
         exchange: &Exchange,
     ) {
         let is_failure = outcome == Outcome::Fail
+            && !says_value_is_taken(trial, exchange)
             && !self.may_break_hidden_rule(at, trial)
             && !self.may_name_unknown_data(at, trial);
         let (outcome, heading) = if is_failure {
@@ -283,8 +285,8 @@ impl<'c> Campaign<'c> {
         self.send(at, &Probe { draft, ..probe })
     }
 
-    /// Rules out other reasons for a refusal: the value needs another one next to it, or the
-    /// server's state has changed.
+    /// Rules out other reasons for a refusal: the value is taken, it needs another one next to it,
+    /// or the server's state has changed.
     fn is_refused_for_its_change(
         &mut self,
         at: usize,
@@ -292,6 +294,9 @@ impl<'c> Campaign<'c> {
         full: Option<&Draft<'c>>,
     ) -> bool {
         if !self.plan.checks(Topic::Acceptance) || !self.progress[at].is_established() {
+            return false;
+        }
+        if self.accepts_similar_text(at, trial) {
             return false;
         }
 

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::mpsc::channel;
 use std::sync::{Arc, Mutex};
 
 use counterpart_conform::http::{Plan, Report};
@@ -10,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::support::{
     Received, Reply, all, complaints, document, has_succeeded, item, json_of, listen, object,
-    operation, run, writing_operation,
+    operation, reach, run, writing_operation,
 };
 
 /// The comments of jobs by their ids.
@@ -88,6 +89,96 @@ fn such_a_property_may_also_name_an_existing_resource() {
         1
     });
     assert!(jobs.keys().eq(old_jobs().keys()), "{jobs:?}");
+}
+
+#[test]
+fn an_existing_resource_may_get_the_text_of_the_request() {
+    for path in ["/jobs/claim", "/reservations", "/reservations/create"] {
+        let (_, jobs) = visit(path, 200, |jobs, comment, count| {
+            jobs.insert(1 + count % 9, comment);
+            1 + count % 9
+        });
+        assert!(jobs.keys().eq(old_jobs().keys()), "{path}: {jobs:?}");
+    }
+
+    // The server only adds jobs once the existing ones are taken.
+    let (_, jobs) = visit("/jobs/claim", 200, |jobs, comment, count| {
+        jobs.insert(count, comment);
+        count
+    });
+    assert!(old_jobs().keys().all(|id| jobs.contains_key(id)), "{jobs:?}");
+}
+
+#[test]
+fn an_unconfirmed_resource_that_is_gone_is_not_left_behind() {
+    let (report, _) = visit("/jobs/claim", 200, |jobs, comment, count| {
+        jobs.insert(count, comment);
+        if count == 10 {
+            jobs.remove(&1);
+        }
+        count
+    });
+    let listed = json_of(&report)["leftovers"].to_string();
+    assert!(listed.contains("\"/job/2\"") && !listed.contains("\"/job/1\""), "{listed}");
+}
+
+#[test]
+fn the_number_of_a_deleted_resource_may_be_used_again() {
+    let (_, jobs) = visit("/addJob", 200, |jobs, comment, _| {
+        let id = jobs.keys().max().unwrap() + 1;
+        jobs.insert(id, comment);
+        id
+    });
+    assert_eq!(jobs, old_jobs());
+}
+
+#[test]
+fn a_user_who_is_added_to_a_new_team_is_not_new() {
+    let (sender, deletions) = channel();
+    let mut teams = 0;
+    let url = listen(move |request| match (request.method.as_str(), &request.segments()[..]) {
+        ("POST", ["teams"]) => {
+            teams += 1;
+            Reply::json(201, &json!({ "id": teams }))
+        }
+        ("POST", ["teams", _, "addUser"]) => Reply::json(200, &json!({ "userId": "ann" })),
+        ("GET", ["users", "ann"]) => Reply::json(200, &json!({ "id": "ann" })),
+        ("DELETE", ["users", "ann"]) => {
+            sender.send(()).unwrap();
+            Reply::json(200, &json!({}))
+        }
+        _ => Reply::json(404, &json!({})),
+    });
+
+    let parameters = &item("teamId", "integer")["parameters"];
+    let paths = json!({
+        "/teams": { "post": writing_operation(201, &comment()) },
+        "/teams/{teamId}/addUser": { "parameters": parameters, "post": operation(200) },
+        "/users/{userId}": item("userId", "string"),
+    });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()));
+    assert!(has_succeeded(&report, "POST /teams/{teamId}/addUser"));
+    assert_eq!(deletions.try_iter().count(), 0);
+}
+
+#[test]
+fn a_removal_lacks_a_trial_if_its_resources_can_no_longer_be_read() {
+    let mut count = 0;
+    let url = listen(move |request| match request.method.as_str() {
+        "POST" => {
+            count += 1;
+            Reply::json(201, &json!({ "id": count }))
+        }
+        "GET" if request.target.starts_with("/jobs/") => {
+            Reply::json(429, &json!({})).with("Retry-After", "3600")
+        }
+        _ => Reply::json(200, &json!({})),
+    });
+
+    let post = json!({ "post": writing_operation(201, &comment()) });
+    let paths = json!({ "/jobs": post, "/jobs/{id}": item("id", "integer") });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()));
+    assert_eq!(reach(&report, "DELETE /jobs/{id}")["trials"]["reasons"], json!({ "busy": 1 }));
 }
 
 /// Returns the numbers of the listed and of the stored resources. `store` returns the keys of those

@@ -103,7 +103,7 @@ impl<'c> Campaign<'c> {
         if !can_tell || !self.survivors.as_mut().is_some_and(|read| read.insert(address.clone())) {
             return;
         }
-        if !self.peek(address).is_some_and(|response| matches!(response.status, 404 | 410)) {
+        if !self.is_absent(address) {
             return;
         }
 

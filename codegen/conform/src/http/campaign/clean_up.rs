@@ -92,10 +92,16 @@ impl Campaign<'_> {
     /// Adds what an operation may have created, and the run could not take for its own.
     fn list_untouched(&mut self, at: usize, leftovers: &mut Leftovers) {
         let creator = title(self.operation(at));
-        let creations = &self.progress[at].creations;
-        let is_gone = |address: &Address| self.known.resources.state(address) == Some(State::Gone);
 
-        for one in creations.unconfirmed.iter().filter(|one| !is_gone(&one.address)) {
+        for one in std::mem::take(&mut self.progress[at].creations.unconfirmed) {
+            // The removal of another resource may have taken this one with it.
+            let resources = &self.known.resources;
+            let is_gone = resources.state(&one.address) == Some(State::Gone)
+                || (resources.has_reached(&one.address.template) && self.is_absent(&one.address));
+            if is_gone {
+                continue;
+            }
+
             let reason = format!("{creator} has not shown whether it responds with a new resource");
             leftovers.add(reason, self.sender.client.redact(&one.address.path()));
         }

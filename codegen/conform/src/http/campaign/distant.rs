@@ -7,7 +7,8 @@
 //! - The path says that it creates this kind, as `/jobs/create` and `/addJob` do.
 //! - Nothing else creates this kind, and the resource has a text that the request has made up.
 //!
-//! The module `ownership` then still needs a proof that the resource is new.
+//! The module `ownership` then still needs a proof that the resource is new. That is stricter in
+//! the second case, since a request can also write its text into an existing resource.
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::names::{has_word, stem, words};
@@ -15,6 +16,7 @@ use counterpart_values::resources::{Address, ItemPath, last_segment, resource_in
 
 use super::Campaign;
 use super::addressing::Unlocated;
+use super::ownership::parent;
 use crate::http::success::Success;
 
 /// Maximum number of kinds in which a resource is searched, with one request each.
@@ -23,13 +25,20 @@ const MAX_KINDS: usize = 6;
 const MAX_MISSES: usize = 8;
 pub(super) const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
 
+/// A resource whose id is in a response.
+pub(super) struct Distant {
+    pub(super) address: Address,
+    /// Whether the path of the operation can only mean that it creates this resource.
+    pub(super) is_announced: bool,
+}
+
 impl<'c> Campaign<'c> {
     /// The resource whose id is in a response, under the name of a path parameter.
     pub(super) fn distant_resource(
         &mut self,
         at: usize,
         success: &Success<'_, 'c>,
-    ) -> Option<Address> {
+    ) -> Option<Distant> {
         let operation = success.draft.layout.operation;
         let parents = success.draft.ids();
         if self.progress[at].creations.distant_misses >= MAX_MISSES {
@@ -52,7 +61,12 @@ impl<'c> Campaign<'c> {
             let address = self.locate(at, &unlocated, Some(guess))?;
             self.known.resources.set_aliases(&address, &identity);
             self.progress[at].creations.distant_misses = 0;
-            return Some(address);
+
+            // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
+            let is_in_place = parent(success.draft).is_none_or(|parent| parent.contains(&address));
+            let is_announced =
+                is_in_place && (says_it_creates(operation, &kind) || is_only_a_verb(operation));
+            return Some(Distant { address, is_announced });
         }
         None
     }
@@ -119,4 +133,14 @@ fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
     let before = operation.path.text.trim_end_matches('/').rsplit('/').nth(1).unwrap_or_default();
     let noun = if object.is_empty() { stem(before) } else { stem(&object.join("-")) };
     has_word(last, &CREATIONS) && !noun.is_empty() && noun == kind.noun
+}
+
+/// Whether a path is like `/submit` or `/api/v1/submit`, and so names no other kind of resource.
+fn is_only_a_verb(operation: &Operation) -> bool {
+    let is_prefix = |word: &str| {
+        word == "api" || word.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok())
+    };
+    let mut words = words(&operation.path.text);
+    words.retain(|word| !is_prefix(word));
+    matches!(&words[..], [verb] if CREATIONS.contains(&verb.as_str()))
 }

@@ -156,6 +156,22 @@ impl<'c> Campaign<'c> {
                 Some(hindrance) => self.progress[creator].reach.trials.miss(1, hindrance),
                 None => self.progress[creator].reach.trials.made += 1,
             }
+            self.note_unchecked_removal(&path);
+        }
+    }
+
+    /// A `DELETE` must not pass if the run could not see whether its resources are gone.
+    fn note_unchecked_removal(&mut self, path: &ItemPath) {
+        let remover = self.known.find(Method::Delete, &path.template);
+        let Some(remover) = remover.filter(|at| self.progress[*at].is_established()) else {
+            return;
+        };
+
+        let creator = self.known.creators.get(&path.template).copied();
+        let reader = self.known.find(Method::Get, &path.template);
+        let mut needed = [creator, Some(remover), reader].into_iter().flatten();
+        if let Some(hindrance) = needed.find_map(|at| self.hindrance(at)) {
+            self.progress[remover].reach.trials.miss(1, hindrance);
         }
     }
 

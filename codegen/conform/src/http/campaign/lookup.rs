@@ -104,6 +104,11 @@ impl<'c> Campaign<'c> {
         Possible
     }
 
+    /// Returns true if the server says that nothing is at an address.
+    pub(super) fn is_absent(&mut self, address: &Address) -> bool {
+        self.peek(address).is_some_and(|response| matches!(response.status, 404 | 410))
+    }
+
     /// Reads a resource without learning from the response, which would make it one that has
     /// existed before. The request does not count towards the limit of its operation.
     pub(super) fn peek(&mut self, address: &Address) -> Option<Response> {

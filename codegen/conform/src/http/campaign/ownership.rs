@@ -14,6 +14,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::addressing::Unlocated;
+use super::distant::Distant;
 use super::fields::{Kind, Role};
 use super::pathless::Pathless;
 use crate::http::draft::Draft;
@@ -37,6 +38,8 @@ pub(super) struct Creations {
     pub(super) pathless: Vec<Pathless>,
     /// The number of responses in a row whose ids were tried at other paths in vain.
     pub(super) distant_misses: usize,
+    /// The address with the number after that of the last response, if nothing was there.
+    vacancy: Option<Address>,
 }
 
 /// A resource in a response that may be new, or may have existed before.
@@ -102,21 +105,28 @@ impl<'c> Campaign<'c> {
             return Written::default();
         }
 
-        let Some(address) = self.distant_resource(at, success) else {
+        let Some(distant) = self.distant_resource(at, success) else {
             self.note_pathless(at, success);
             return Written::default();
         };
-        let is_own = self.claim_distant(at, success, &address);
+        let is_own = self.claim_distant(at, success, &distant);
+        let address = distant.address;
         Written { created: is_own.then(|| address.clone()), addressed: Some(address) }
     }
 
     /// Like [`claim`](Self::claim), but status 201 is no proof: it may be about another resource
     /// than the one whose id the response has.
-    fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+    fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, distant: &Distant) -> bool {
+        let address = &distant.address;
         let is_own = match self.known.resources.state(address) {
-            Some(state) => state == State::Own,
-            None if success.may_have_replaced || self.was_known(at, success, address) => false,
-            None => self.is_new_despite_status(at, success.draft, address),
+            Some(State::Own) => true,
+            Some(State::Found) => false,
+            _ if success.may_have_replaced => false,
+            // A database may use the number of a deleted row again.
+            Some(State::Gone) => true,
+            None if self.was_known(at, success, address) => false,
+            None if distant.is_announced => self.is_new_despite_status(at, success.draft, address),
+            None => self.is_new_by_number(at, address),
         };
 
         if is_own {
@@ -125,6 +135,33 @@ impl<'c> Campaign<'c> {
             self.known.resources.add_found(address.clone());
         }
         is_own
+    }
+
+    /// Returns true if an operation has responded with a number at which nothing was before.
+    ///
+    /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
+    /// each time, and writes the name of the worker into it.
+    fn is_new_by_number(&mut self, at: usize, address: &Address) -> bool {
+        let creations = &mut self.progress[at].creations;
+        if creations.is_proven {
+            return !self.known.resources.precedes_run(address);
+        }
+
+        if creations.vacancy.take().as_ref() == Some(address) {
+            creations.is_proven = true;
+            // After more responses, the operation may have used up the existing resources first.
+            if creations.unconfirmed.len() == 1
+                && let Some(first) = creations.unconfirmed.pop()
+            {
+                self.adopt(&first.address);
+            }
+            return true;
+        }
+
+        creations.unconfirmed.push(Unconfirmed { address: address.clone(), request: Vec::new() });
+        let vacancy = successor(address).filter(|next| self.is_absent(next));
+        self.progress[at].creations.vacancy = vacancy;
+        false
     }
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
@@ -372,6 +409,14 @@ impl<'c> Campaign<'c> {
 /// The resource at or below which a request writes.
 pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
     item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
+}
+
+/// `/jobs/8` for `/jobs/7`
+fn successor(address: &Address) -> Option<Address> {
+    let mut next = address.clone();
+    let number = serial_number(&next.ids.pop()?)?;
+    next.ids.push((number + 1).to_string());
+    Some(next)
 }
 
 /// Whether two paths are equal, or differ as `/silence` and `/silences` do.

@@ -7,6 +7,7 @@
 use std::fs;
 use std::path::Path;
 
+use crate::reserved_names::module_name;
 use crate::write::{File, HEADER};
 
 /// Whether `file` may replace what is at its path.
@@ -82,7 +83,7 @@ pub(crate) fn is_generated_module(root: &Path, path: &Path) -> bool {
     let module =
         if path.ends_with("mod.rs") { path.with_file_name("") } else { path.with_extension("") };
     let (Some(above), Some(name)) = (module.parent(), module.file_name()) else { return false };
-    let declaration = format!("mod {};", name.display());
+    let declaration = format!("mod {};", module_name(&name.to_string_lossy()));
     let declares = |text: String| {
         // The roots of an SDK and of progenitor's client also declare the module of the crate's
         // owner.

@@ -18,6 +18,20 @@ pub fn is_reserved_file_name(stem: &str) -> bool {
     is_port || ["aux", "con", "nul", "prn"].contains(&stem.as_str())
 }
 
+/// The modules that lead to a file, from its path without the extension. They are `server` and
+/// `aux` both for `server/aux` and for `server/aux-module/mod`.
+#[doc(hidden)]
+#[must_use]
+pub fn module_names(path: &str) -> Vec<&str> {
+    let moved = path.strip_suffix("/mod").filter(|folder| folder.ends_with(SUFFIX));
+    moved.unwrap_or(path).split('/').map(module_name).collect()
+}
+
+/// The inverse of [`folder_name`].
+pub(crate) fn module_name(folder: &str) -> &str {
+    folder.strip_suffix(SUFFIX).unwrap_or(folder)
+}
+
 pub(crate) fn avoid(files: &mut [File]) {
     let has_reserved_name = |file: &File| file.path.split(['/', '.']).any(is_reserved_file_name);
     if !files.iter().any(has_reserved_name) {

@@ -1,7 +1,7 @@
 //! The traits of a generated crate that its user implements.
 
-use counterpart_build::Generation;
 use counterpart_build::write::File;
+use counterpart_build::{Generation, module_names};
 use counterpart_emit::identifier;
 use syn::{Item, ItemTrait, Meta, TraitItem, TraitItemFn};
 
@@ -177,7 +177,7 @@ fn imports(items: &[Item], file: &File, api: &str) -> Vec<Import> {
 /// `["server", "pets"]` for `src/server/pets.rs`.
 fn modules_of(file: &File) -> Vec<&str> {
     let path = file.path.strip_prefix("src/").and_then(|path| path.strip_suffix(".rs"));
-    path.into_iter().flat_map(|path| path.split('/')).collect()
+    path.map(module_names).unwrap_or_default()
 }
 
 fn items(file: &File) -> Vec<Item> {

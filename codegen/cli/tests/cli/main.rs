@@ -16,6 +16,7 @@ mod pages;
 mod progenitor;
 mod protos;
 mod remote;
+mod reserved_names;
 mod sdk;
 mod shared_types;
 mod swagger;

@@ -85,20 +85,27 @@ fn property(text: &str) -> String {
     data(text).replace(':', "%3A").replace(',', "%2C")
 }
 
+/// The file in the working tree with the path of `REVISION:PATH`.
+pub(crate) fn checked_out(file: &str) -> Option<PathBuf> {
+    let (_, path) = file.split_once(':')?;
+    repository()?.join(path).canonicalize().ok()
+}
+
 /// GitHub knows files by their path from the top of the repository, in whichever folder a step runs.
 fn path_in_repository(file: &str) -> String {
-    static TOP: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
-        let top = crate::diff::git(&["rev-parse", "--show-toplevel"]).ok()?;
-        Path::new(top.trim_end_matches(['\n', '\r'])).canonicalize().ok()
-    });
-
-    let without_revision = file.split_once(':').map(|(_, path)| path);
-    let found = [Some(file), without_revision]
-        .into_iter()
-        .find_map(|path| Path::new(path?).canonicalize().ok());
-    let inside = found.as_ref().and_then(|found| found.strip_prefix(TOP.as_ref()?).ok());
+    let found = Path::new(file).canonicalize().ok().or_else(|| checked_out(file));
+    let inside = found.as_ref().and_then(|found| found.strip_prefix(repository()?).ok());
     let Some(inside) = inside else { return file.to_owned() };
 
     let names = inside.components().map(Component::as_os_str);
     names.map(|name| name.to_string_lossy()).collect::<Vec<_>>().join("/")
+}
+
+/// The top of the repository around the current folder.
+fn repository() -> Option<&'static Path> {
+    static TOP: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
+        let top = crate::diff::git(&["rev-parse", "--show-toplevel"]).ok()?;
+        Path::new(top.trim_end_matches(['\n', '\r'])).canonicalize().ok()
+    });
+    TOP.as_deref()
 }

@@ -123,7 +123,8 @@ fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
         }),
         Format::Github => {
             let document = product.documents.first().cloned().unwrap_or_default();
-            for mut annotation in diff::github::changes(&findings, &document) {
+            let new = diff::github::NewVersion { path: &document, sources: &product.sources };
+            for mut annotation in diff::github::changes(&findings, new) {
                 // A change alone does not fail these commands.
                 annotation.level = Level::Warning;
                 anstream::print!("{annotation}");

@@ -31,6 +31,8 @@ pub(super) struct Node {
     /// The name of a schema at the top of a file, such as `schemas.yaml#/Pet`. It is compared at each
     /// use, since ids depend on that, but a report lists its changes once, under this name.
     pub listed_name: Option<Component>,
+    /// The position of that schema. Ids depend on `origin`, so only a report uses this one.
+    pub listed_origin: Option<Span>,
     pub facts: Facts,
     /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for
     /// verdicts has them.

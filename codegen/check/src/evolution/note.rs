@@ -68,6 +68,8 @@ pub(super) struct Location {
     pub flow: Flow,
     /// The nearest position in the old and in the new version.
     pub origins: [Option<Span>; 2],
+    /// The same positions for the `listed_place`.
+    pub listed_origins: [Option<Span>; 2],
     /// The value that contains the nodes, and the path inside it.
     pub start: Option<Start>,
     pub path: Vec<Segment>,
@@ -147,6 +149,10 @@ impl Location {
             place: self.place.step_to(part, new),
             listed_place: self.listed_place.as_ref().map(|place| place.step_to(part, new)),
             origins: [old.origin.or(self.origins[0]), new.origin.or(self.origins[1])],
+            listed_origins: [
+                old.origin.or(self.listed_origins[0]),
+                new.origin.or(self.listed_origins[1]),
+            ],
             start: self.start.clone().or_else(|| start(&old.role)),
             path: self.path.iter().cloned().chain(segment(part)).collect(),
             depth: self.depth + 1,

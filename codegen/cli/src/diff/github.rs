@@ -3,13 +3,34 @@
 use std::path::Path;
 
 use counterpart_build::verdict::Side;
+use counterpart_diagnostic::{Source, Sources};
 
 use super::findings::{Finding, Findings, Group, Location};
 use super::text;
-use crate::annotation::{Annotation, Level};
+use crate::annotation::{Annotation, Level, checked_out};
 
-/// `new` is the file or folder of the new version.
-pub(super) fn report(findings: &Findings<'_>, new: &Path) -> String {
+/// The version whose files get the annotations.
+#[derive(Clone, Copy)]
+pub(crate) struct NewVersion<'a> {
+    /// Its file or folder.
+    pub(crate) path: &'a Path,
+    /// All files that were read, also those of the old version.
+    pub(crate) sources: &'a Sources,
+}
+
+impl NewVersion<'_> {
+    /// The file that has replaced one of a git revision, or else the document itself.
+    fn successor(self, old_file: &str) -> Option<String> {
+        let same = checked_out(old_file).and_then(|file| {
+            let mut names = self.sources.all().iter().map(Source::name);
+            names.find(|name| Path::new(name).canonicalize().is_ok_and(|own| own == file))
+        });
+        let document = || self.path.is_file().then(|| self.path.display().to_string());
+        same.map(str::to_owned).or_else(document)
+    }
+}
+
+pub(super) fn report(findings: &Findings<'_>, new: NewVersion<'_>) -> String {
     let mut all = changes(findings, new);
     for entry in &findings.unused {
         let mut annotation =
@@ -25,7 +46,7 @@ pub(super) fn report(findings: &Findings<'_>, new: &Path) -> String {
 }
 
 /// Compatible changes get no annotation, since a step can show only a few.
-pub(crate) fn changes(findings: &Findings<'_>, new: &Path) -> Vec<Annotation> {
+pub(crate) fn changes(findings: &Findings<'_>, new: NewVersion<'_>) -> Vec<Annotation> {
     let breaking = findings.changes.iter().filter(|finding| finding.group() != Group::Compatible);
     let mut all: Vec<Annotation> = breaking.map(|finding| change(finding, new)).collect();
 
@@ -37,7 +58,7 @@ pub(crate) fn changes(findings: &Findings<'_>, new: &Path) -> Vec<Annotation> {
     all
 }
 
-fn change(finding: &Finding<'_>, new: &Path) -> Annotation {
+fn change(finding: &Finding<'_>, new: NewVersion<'_>) -> Annotation {
     let level = match finding.excuse() {
         Some(_) => Level::Notice,
         None if finding.fails() => Level::Error,
@@ -51,7 +72,11 @@ fn change(finding: &Finding<'_>, new: &Path) -> Annotation {
     located(annotation, finding.location.as_ref(), new)
 }
 
-fn located(mut annotation: Annotation, location: Option<&Location>, new: &Path) -> Annotation {
+fn located(
+    mut annotation: Annotation,
+    location: Option<&Location>,
+    new: NewVersion<'_>,
+) -> Annotation {
     match location {
         Some(location) if location.side == Side::New => {
             annotation.file = Some(location.file.clone());
@@ -60,7 +85,7 @@ fn located(mut annotation: Annotation, location: Option<&Location>, new: &Path) 
         // A removed part has a line only in the old version, where the new one has something else.
         Some(location) => {
             annotation.lines.push(format!("was at: {location}"));
-            annotation.file = new.is_file().then(|| new.display().to_string());
+            annotation.file = new.successor(&location.file);
         }
         None => {}
     }

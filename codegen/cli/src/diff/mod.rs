@@ -175,7 +175,10 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         Format::Text => text::report(&findings),
         Format::Json => json::report(&findings),
         Format::Markdown => markdown::report(&findings),
-        Format::Github => github::report(&findings, &new.typed),
+        Format::Github => github::report(
+            &findings,
+            github::NewVersion { path: &new.typed, sources: &diff.sources },
+        ),
         Format::Accepted => accepted::entries(&findings),
     };
     anstream::print!("{report}");

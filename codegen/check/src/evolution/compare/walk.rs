@@ -242,7 +242,11 @@ impl<'c, 'g> Walk<'c, 'g> {
             // The change is at the use of a component, not in it.
             self.record(
                 nodes,
-                &Location { origins: outer.origins, ..location },
+                &Location {
+                    origins: outer.origins,
+                    listed_origins: outer.listed_origins,
+                    ..location
+                },
                 Edit::Replaced,
                 &Wording::Clause(text),
             );
@@ -252,6 +256,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         } else {
             if let Some(name) = &new.listed_name {
                 location.listed_place = Some(Place::component(name));
+                location.listed_origins = [old.listed_origin, new.listed_origin];
             }
             self.nodes(nodes, &location);
         }

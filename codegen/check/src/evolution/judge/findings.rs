@@ -201,7 +201,7 @@ impl Findings {
 
         let mut change = Change::new(rule, place.clone(), with_subject(&note.sentence));
         (change.breaks, change.values, change.position) =
-            (ruling.breaks, id::of_note(graph, note), position(note));
+            (ruling.breaks, id::of_note(graph, note), position(note, note.location.origins));
         if is_of_webhook {
             change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
         }
@@ -209,6 +209,7 @@ impl Findings {
         let listed = listed.map(|(place, sentence)| ListedChange {
             place: place.to_string().replace('`', ""),
             sentence: with_subject(sentence),
+            position: position(note, note.location.listed_origins).or(change.position),
         });
 
         let position =
@@ -280,8 +281,7 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
         || rules.iter().any(|other| other.id == rule.id)
 }
 
-fn position(note: &Note) -> Option<Position> {
-    let [old, new] = note.location.origins;
+fn position(note: &Note, [old, new]: [Option<Span>; 2]) -> Option<Position> {
     let old = old.map(|span| Position { side: Side::Old, span });
     let new = new.map(|span| Position { side: Side::New, span });
     if matches!(note.edit, Edit::Part { verb: Verb::Removed, .. }) { old } else { new.or(old) }

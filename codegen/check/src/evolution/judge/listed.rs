@@ -5,12 +5,14 @@
 
 use std::collections::HashMap;
 
-use crate::verdict::{Change, Step};
+use crate::verdict::{Change, Position, Step};
 
 /// The place and the sentence of a change, from the name of its schema.
 pub(super) struct ListedChange {
     pub(super) place: String,
     pub(super) sentence: String,
+    /// In the schema, and not at one of its uses.
+    pub(super) position: Option<Position>,
 }
 
 /// Each merged change takes the position of its first use in the list.
@@ -18,9 +20,11 @@ pub(super) fn merge(changes: Vec<(Change, Option<ListedChange>)>) -> Vec<Change>
     let mut groups: Vec<(Vec<Change>, Option<ListedChange>)> = Vec::new();
     let mut known = HashMap::new();
     for (change, listed) in changes {
-        // Two files can have a schema with one name.
-        let file = change.position.map(|position| position.span.source);
-        let key = listed.as_ref().map(|listed| (change.rule.id, listed.sentence.clone(), file));
+        let key = listed.as_ref().map(|listed| {
+            // Two files can have a schema with one name.
+            let file = listed.position.map(|position| position.span.source);
+            (change.rule.id, listed.sentence.clone(), file)
+        });
         let at = key.map_or(groups.len(), |key| *known.entry(key).or_insert(groups.len()));
         match groups.get_mut(at) {
             Some((uses, _)) => uses.push(change),
@@ -39,6 +43,7 @@ fn of_all_uses(uses: Vec<Change>, listed: ListedChange) -> Option<Change> {
     let (first, others) = uses.split_first()?;
     let mut merged = first.clone();
     merged.sentence = listed.sentence;
+    merged.position = listed.position;
     // The id of a single use needs no successor.
     if others.is_empty() {
         return Some(merged);

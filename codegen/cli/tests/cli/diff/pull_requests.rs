@@ -112,3 +112,40 @@ fn text_of_a_document_cannot_begin_a_workflow_command() {
     assert_eq!(output.lines().count(), 2, "{output}");
     assert!(output.contains("100%250A\\"), "{output}");
 }
+
+/// `Name` is a property of `Pet`, and the whole body of a further response.
+fn several_files() -> [(&'static str, String); 2] {
+    let name = "  /name:
+    get:
+      responses: { '200': { description: D., content: { application/json: { schema: { $ref: 'schemas.yaml#/Name' } } } } }
+";
+    let schemas = "Name: { type: string, maxLength: 5 }
+Pet:
+  type: object
+  properties:
+    name: { $ref: '#/Name' }
+    age: { type: integer }
+";
+    [("api/openapi.yaml", format!("{USES_OF_PET}{name}")), ("api/schemas.yaml", schemas.to_owned())]
+}
+
+#[test]
+fn annotations_are_in_the_file_that_has_changed() {
+    let [(document, uses), (schemas, old)] = several_files();
+    let folder = repository(&[(document, &uses), (schemas, &old)]);
+    let places = |arguments: &str| -> Vec<String> {
+        let output = run(&folder.join("api"), &format!("diff {arguments} --format github"), 1);
+        let errors = output.lines().filter_map(|line| line.strip_prefix("::error "));
+        errors.map(|line| line.split_once(",title=").unwrap().0.to_owned()).collect()
+    };
+
+    write(&folder, &[(schemas, &old.replace("    age: { type: integer }\n", ""))]);
+    assert_eq!(places("main: openapi.yaml"), ["file=api/schemas.yaml"]);
+
+    write(&folder, &[(schemas, &old.replace("maxLength: 5", "maxLength: 9"))]);
+    assert_eq!(places("main: openapi.yaml"), ["file=api/schemas.yaml,line=1,col=1"]);
+
+    // The new version may be a revision too.
+    write(&folder, &[(schemas, &old.replace("maxLength: 5", "maxLength: 3"))]);
+    assert_eq!(places("openapi.yaml main:"), ["file=api/schemas.yaml,line=1,col=1"]);
+}

@@ -47,4 +47,5 @@ pub use remainder::remainder;
 pub use {
     legacy::{load, lower, resolve},
     lower::lower_with_patterns,
+    lower::paging::{CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS},
 };

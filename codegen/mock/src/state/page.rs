@@ -4,6 +4,9 @@
 //! `pageSize` and `page[size]`.
 
 use counterpart_model::{Format, Literal, ParameterStyle, Place, Presence, Type};
+use counterpart_openapi::{
+    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS,
+};
 use counterpart_values::names::words;
 
 use super::Request;
@@ -23,25 +26,12 @@ const SIZES: &[&str] = &[
     "maxitems",
     "maxpagesize",
 ];
-const NUMBERS: &[&str] = &["page", "pagenumber", "pagenum", "pageno", "pageindex"];
-const OFFSETS: &[&str] = &["offset", "pageoffset", "skip", "startat", "startindex"];
-const CURSORS: &[&str] = &[
-    "cursor",
-    "pagecursor",
-    "startcursor",
-    "nextcursor",
-    "pagetoken",
-    "nextpagetoken",
-    "nexttoken",
-    "continuationtoken",
-    "continue",
-    "marker",
-    "iterator",
-    "startingafter",
-    "pageafter",
-    "afterid",
-    "after",
-];
+/// The names for which `check` suggests pagers, and rarer ones.
+const NUMBERS: &[&[&str]] = &[PAGE_PARAMETERS, &["pagenum", "pageindex"]];
+const OFFSETS: &[&[&str]] = &[OFFSET_PARAMETERS, &["pageoffset"]];
+/// Of several such parameters, the earliest in this list is the cursor.
+const CURSORS: &[&[&str]] =
+    &[&["pagecursor"], CURSOR_PARAMETERS, &["nextcursor", "pageafter"], LAST_ITEM_PARAMETERS];
 /// These only count if the resource has no such property, as a shoe has a `size`.
 const VAGUE_SIZES: &[&str] = &["size", "count", "take", "top", "first"];
 const VAGUE_OFFSETS: &[&str] = &["start", "from"];
@@ -193,10 +183,11 @@ impl<'d> Request<'_, 'd> {
             take(&|one| limit.is_some_and(|limit| limit.wire == one.name) || is_named(one, SIZES));
         let size = size.or_else(|| take(&|one| is_vague(one, VAGUE_SIZES)));
         let cursor = take(&|one| policy.is_some_and(|page| page.cursor.parameter.wire == one.name));
-        let cursor =
-            cursor.or_else(|| CURSORS.iter().find_map(|name| take(&|one| is_named(one, &[name]))));
-        let number = take(&|one| is_named(one, NUMBERS));
-        let offset = take(&|one| is_named(one, OFFSETS) || is_vague(one, VAGUE_OFFSETS));
+        let cursor = cursor.or_else(|| {
+            CURSORS.iter().copied().flatten().find_map(|name| take(&|one| is_named(one, &[name])))
+        });
+        let number = take(&|one| is_named(one, &NUMBERS.concat()));
+        let offset = take(&|one| is_named(one, &OFFSETS.concat()) || is_vague(one, VAGUE_OFFSETS));
         Controls { size, number, offset, cursor }
     }
 
@@ -328,7 +319,11 @@ impl<'d> Request<'_, 'd> {
 
 /// Whether a name selects a page, even if a property has it too.
 pub(super) fn is_page_parameter(name: &str) -> bool {
-    [SIZES, NUMBERS, OFFSETS, CURSORS].concat().contains(&folded(name).as_str())
+    let name = folded(name);
+    [&[SIZES], NUMBERS, OFFSETS, CURSORS]
+        .concat()
+        .iter()
+        .any(|names| names.contains(&name.as_str()))
 }
 
 pub(super) fn folded(name: &str) -> String {

@@ -35,7 +35,8 @@ const URLS: &[&str] = &[
     "linksnext",
     "linkspagesnext",
 ];
-const CURSOR_PARAMETERS: &[&str] = &[
+/// Parameters for a cursor that the previous page has.
+pub const CURSOR_PARAMETERS: &[&str] = &[
     "cursor",
     "startcursor",
     "pagetoken",
@@ -71,9 +72,12 @@ const HEADER_CURSORS: &[&str] = &[
     "continuation",
 ];
 const HEADER_URLS: &[&str] = &["nextlink", "nexturl", "nextpageurl"];
-const LAST_ITEM_PARAMETERS: &[&str] = &["startingafter", "afterid", "after"];
-const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
-const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat", "startindex"];
+/// Parameters for the id of the last item of the previous page.
+pub const LAST_ITEM_PARAMETERS: &[&str] = &["startingafter", "afterid", "after"];
+/// Parameters for the number of a page.
+pub const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
+/// Parameters for the number of items before a page.
+pub const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat", "startindex"];
 /// The cursors for a parameter `offset` that is a string.
 const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];

@@ -9,6 +9,9 @@ mod look_alikes;
 mod rule;
 mod suggest;
 
+pub use conventions::{
+    CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS,
+};
 pub use rule::PageRule;
 pub use suggest::PageSuggestion;
 

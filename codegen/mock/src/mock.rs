@@ -208,7 +208,7 @@ impl Mock {
         if let Some(page) = self.pages.respond(&self.document, &method, sent.path()) {
             return page;
         }
-        if self.store.is_some() && method == Method::DELETE && sent.path() == STATE {
+        if self.store.is_some() && method == Method::DELETE && self.is_state(sent.path()) {
             self.reset();
             return StatusCode::NO_CONTENT.into_response();
         }
@@ -296,6 +296,12 @@ impl Mock {
         let methods =
             [method.clone(), Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
         methods.iter().find_map(has_operation).or(targets.first()).unwrap_or(sent).clone()
+    }
+
+    /// A client that is set up for the API puts the path of `servers` in front of [`STATE`] too.
+    fn is_state(&self, path: &str) -> bool {
+        let prefix = path.strip_suffix(STATE);
+        prefix.is_some_and(|own| own.is_empty() || self.prefixes.iter().any(|one| one == own))
     }
 
     /// FNV-1a of the target, which is the same in every run and version.

@@ -34,6 +34,8 @@ pub(crate) struct Kind {
     pub(crate) is_posted: bool,
     /// The type of the id in a path. `None` if no operation has such a path.
     pub(crate) parameter: Option<Type>,
+    /// The other types of the id in paths, such as that of `/todos/{id}/comments`.
+    pub(crate) other_parameters: Vec<Type>,
     /// `/` for paths such as `/todos/{id}/`.
     pub(crate) path_suffix: &'static str,
     /// The property with the id, and its type.
@@ -91,6 +93,7 @@ impl Kind {
             creator: post.or_else(put).map(title),
             is_posted: post.is_some(),
             parameter: parameter.cloned(),
+            other_parameters: Vec::new(),
             path_suffix: if has_slash { "/" } else { "" },
             key: None,
             is_named_by_path: false,
@@ -279,9 +282,13 @@ fn views(document: &Document, path: &ItemPath, uses: &[(usize, Role)]) -> Vec<Vi
 }
 
 fn last_parameter(operation: &Operation) -> Option<&Type> {
-    let name = item_paths(operation).pop()?.parameter;
-    let mut parameters = operation.parameters.iter();
-    parameters.find(|one| one.place == Place::Path && one.name.wire == name).map(|one| &one.ty)
+    parameter_type(operation, &item_paths(operation).pop()?)
+}
+
+/// The type of the parameter with which a part of an operation's path ends.
+pub(super) fn parameter_type<'o>(operation: &'o Operation, path: &ItemPath) -> Option<&'o Type> {
+    let mut parameters = operation.parameters.iter().filter(|one| one.place == Place::Path);
+    parameters.find(|one| one.name.wire == path.parameter).map(|one| &one.ty)
 }
 
 fn declares_absence(operation: &Operation) -> bool {

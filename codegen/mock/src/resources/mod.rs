@@ -22,6 +22,7 @@ use counterpart_model::Operation;
 use counterpart_values::resources::{Address, ItemPath, Kinds, item_paths};
 
 use crate::document::Document;
+use kind::parameter_type;
 pub(crate) use kind::{Kind, View};
 pub(crate) use outline::{list_in, success_type};
 pub(crate) use roles::Role;
@@ -63,6 +64,8 @@ impl Resources {
             }
             kinds.insert(template, kind);
         }
+
+        contract.operations.iter().for_each(|one| note_parameters(&mut kinds, one));
         Self { kinds, roles }
     }
 
@@ -82,5 +85,18 @@ impl Resources {
         let paths = item_paths(operation);
         let kinds = paths.iter().filter_map(|path| self.kinds.get(&path.template));
         kinds.map(|kind| (kind, Address::new(&kind.path, ids))).collect()
+    }
+}
+
+/// Tells the kinds along the path of an operation which types it has for their ids.
+fn note_parameters(kinds: &mut HashMap<String, Kind>, operation: &Operation) {
+    for path in item_paths(operation) {
+        if let Some(kind) = kinds.get_mut(&path.template)
+            && let Some(ty) = parameter_type(operation, &path)
+            && kind.parameter.as_ref() != Some(ty)
+            && !kind.other_parameters.contains(ty)
+        {
+            kind.other_parameters.push(ty.clone());
+        }
     }
 }

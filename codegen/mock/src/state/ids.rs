@@ -51,24 +51,25 @@ impl Request<'_, '_> {
         kind: &Kind,
         resource: &Value,
     ) -> Result<(Address, u64), Refusal> {
-        let types: Vec<&Type> = kind.key.iter().map(|(_, ty)| ty).chain(&kind.parameter).collect();
+        let key = kind.key.iter().map(|(_, ty)| ty);
+        let own: Vec<&Type> = key.chain(&kind.parameter).collect();
+        let all: Vec<&Type> = own.iter().copied().chain(&kind.other_parameters).collect();
         let name = kind.key.as_ref().and_then(|(place, _)| place.last());
         let name = name.unwrap_or(&kind.path.parameter);
 
         // Callers may have taken some ids, but not more than there are resources.
         let first = self.store.next_number(&kind.path.template);
         let taken = self.store.of_kind(&kind.path.template).count();
-        for number in (first..).take(taken + TRIES) {
-            // If the property and the parameter contradict each other, the path has to work.
-            let id = new_id(&mut self.composer, name, &types, number);
-            let id = id.or_else(|| {
-                new_id(&mut self.composer, name, &Vec::from_iter(&kind.parameter), number)
-            });
-            let Some(id) = id else { break };
 
-            let address = kind.address(&self.ids, resource, id);
-            if self.store.get(&address).is_none() {
-                return Ok((address, number));
+        // If the types contradict each other, at least the resource's own path has to work.
+        for types in [all, own, Vec::from_iter(&kind.parameter)] {
+            for number in (first..).take(taken + TRIES) {
+                let Some(id) = new_id(&mut self.composer, name, &types, number) else { break };
+
+                let address = kind.address(&self.ids, resource, id);
+                if self.store.get(&address).is_none() {
+                    return Ok((address, number));
+                }
             }
         }
         Err(Refusal::Full(format!("the last id that `{}` allows", kind.path.parameter)))
@@ -138,7 +139,9 @@ impl Request<'_, '_> {
 
 /// The id that the first resource of a kind gets.
 pub(crate) fn first_id(composer: &mut Composer<'_, '_>, kind: &Kind) -> Option<String> {
-    new_id(composer, &kind.path.parameter, &Vec::from_iter(&kind.parameter), 1)
+    let own = Vec::from_iter(&kind.parameter);
+    let all = own.iter().copied().chain(&kind.other_parameters).collect();
+    [all, own].iter().find_map(|types| new_id(composer, &kind.path.parameter, types, 1))
 }
 
 /// An id that all of these types allow: the number if possible, and else a random value.
@@ -188,7 +191,7 @@ pub(super) fn names_parent(parent: &ItemPath, name: &str) -> bool {
 }
 
 /// The value that a text in a path or a query stands for, if the type allows one.
-pub(super) fn typed(validator: &Validator<'_>, ty: &Type, text: &str) -> Option<Value> {
+pub(crate) fn typed(validator: &Validator<'_>, ty: &Type, text: &str) -> Option<Value> {
     // Integers that may be quoted allow both forms.
     let is_number = matches!(validator.types().behind(ty), Type::Integer(_) | Type::Number(_));
     let string = Some(Value::from(text));

@@ -182,3 +182,37 @@ async fn a_resource_without_declared_properties_gets_an_id() {
     assert_eq!(created, json!({ "id": "1", "text": "a" }));
     assert_eq!(get(&mock, "/pages/1").await, created);
 }
+
+/// Pets whose own path takes any string, and the path of whose toys has this schema.
+fn pets_with_toys(schema: Value) -> Mock {
+    let pet = object(json!({ "id": { "type": "string", "readOnly": true } }));
+    let mut toys = reading(&array(&json!({ "type": "string" })));
+    toys["parameters"] = json!([in_path("id", schema)]);
+
+    with_operations(json!({
+        "POST /pets": operation(&pet, 201, &pet),
+        "GET /pets/{id}": reading(&pet),
+        "GET /pets/{id}/toys": toys,
+    }))
+}
+
+#[tokio::test]
+async fn assigned_ids_satisfy_the_paths_below_the_resource() {
+    for schema in [
+        json!({ "type": "string", "format": "uuid" }),
+        json!({ "type": "string", "pattern": "^pet_[a-z]{8}$" }),
+        json!({ "type": "integer", "minimum": 1000 }),
+    ] {
+        let mock = pets_with_toys(schema);
+        let created = write(&mock, "POST /pets", json!({})).await;
+        get(&mock, &format!("{}/toys", created.header("location"))).await;
+    }
+}
+
+#[tokio::test]
+async fn a_path_below_the_resource_does_not_limit_the_number_of_ids() {
+    let mock = pets_with_toys(json!({ "type": "string", "enum": ["mine"] }));
+    for id in ["mine", "2"] {
+        assert_eq!(write(&mock, "POST /pets", json!({})).await.json()["id"], id);
+    }
+}

@@ -203,3 +203,13 @@ async fn a_missing_resource_is_404_even_if_the_document_lacks_that_status() {
     assert_eq!((missing.status, missing.header("content-type")), (404, "application/problem+json"));
     assert_eq!(send(&mock, "DELETE /pets/1").await.status, 204);
 }
+
+#[tokio::test]
+async fn the_state_is_also_below_the_path_of_a_server() {
+    let mock = todos();
+    assert_eq!(write(&mock, "POST /api/todos", json!({ "title": "a" })).await.status, 201);
+
+    assert_eq!(send(&mock, "DELETE /other/_mock/state").await.status, 404);
+    assert_eq!(send(&mock, "DELETE /api/_mock/state").await.status, 204);
+    assert_eq!(get(&mock, "/api/todos").await, json!([]));
+}

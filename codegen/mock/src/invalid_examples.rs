@@ -5,9 +5,13 @@ use std::collections::BTreeMap;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, Contract, ErrorKind, Media, Operation, Origin, Shape, Type};
+use counterpart_model::{
+    Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
+};
+use counterpart_values::resources::percent_decoded;
 use counterpart_values::{Side, Validator, Violation, json};
 
+use crate::state::typed;
 use crate::values::examples_of;
 
 /// Reports the examples of schemas, parameters and JSON bodies that their schema does not allow.
@@ -58,7 +62,7 @@ impl<'d> Search<'_, 'd> {
 
     fn operation(&mut self, operation: &Operation) {
         for parameter in &operation.parameters {
-            self.holder(self.node(&parameter.origin), &parameter.ty, Side::Request);
+            self.parameter(parameter);
         }
         if let Some(body) = &operation.body {
             self.bodies(&body.origin, &body.media, Side::Request);
@@ -72,6 +76,39 @@ impl<'d> Search<'_, 'd> {
                 self.bodies(&case.origin, media, Side::Response);
             }
         }
+    }
+
+    fn parameter(&mut self, parameter: &Parameter) {
+        let holder = self.node(&parameter.origin);
+        for example in holder.into_iter().flat_map(|holder| examples_of(self.resolver, holder)) {
+            let text = example.value.as_str().filter(|_| example.value.key() != Some("dataValue"));
+            if text.is_some_and(|text| self.is_serialized(parameter, text)) {
+                self.verdicts.insert(example.value.place(), Ok(()));
+            }
+        }
+        self.holder(holder, &parameter.ty, Side::Request);
+    }
+
+    /// Whether a text may be a valid value as a request has it, such as `1,2` or `limit=5`.
+    /// OpenAPI asks for that form in the examples of parameters.
+    fn is_serialized(&self, parameter: &Parameter, text: &str) -> bool {
+        let types = self.requests.types();
+        let has_parts = |ty: &Type| {
+            matches!(ty, Type::Array(_) | Type::Tuple(_) | Type::Map(_))
+                || types.properties_of(ty).next().is_some()
+        };
+        if types.values_at(&parameter.ty, &[]).into_iter().any(has_parts) {
+            return true;
+        }
+
+        let value = match parameter.style {
+            ParameterStyle::Label { .. } | ParameterStyle::Matrix { .. } => {
+                text.trim_start_matches(['.', ';'])
+            }
+            _ => text,
+        };
+        let value = value.strip_prefix(&format!("{}=", parameter.name.wire)).unwrap_or(value);
+        typed(&self.requests, &parameter.ty, &percent_decoded(value)).is_some()
     }
 
     /// Examples of other notations than JSON are usually a string with the whole body.

@@ -92,3 +92,19 @@ fn only_examples_that_violate_their_schema_are_annotated() {
     ];
     assert_eq!(lines, expected);
 }
+
+#[test]
+fn the_example_of_a_parameter_may_be_serialized() {
+    for (schema, example, code) in [
+        ("{ type: array, items: { type: integer } }", "'age=1&age=2'", 0),
+        ("{ type: array, items: { type: integer } }", "[one]", 1),
+        ("{ type: integer, maximum: 9 }", "'5'", 0),
+        ("{ type: integer, maximum: 9 }", "age=5", 0),
+        ("{ type: integer, maximum: 9 }", "'10'", 1),
+        ("{ type: string, format: date-time }", "2026-01-31T12%3A30%3A00Z", 0),
+    ] {
+        let operation = parameter(&format!("schema: {schema}, example: {example}"));
+        let (found, output) = check("serialized", &operation, "", &["--fail-on-warnings"]);
+        assert_eq!(found, Some(code), "{example}: {output}");
+    }
+}

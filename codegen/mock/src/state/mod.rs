@@ -25,7 +25,7 @@ use counterpart_values::resources::Address;
 use serde_json::Value;
 
 use crate::resources::Kind;
-pub(crate) use ids::first_id;
+pub(crate) use ids::{first_id, typed};
 use page::Page;
 pub(crate) use request::{Examples, Request};
 pub(crate) use store::Store;

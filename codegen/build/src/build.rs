@@ -354,6 +354,7 @@ impl Build {
             crate::idempotent::check_contract(self, contract)?;
         }
         crate::dependencies::add(self, &mut generation.product.files)?;
+        crate::package::set_rust_version(self, &mut generation);
         crate::package::complete_manifest(self, &mut generation);
         generation.product.diagnostics.accept(&accepted);
         Ok(generation)

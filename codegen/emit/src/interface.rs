@@ -112,6 +112,8 @@ const ADDITIONS: &[(Interface, &[Difference])] = &[
             Difference::StrictRest,
             Difference::MaskedStatuses,
             Difference::EvolvingDocuments,
+            Difference::RustVersion,
+            Difference::OneWayParts,
             Difference::RequiredFirstPage,
             Difference::ReservedMethods,
         ],

@@ -148,6 +148,10 @@ pub enum Difference {
     MaskedStatuses,
     /// The OpenAPI document of protos also describes the responses of their compatible versions.
     EvolvingDocuments,
+    /// The manifest of a crate from OpenAPI states the oldest Rust that compiles it.
+    RustVersion,
+    /// A `readOnly` part of a multipart request is optional, like a `writeOnly` one of a response.
+    OneWayParts,
     /// A rule for numbered pages needs `first`, unless the document shows it.
     RequiredFirstPage,
     /// The operations `new`, `into` and `try_into` have methods with a trailing underscore, and the

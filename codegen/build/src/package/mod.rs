@@ -6,9 +6,11 @@ mod notes;
 use std::collections::BTreeSet;
 
 use counterpart_emit::{File, Layout};
+use counterpart_model::interface::Difference;
 use toml::Value;
 
 use crate::build::Build;
+use crate::language::Language;
 use crate::manifest_text::ManifestText;
 use crate::product::Generation;
 use crate::usage::UsageError;
@@ -16,6 +18,9 @@ use crate::usage::UsageError;
 /// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by
 /// itself.
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
+
+/// The `rust-version` of the runtime `counterpart`, and so of crates from OpenAPI.
+pub(crate) const OLDEST_RUST: &str = "1.88";
 
 const RUNTIMES: [&str; 4] =
     ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
@@ -50,6 +55,21 @@ pub(crate) fn check_keys(build: &Build) -> Result<(), UsageError> {
     let errors: Vec<String> =
         build.package.iter().filter_map(|(key, value)| keys::check(key, value).err()).collect();
     if errors.is_empty() { Ok(()) } else { Err(UsageError(errors.join("\n"))) }
+}
+
+/// States the oldest Rust in the manifest of a crate from OpenAPI, unless it inherits a version.
+pub(crate) fn set_rust_version(build: &Build, generation: &mut Generation) {
+    let is_wanted = build.interface.has(Difference::RustVersion)
+        && generation.language == Language::OpenApi
+        && !build.is_for_progenitor();
+    let manifest = generation.product.files.iter_mut().find(|file| file.path == "Cargo.toml");
+    let Some(file) = manifest.filter(|_| is_wanted) else { return };
+
+    let mut manifest = ManifestText::new(&file.text);
+    if manifest.parsed().get("package").is_some_and(|keys| keys.get("rust-version").is_none()) {
+        manifest.set("package", "rust-version", OLDEST_RUST);
+        file.text = manifest.text();
+    }
 }
 
 /// Completes the manifest of an SDK, or of a crate with keys of `[package]`. Other manifests stay

@@ -131,9 +131,9 @@ impl Decoding<'_> {
             Fields::read(self.spec.fields, &Sources { path: &[], query: "", headers })
         };
         let mut headers = self.head.headers.clone();
-        let remove: fn(&mut HeaderMap, HeaderName) = |headers, name| drop(headers.remove(name));
+        let remove: fn(&mut HeaderMap, &HeaderName) = |headers, name| drop(headers.remove(name));
         for repair in [rewrite, remove] {
-            for name in names {
+            for name in &names {
                 repair(&mut headers, name);
             }
             message.fields = fields_of(&headers);
@@ -173,13 +173,13 @@ fn is_no_json_value(body: &[u8]) -> bool {
 
 /// Converts the lines of a field to UTF-8, and keeps one of those that are equal, as a proxy and
 /// its server both add them.
-fn rewrite(headers: &mut HeaderMap, name: HeaderName) {
-    let mut lines: Vec<HeaderValue> = headers.get_all(&name).iter().map(in_utf8).collect();
+fn rewrite(headers: &mut HeaderMap, name: &HeaderName) {
+    let mut lines: Vec<HeaderValue> = headers.get_all(name).iter().map(in_utf8).collect();
     lines.dedup();
 
-    headers.remove(&name);
+    headers.remove(name);
     for line in lines {
-        headers.append(&name, line);
+        headers.append(name, line);
     }
 }
 

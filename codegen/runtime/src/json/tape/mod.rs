@@ -46,7 +46,7 @@ impl Node {
         if self.at & FLAG == 0 {
             return node + 1;
         }
-        std::hint::cold_path();
+        crate::json::newer_std::cold_path();
         self.end
     }
 
@@ -139,7 +139,7 @@ impl<'a> Tape<'a> {
     #[inline]
     fn node(&self, node: u32) -> Node {
         let Some(node) = self.nodes.get(node as usize) else {
-            std::hint::cold_path();
+            crate::json::newer_std::cold_path();
             return Node::NONE;
         };
         *node

@@ -99,7 +99,7 @@ impl<T, V: View<T>> View<Option<T>> for Option<V> {
         T: 'v;
 
     fn view(value: &Option<T>) -> Self::Encoded<'_> {
-        value.as_ref().map(V::view)
+        Some(V::view(value.as_ref()?))
     }
 }
 
@@ -110,7 +110,8 @@ impl<T, V: View<T>> View<Vec<T>> for Vec<V> {
         T: 'v;
 
     fn view(items: &Vec<T>) -> Self::Encoded<'_> {
-        items.iter().map(V::view).collect()
+        // Rust 1.88 cannot prove the lifetimes without the closure.
+        items.iter().map(|item| V::view(item)).collect()
     }
 }
 

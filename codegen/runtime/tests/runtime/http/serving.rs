@@ -20,7 +20,7 @@ use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::JoinHandle;
 
 pub const SHORT: Duration = Duration::from_millis(50);
-pub const NEVER: Duration = Duration::from_hours(1);
+pub const NEVER: Duration = Duration::from_secs(3600);
 
 pub struct Running {
     pub address: SocketAddr,
@@ -103,13 +103,13 @@ pub fn feed() -> (mpsc::Sender<std::io::Result<Bytes>>, Body) {
 
 /// Fails instead of hanging.
 pub async fn soon<T>(work: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_mins(1), work).await.unwrap()
+    tokio::time::timeout(Duration::from_secs(60), work).await.unwrap()
 }
 
 /// Keeps a paused clock from advancing until the result is dropped, for a minute at most.
 pub fn hold_clock() -> std::sync::mpsc::Sender<()> {
     let (hold, released) = std::sync::mpsc::channel();
-    tokio::task::spawn_blocking(move || released.recv_timeout(Duration::from_mins(1)));
+    tokio::task::spawn_blocking(move || released.recv_timeout(Duration::from_secs(60)));
     hold
 }
 

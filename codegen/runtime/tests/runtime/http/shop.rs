@@ -398,7 +398,7 @@ impl More for Shop {
             "panic" => panic!("the handler panics"),
             "internal" => Err("a cause")?,
             "slow" => {
-                tokio::time::sleep(Duration::from_mins(1)).await;
+                tokio::time::sleep(Duration::from_secs(60)).await;
                 Ok(FailResponse::NoContent)
             }
             "violation" => Ok(FailResponse::Tick(types::Tick { n: 1001 })),

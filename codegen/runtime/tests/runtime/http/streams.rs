@@ -155,7 +155,7 @@ async fn idle_event_streams_have_heartbeats() {
 #[tokio::test(start_paused = true)]
 async fn a_client_limits_the_pauses_of_responses() {
     let shop = Shop::default();
-    let minute = Duration::from_mins(1);
+    let minute = Duration::from_secs(60);
     let mut options = ClientOptions::default();
     options.stream_timeout = Some(Duration::from_secs(20));
     let client = Client::new(shop.service()).with_options(options);

@@ -71,12 +71,39 @@ fn no_file_has_a_name_that_windows_reserves() {
 }
 
 #[test]
+fn a_read_only_part_of_a_request_is_optional() {
+    let root = package("init-read-only-part");
+    let document = "openapi: 3.1.0
+info: { title: Books, version: 1.0.0 }
+paths:
+  /books:
+    post:
+      operationId: addBook
+      requestBody:
+        content:
+          multipart/form-data:
+            schema:
+              required: [id, pages]
+              properties: { id: { type: integer, readOnly: true }, pages: { type: integer } }
+      responses: { '204': { description: Done. } }
+";
+    write_if_changed(&root.join("openapi.yaml"), document);
+
+    run(&root, "init openapi.yaml", 0);
+
+    let operations = read(&root, "api/src/operations.rs");
+    assert!(operations.contains("pub id: Option<i64>"), "{operations}");
+    assert!(operations.contains("pub pages: i64"), "{operations}");
+}
+
+#[test]
 fn a_package_gets_the_crate_and_what_a_program_needs() {
     let root = package("init-package");
     let printed = run(&root.join("src"), "init ../openapi.yaml", 0);
     assert!(printed.contains("use api::prelude::*;"), "{printed}");
     assert_eq!(read(&root, "Cargo.toml"), format!("{PACKAGE}\n[dependencies]\n{API}{TOKIO}"));
     assert_eq!(read(&root, "src/main.rs"), "fn main() {}\n");
+    assert!(read(&root, "api/Cargo.toml").contains("rust-version = \"1.88\"\n"));
 
     let options = read(&root, "api/counterpart.toml");
     assert!(

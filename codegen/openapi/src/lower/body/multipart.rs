@@ -158,7 +158,8 @@ fn part<'a>(
     let presence = if is_null_missing {
         Presence::Optional
     } else {
-        lowering.schemas.presence(property.schema, property.required)
+        let is_required = property.required && !is_for_other_direction(lowering, medium, property);
+        lowering.schemas.presence(property.schema, is_required)
     };
     let declared = encoding.and_then(|encoding| lowering.text(encoding, "contentType"));
     // Each item of a list is sent as a part of its own.
@@ -182,6 +183,17 @@ fn part<'a>(
         presence,
         headers,
     })
+}
+
+/// Returns true for a `readOnly` part of a request, and a `writeOnly` part of a response.
+fn is_for_other_direction<'a>(
+    lowering: &mut Lowering<'a>,
+    medium: &Medium<'_, 'a>,
+    property: &Property<'a>,
+) -> bool {
+    let keyword = if medium.direction.request { "readOnly" } else { "writeOnly" };
+    lowering.options.has(Difference::OneWayParts)
+        && lowering.keyword(property.schema, keyword).and_then(Node::as_bool) == Some(true)
 }
 
 /// The `items` of a list, which may be `null`. A union of a file and a list of files is such a

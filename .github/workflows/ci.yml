@@ -30,3 +30,27 @@ jobs:
       - run: counterpart/.ci/run
         env:
           COUNTERPART_CHROMIUM: /usr/bin/google-chrome
+
+  # The four systems and the test suites need Unix programs, so these jobs do what a newcomer does.
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    defaults:
+      run: { shell: bash }
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo xtask demo
+      - run: cargo install --locked --path codegen/cli
+      - name: The five minutes of the README
+        run: |
+          mkdir "$RUNNER_TEMP/visit"
+          cd "$RUNNER_TEMP/visit"
+          cp "$GITHUB_WORKSPACE/examples/guestbook/openapi.yaml" .
+          cargo init --name visit
+          counterpart init openapi.yaml --name guestbook
+          cp "$GITHUB_WORKSPACE/examples/guestbook/main.rs" src
+          cargo run | grep "1 entry in the book"

@@ -29,8 +29,14 @@ jobs:
     strategy:
       matrix:
         # A program runs with the C library that it was built with, or a later one.
-        runner: [ubuntu-22.04, ubuntu-22.04-arm]
+        # The plugin host and the providers are released only for Linux.
+        runner: >-
+          ${{ fromJSON(needs.check.outputs.kind == 'toolkit'
+          && '["ubuntu-22.04", "ubuntu-22.04-arm", "macos-latest", "windows-latest"]'
+          || '["ubuntu-22.04", "ubuntu-22.04-arm"]') }}
     runs-on: ${{ matrix.runner }}
+    defaults:
+      run: { shell: bash }
     steps:
       - uses: actions/checkout@v4
       - if: needs.check.outputs.kind == 'toolkit'

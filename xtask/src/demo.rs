@@ -8,11 +8,11 @@ use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, 
 
 use crate::workspace::{self, Outcome, nested_cargo, root, target};
 
-const DOCUMENT: &str = include_str!("../../examples/guestbook/openapi.yaml");
+pub(crate) const DOCUMENT: &str = include_str!("../../examples/guestbook/openapi.yaml");
 const PROGRAM: &str = include_str!("../../examples/guestbook/main.rs");
 
 /// Without TLS, so that no C library is compiled.
-const MANIFEST: &str = r#"[package]
+pub(crate) const MANIFEST: &str = r#"[package]
 name = "guestbook-demo"
 edition = "2024"
 
@@ -28,7 +28,7 @@ const TWO_ERRORS: &str = "code: { enum: [already_signed, closed_today] }";
 
 /// `cargo xtask demo`
 pub(crate) fn run() -> Outcome {
-    let project = Project::create()?;
+    let project = Project::create(target().join("demo"), root().join("codegen/runtime"))?;
     println!("1. Generate a server and a client from examples/guestbook/openapi.yaml.\n");
     for file in project.generate(DOCUMENT)? {
         println!("guestbook/{}", file.path);
@@ -57,13 +57,16 @@ pub(crate) fn run() -> Outcome {
     Ok(())
 }
 
-struct Project {
-    folder: PathBuf,
+/// A cargo project with the README's program.
+pub(crate) struct Project {
+    pub(crate) folder: PathBuf,
+    /// The folder of the crate `counterpart`.
+    runtime: PathBuf,
 }
 
 impl Project {
-    fn create() -> Outcome<Self> {
-        let project = Self { folder: target().join("demo") };
+    pub(crate) fn create(folder: PathBuf, runtime: PathBuf) -> Outcome<Self> {
+        let project = Self { folder, runtime };
         let lock = std::fs::read_to_string(root().join("Cargo.lock"))
             .map_err(|error| format!("Cargo.lock: {error}"))?;
         project.write("Cargo.lock", &lock)?;
@@ -72,10 +75,10 @@ impl Project {
         Ok(project)
     }
 
-    fn generate(&self, document: &str) -> Outcome<Vec<write::File>> {
+    pub(crate) fn generate(&self, document: &str) -> Outcome<Vec<write::File>> {
         self.write("openapi.yaml", document)?;
         let name = "guestbook".to_owned();
-        let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
+        let runtime = Runtime::Path(self.runtime.display().to_string());
         let layout =
             Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
         let build =
@@ -95,7 +98,7 @@ impl Project {
         command
     }
 
-    fn write(&self, file: &str, text: &str) -> Outcome {
+    pub(crate) fn write(&self, file: &str, text: &str) -> Outcome {
         let path = self.folder.join(file);
         let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
         folder

@@ -1,17 +1,31 @@
 //! The repository's own commands: `cargo xtask --help`.
+//!
+//! Those that test, measure or start the systems exist only on Unix.
 
+#![cfg_attr(not(unix), expect(dead_code, reason = "only the commands for Unix use it"))]
+
+#[cfg(unix)]
 mod bench;
 mod book;
+#[cfg(unix)]
 mod components;
+#[cfg(unix)]
 mod corpus;
+#[cfg(unix)]
 mod cost;
 mod demo;
+#[cfg(unix)]
+mod platforms;
 mod regenerate;
 mod release;
+#[cfg(unix)]
 mod selections;
+#[cfg(unix)]
 mod soak;
+#[cfg(unix)]
 mod test;
 mod tidy;
+#[cfg(unix)]
 mod up;
 mod workspace;
 
@@ -33,51 +47,74 @@ enum Command {
     /// compile.
     Demo,
     /// Run the tests of the toolkit and of all systems.
+    #[cfg(unix)]
     Test(test::Arguments),
     /// Generate `generated/` and `docs/contracts/` from `contracts/`.
     Regenerate(regenerate::Arguments),
     /// Start a system on this machine, with sample data.
+    #[cfg(unix)]
     Up(up::Arguments),
     /// Check the rules of this repository that neither the compiler nor clippy knows.
     Tidy,
     /// Check that the commands of the README compile with only the packages that they select.
+    #[cfg(unix)]
     CheckReadme,
+    /// Check that the README's program compiles for Windows, for macOS and with the oldest Rust.
+    #[cfg(unix)]
+    CheckPlatforms(platforms::Arguments),
     /// Measure generated code against handwritten code, and how long generating and compiling take.
+    #[cfg(unix)]
     Bench(bench::Arguments),
     /// Generate and compile all documents of a folder, and print a table.
+    #[cfg(unix)]
     Corpus(corpus::Arguments),
     /// Run in full what `test` only samples, and repeat the tests that stop or overload a running
     /// service.
+    #[cfg(unix)]
     Soak(soak::Arguments),
     /// Check the version number, advisories, the public API, the features of each package, and
     /// installations from packaged crates and from git.
-    ReleaseCheck(release::Arguments),
+    #[cfg(unix)]
+    ReleaseCheck(release::check::Arguments),
     /// Build the optimised command, the plugin host or a provider, and pack it into an archive with
     /// a checksum.
     Dist(release::dist::Arguments),
     /// Build the manual as a book with search, and check its links.
     Book(book::Arguments),
     #[command(hide = true)]
+    #[cfg(unix)]
     CorpusDocument(corpus::DocumentArguments),
     #[command(hide = true)]
+    #[cfg(unix)]
     BenchStep(bench::StepArguments),
 }
 
 fn main() -> ExitCode {
     let result = match Arguments::parse().command {
         Command::Demo => demo::run(),
+        #[cfg(unix)]
         Command::Test(arguments) => test::run(&arguments),
         Command::Regenerate(arguments) => regenerate::run(&arguments),
+        #[cfg(unix)]
         Command::Up(arguments) => up::run(&arguments),
         Command::Tidy => tidy::run(),
+        #[cfg(unix)]
         Command::CheckReadme => selections::check_readme(),
+        #[cfg(unix)]
+        Command::CheckPlatforms(arguments) => platforms::run(&arguments),
+        #[cfg(unix)]
         Command::Bench(arguments) => bench::run(&arguments),
+        #[cfg(unix)]
         Command::Corpus(arguments) => corpus::run(&arguments),
+        #[cfg(unix)]
         Command::Soak(arguments) => soak::run(&arguments),
-        Command::ReleaseCheck(arguments) => release::run(&arguments),
+        #[cfg(unix)]
+        Command::ReleaseCheck(arguments) => release::check::run(&arguments),
         Command::Dist(arguments) => release::dist::run(&arguments),
         Command::Book(arguments) => book::run(&arguments),
+        #[cfg(unix)]
         Command::CorpusDocument(arguments) => corpus::run_document(&arguments),
+        #[cfg(unix)]
         Command::BenchStep(arguments) => bench::run_step(&arguments),
     };
     match result {

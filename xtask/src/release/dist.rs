@@ -129,13 +129,17 @@ fn pack(program: &Path, name: &str, folder: &Path) -> Outcome<PathBuf> {
     let archive = folder.join(&archive_name);
     // Otherwise, an administrator who unpacks it would give the files to the user ID of the
     // builder.
-    let owner = ["--owner=0", "--group=0", "--numeric-owner"];
-    workspace::run(
-        Command::new("tar").args(owner).arg("-czf").arg(&archive).arg("-C").arg(folder).arg(name),
-    )?;
+    let is_gnu = workspace::output(Command::new("tar").arg("--version"))?.contains("GNU tar");
+    let owner = if is_gnu { ["--owner=0", "--group=0"] } else { ["--uid=0", "--gid=0"] };
+    let mut tar = Command::new("tar");
+    // GNU tar takes the drive in a path of Windows for a host.
+    tar.args(is_gnu.then_some("--force-local")).args(owner).arg("--numeric-owner");
+    workspace::run(tar.arg("-czf").arg(&archive).arg("-C").arg(folder).arg(name))?;
     std::fs::remove_dir_all(&content).map_err(fault)?;
 
-    let line = workspace::output(Command::new("sha256sum").arg(&archive))?;
+    // macOS has only the second one.
+    let line = workspace::output(Command::new("sha256sum").arg(&archive))
+        .or_else(|_| workspace::output(Command::new("shasum").args(["-a", "256"]).arg(&archive)))?;
     let checksum = line.split_whitespace().next().unwrap_or_default().trim_start_matches('\\');
     std::fs::write(
         folder.join(format!("{archive_name}.sha256")),

@@ -1,0 +1,155 @@
+//! `cargo xtask check-platforms`: compiles for Windows, for macOS and with the oldest supported
+//! Rust, on Linux.
+//!
+//! Nothing is linked or run. The sources come from a checkout as git makes it on Windows, without
+//! symbolic links and with `core.autocrlf`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::demo::{self, Project};
+use crate::workspace::{self, Outcome, git, target};
+
+/// The variable with the folder of a Rust that has the standard libraries of [`TARGETS`].
+const CROSS_RUST: &str = "COUNTERPART_RUST_CROSS";
+/// The variable with the folder of the Rust that the manifest of the runtime names.
+const OLDEST_RUST: &str = "COUNTERPART_RUST_OLDEST";
+
+const TARGETS: [&str; 2] = ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"];
+
+/// The features of the runtime that are not checked with the others. `rpc` needs a newer Rust, and
+/// `reqwest` only adds a C library to `reqwest-no-tls`.
+const UNCHECKED_FEATURES: [&str; 3] = ["default", "reqwest", "rpc"];
+
+/// The packages that users of the toolkit compile, apart from the runtime.
+const PACKAGES: [&str; 5] =
+    ["counterpart-cli", "counterpart-grpc", "counterpart-kube", "counterpart-traces", "xtask"];
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Arguments {
+    /// Also check the command, the other runtimes and `cargo xtask`, and not only the README's
+    /// program with the runtime.
+    #[arg(long)]
+    pub(crate) all: bool,
+}
+
+/// `cargo xtask check-platforms`
+pub(crate) fn run(arguments: &Arguments) -> Outcome {
+    let cross = toolchain(CROSS_RUST)?;
+    let oldest = toolchain(OLDEST_RUST)?;
+    let folder = target().join("platforms");
+    let checkout = checkout_as_on_windows(&folder)?;
+    let program = readme_program(&folder, &checkout)?;
+
+    println!("the README's program, with the oldest Rust");
+    downgrade_for(&oldest, &program)?;
+    workspace::run(&mut check(&oldest, &program))?;
+
+    for platform in TARGETS {
+        println!("the README's program, for {platform}");
+        workspace::run(check(&cross, &program).args(["--target", platform]))?;
+
+        if arguments.all {
+            println!("the toolkit, for {platform}");
+            let mut toolkit = check(&cross, &checkout);
+            toolkit.args(["--locked", "--target", platform]).args(without_c_libraries(platform)?);
+            workspace::run(toolkit.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
+        }
+    }
+    Ok(())
+}
+
+fn toolchain(variable: &str) -> Outcome<PathBuf> {
+    let folder = std::env::var_os(variable).and_then(|path| std::path::absolute(path).ok());
+    folder.filter(|folder| folder.join("bin/cargo").exists()).ok_or_else(|| {
+        format!("set {variable} to the folder of a Rust; docs/reference/platforms.md says which")
+    })
+}
+
+/// Writes the files of git's index, so a change counts once it is staged.
+fn checkout_as_on_windows(folder: &Path) -> Outcome<PathBuf> {
+    let checkout = folder.join("checkout");
+    // Files of an earlier run may have been removed since.
+    let _ = std::fs::remove_dir_all(&checkout);
+
+    let mut write = git();
+    write.args([
+        "-c",
+        "core.symlinks=false",
+        "-c",
+        "core.autocrlf=true",
+        "checkout-index",
+        "--all",
+    ]);
+    workspace::run(write.arg(format!("--prefix={}/", checkout.display())))?;
+    Ok(checkout)
+}
+
+/// The project of the demo, with CRLF and with the features of the runtime that need no C compiler.
+fn readme_program(folder: &Path, checkout: &Path) -> Outcome<PathBuf> {
+    let runtime = checkout.join("codegen/runtime");
+    let project = Project::create(folder.join("guestbook"), runtime.clone())?;
+    project.generate(&demo::DOCUMENT.replace('\n', "\r\n"))?;
+
+    let packages = workspace::packages()?;
+    let package = packages.iter().find(|package| package["name"] == "counterpart");
+    let features = package.and_then(|package| package["features"].as_object());
+    let mut features: Vec<&String> = features.into_iter().flat_map(serde_json::Map::keys).collect();
+    features.retain(|feature| !UNCHECKED_FEATURES.contains(&feature.as_str()));
+
+    let dependency = format!(
+        "counterpart = {{ path = {}, features = {} }}\n",
+        serde_json::json!(runtime),
+        serde_json::json!(features)
+    );
+    project.write("Cargo.toml", &format!("{}{dependency}", demo::MANIFEST))?;
+    Ok(project.folder)
+}
+
+/// Resolves the dependencies again that need a newer Rust. The others keep their locked version, so
+/// that their next release cannot fail the check.
+fn downgrade_for(toolchain: &Path, project: &Path) -> Outcome {
+    let minor = |package: &Value| -> Option<u32> {
+        package["rust_version"].as_str()?.split('.').nth(1)?.parse().ok()
+    };
+    let packages = dependencies(&mut cargo(toolchain, "metadata", project))?;
+    let oldest = packages.iter().find(|package| package["name"] == "counterpart").and_then(minor);
+
+    let too_new = packages.iter().filter(|package| minor(package) > oldest);
+    let ids: Vec<&str> = too_new.filter_map(|package| package["id"].as_str()).collect();
+    if ids.is_empty() {
+        return Ok(());
+    }
+    workspace::run(cargo(toolchain, "update", project).args(ids))
+}
+
+fn check(toolchain: &Path, project: &Path) -> Command {
+    cargo(toolchain, "check", project)
+}
+
+fn cargo(toolchain: &Path, subcommand: &str, project: &Path) -> Command {
+    let mut command = Command::new(toolchain.join("bin/cargo"));
+    command.args([subcommand, "--quiet", "--manifest-path"]).arg(project.join("Cargo.toml"));
+    command.env("RUSTC", toolchain.join("bin/rustc"));
+    command.env("CARGO_TARGET_DIR", target().join("platforms/target"));
+    command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
+    command
+}
+
+/// All packages that a `cargo metadata` lists.
+fn dependencies(metadata: &mut Command) -> Outcome<Vec<Value>> {
+    let text = workspace::output(metadata.arg("--format-version=1"))?;
+    let metadata: Value =
+        serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
+    Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
+}
+
+/// Arguments that skip the build scripts of C libraries, for which there is no compiler here.
+fn without_c_libraries(platform: &str) -> Outcome<Vec<String>> {
+    let packages = dependencies(workspace::cargo().arg("metadata"))?;
+    let links = packages.iter().filter_map(|package| package["links"].as_str());
+    let libraries = links.filter(|name| name.starts_with("ring_core") || name.contains("mimalloc"));
+    Ok(libraries.map(|name| format!("--config=target.{platform}.{name}.rustc-cfg=[]")).collect())
+}

@@ -30,6 +30,8 @@ mod generate;
 mod handlers;
 mod init;
 mod installation;
+#[cfg(test)]
+mod manual;
 mod mock;
 mod new;
 mod pages;

@@ -1,7 +1,5 @@
 //! An operation only passes if its trials have taken place.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 

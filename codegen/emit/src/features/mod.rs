@@ -192,7 +192,7 @@ fn parts_of_types(contract: &Contract) -> BTreeMap<TypeId, Vec<TypeId>> {
     let mut parts: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
     for (id, definition) in contract.types.iter() {
         in_definition(&mut definition.clone(), &mut |part| {
-            parts.entry(id).or_default().push(*part)
+            parts.entry(id).or_default().push(*part);
         });
     }
     parts

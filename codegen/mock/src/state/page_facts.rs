@@ -132,8 +132,9 @@ impl Facts<'_, '_> {
         let number = match name {
             "firstid" => return Some(id(page.items.first())),
             "lastid" => return Some(id(page.items.last())),
-            "count" if has_total => page.items.len(),
-            "numberofelements" | "returned" | "itemcount" if has_total => page.items.len(),
+            "count" | "numberofelements" | "returned" | "itemcount" if has_total => {
+                page.items.len()
+            }
             "count" | "total" | "totalcount" | "totalitems" | "totalitemcount"
             | "totalelements" | "totalresults" | "totalrecords" | "totalentries" | "totalsize"
             | "totalhits" | "itemcount" | "itemstotal" | "resultcount" | "odatacount" => page.total,

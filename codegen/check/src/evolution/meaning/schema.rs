@@ -87,7 +87,7 @@ impl<'c> Builder<'c, '_> {
                 let key = json_pointer::unescape(origin.pointer.trim_start_matches('/'));
                 // The keyword `items` of a file with one schema is at the top too.
                 let is_keyword = ["items", "additionalProperties", "not"].contains(&key.as_str());
-                node.listed_name = (!is_keyword).then(|| Component::Schema(key));
+                node.listed_name = (!is_keyword).then_some(Component::Schema(key));
                 node.listed_origin = Some(origin.span);
             }
             if !matches!(shape, Shape::Alias(_)) && !node.remarks.contains_key(&Topic::RustName) {

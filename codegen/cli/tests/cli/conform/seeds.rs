@@ -28,7 +28,7 @@ fn for_ten_seeds(variable: &str, check: impl Fn(&Path, &Path, &str) -> Run) {
 
         // The harness would hide the output of `println!`, and a silent test program is killed.
         let Run { reached, selected, .. } = run;
-        writeln!(std::io::stderr(), "{variable}, seed {seed}: {reached} of {selected}").unwrap();
+        let _ = writeln!(std::io::stderr(), "{variable}, seed {seed}: {reached} of {selected}");
     }
 }
 
@@ -101,7 +101,11 @@ fn start_alertmanager(program: &Path, folder: &Path) -> (String, Program) {
         Some(rest.split_once('\n')?.0.to_owned())
     };
     eventually_blocking("Alertmanager listens", || {
-        assert!(matches!(process.try_wait(), Ok(None)), "Alertmanager has ended; see {log:?}");
+        assert!(
+            matches!(process.try_wait(), Ok(None)),
+            "Alertmanager has ended; see {}",
+            log.display()
+        );
         address().is_some()
     });
     (format!("http://{}", address().unwrap()), process)

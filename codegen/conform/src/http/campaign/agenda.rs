@@ -261,7 +261,7 @@ impl<'c> Campaign<'c> {
         at: usize,
         send: impl FnOnce(&mut Self) -> Option<Exchange>,
     ) -> Option<Exchange> {
-        let sent = self.progress[at].sent;
+        let requests_before = self.progress[at].sent;
         let exchange = if self.hindrance(at).is_none() { send(self) } else { None };
         let hindrance = match &exchange {
             Some(exchange) => exchange.is_inconclusive.then_some(Hindrance::Busy),
@@ -271,7 +271,7 @@ impl<'c> Campaign<'c> {
         let progress = &mut self.progress[at];
         match hindrance {
             Some(hindrance) => progress.reach.trials.miss(1, hindrance),
-            None if progress.sent == sent => progress.reach.trials.withheld += 1,
+            None if progress.sent == requests_before => progress.reach.trials.withheld += 1,
             None => progress.reach.trials.made += 1,
         }
         exchange.filter(|exchange| !exchange.is_inconclusive)

@@ -29,7 +29,7 @@ struct Counter<'l> {
     depth: usize,
 }
 
-#[derive(PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum End {
     OfBytes,
     OfGroup,

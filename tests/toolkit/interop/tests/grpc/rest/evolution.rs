@@ -181,13 +181,13 @@ async fn check_response(client: &Version, server: &Version, url: &str) {
 /// Sends each field and each enum value of the client. Returns the number of refusals.
 async fn check_requests(client: &Version, server: &Version, url: &str) -> usize {
     let own = client.item();
-    let served = server.item();
+    let known = server.item();
     let fields = own.as_object().unwrap().iter().filter(|(name, _)| *name != "values");
     let fields = fields.map(|(name, value)| {
-        (name.as_str(), value.clone(), served.get(name).is_none().then_some(name.as_str()))
+        (name.as_str(), value.clone(), known.get(name).is_none().then_some(name.as_str()))
     });
     let values = own["values"].as_array().unwrap().iter().map(|value| {
-        let is_known = served["values"].as_array().unwrap().contains(value);
+        let is_known = known["values"].as_array().unwrap().contains(value);
         ("values", json!([value]), value.as_str().filter(|_| !is_known))
     });
 

@@ -41,14 +41,20 @@ fn peak(work: impl FnOnce()) -> usize {
 /// Checks a call, whose decoded messages take this many bytes.
 fn check(route: &str, body: &str, status: u16, messages: usize) {
     let (method, path) = route.split_once(' ').unwrap();
-    let request = Request::builder().method(method).uri(path);
-    let request = request.body(Full::new(Bytes::from(body.to_owned()))).unwrap();
+    let request = |body: &str| {
+        let head = Request::builder().method(method).uri(path);
+        head.body(Full::new(Bytes::from(body.to_owned()))).unwrap()
+    };
     let routes = Routes::new(library::service(Library).max_decoding_message_size(LIMIT))
         .add_service(service(Archive).max_decoding_message_size(LIMIT));
     let layer = RestLayer::new(REST_BINDINGS).with_bindings(archive::REST_BINDINGS);
     let mut server = layer.layer(routes);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
 
+    // The first call of a process builds tables from the descriptors, whatever its size.
+    runtime.block_on(server.call(request("{}"))).unwrap();
+
+    let request = request(body);
     let mut response = (0, Bytes::new());
     let peak = peak(|| {
         runtime.block_on(async {

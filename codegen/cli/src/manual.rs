@@ -51,7 +51,7 @@ fn the_page_of_diagnostics_explains_each_code() {
         .to_owned();
     for (subject, stage) in SUBJECTS.iter().zip(STAGES) {
         let anchor = subject.to_lowercase().replace('`', "").replace(' ', "-");
-        page += &format!("- [{subject}](#{anchor}), from CP{:04}\n", stage.numbers.start());
+        page += &format!("- [{subject}](#{anchor}), from number {}\n", stage.numbers.start());
     }
     for (subject, stage) in SUBJECTS.iter().zip(STAGES) {
         page += &format!("\n## {subject}\n");

@@ -76,11 +76,13 @@ impl FromStr for Topic {
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Plan, Report, Topic};
-/// # let client = Client::new("http://localhost:8080", Vec::new(),
-/// std::time::Duration::from_secs(10))?; let (document, hints) = Document::open("openapi.yaml")?;
-/// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security); let mut report =
-/// Report::new(Format::Text); plan.check_server(&client, &document, &mut report).map_err(|error|
-/// error.to_string())?; # Ok::<(), String>(()) ```
+/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
+/// let (document, hints) = Document::open("openapi.yaml")?;
+/// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security);
+/// let mut report = Report::new(Format::Text);
+/// plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
+/// # Ok::<(), String>(())
+/// ```
 #[derive(Debug, Clone)]
 pub struct Plan {
     pub(super) options: Options,

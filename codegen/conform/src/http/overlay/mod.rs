@@ -47,12 +47,14 @@ use unions::Unions;
 ///
 /// ```no_run
 /// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
-/// # let client = Client::new("http://localhost:8080", Vec::new(),
-/// std::time::Duration::from_secs(10))?; let (document, hints) = Document::open("openapi.yaml")?;
-/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?; let plan =
-/// Plan::new(Options::default()).hints(hints).record(&overlay); plan.check_server(&client,
-/// &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?; println!("{}
-/// actions", overlay.write()?.actions); # Ok::<(), String>(()) ```
+/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
+/// let (document, hints) = Document::open("openapi.yaml")?;
+/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?;
+/// let plan = Plan::new(Options::default()).hints(hints).record(&overlay);
+/// plan.check_server(&client, &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?;
+/// println!("{} actions", overlay.write()?.actions);
+/// # Ok::<(), String>(())
+/// ```
 ///
 /// Clones share their observations.
 #[derive(Debug, Clone)]

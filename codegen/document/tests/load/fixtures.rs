@@ -132,7 +132,7 @@ fn swagger() -> Vec<Fixture> {
             COLLECTION_FORMAT,
             "parameters:\n  ids: { name: ids, type: array, collectionFormat: tsv }",
         ),
-        document(NOT_CONVERTED, "x-ms-paths: { /a: {} }"),
+        document(NOT_CONVERTED, "host: 5"),
         document(NO_SCHEME, "host: example.com"),
     ]
 }

@@ -14,8 +14,15 @@ use super::trials::Trial;
 const LONGEST_TEXT: usize = 3;
 /// Maximum number of other texts that are sent.
 const MAX_ATTEMPTS: usize = 3;
-const PHRASES: [&str; 5] =
-    ["already exist", "already been taken", "already taken", "already in use", "unique"];
+const PHRASES: [&str; 7] = [
+    "already exist",
+    "already been taken",
+    "already taken",
+    "already in use",
+    "must be unique",
+    "unique constraint",
+    "unique set",
+];
 
 impl<'c> Campaign<'c> {
     /// Whether the server accepts the short text of a refused trial with another last letter.

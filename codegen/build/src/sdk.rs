@@ -82,7 +82,9 @@ pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut Ma
             manifest.set("package", "version", contract.version.text.as_str());
         }
         manifest.set("package", "publish", true);
-        manifest.set("package", "rust-version", crate::package::OLDEST_RUST);
+        if !build.interface.has(Difference::RustVersion) {
+            manifest.set("package", "rust-version", env!("CARGO_PKG_RUST_VERSION"));
+        }
     }
     let mut features = vec!["client", "reqwest"];
     features.extend(build.interface.has(Difference::TagFeatures).then_some("full"));

@@ -20,7 +20,7 @@ use crate::usage::UsageError;
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
 
 /// The `rust-version` of the runtime `counterpart`, and so of crates from OpenAPI.
-pub(crate) const OLDEST_RUST: &str = "1.88";
+const OLDEST_RUST: &str = "1.88";
 
 const RUNTIMES: [&str; 4] =
     ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];

@@ -52,11 +52,10 @@ fn an_sdk_is_a_tolerant_client_that_can_be_published() {
             && !folder.join("pets/src/server.rs").exists()
     );
 
-    let runtime: toml::Table = include_str!("../../../runtime/Cargo.toml").parse().unwrap();
     let expected = format!(
         "name = 'pets'\ndescription = 'Rust client of Pets'\nversion = '1.0.0'\nedition = '2024'\npublish = true\n\
          rust-version = '{}'\ninclude = ['/CHANGELOG.md', '/LICENSE*', '/README.md', '/examples', '/src']",
-        runtime["package"]["rust-version"].as_str().unwrap()
+        env!("CARGO_PKG_RUST_VERSION")
     );
     let manifest = manifest(&folder);
     assert_eq!(manifest["package"].as_table(), Some(&expected.parse::<toml::Table>().unwrap()));

@@ -56,7 +56,8 @@ pub(crate) fn has_fixed_pattern(request: &RequestSpec) -> bool {
     request.fields.iter().any(|field| field.segments.is_some_and(|pattern| pattern != ANY))
 }
 
-/// The path of a request with such a parameter, without its query, and the parameters for its variables.
+/// The path of a request with such a parameter, without its query, and the parameters for its
+/// variables.
 ///
 /// `None` for other requests, and if a parameter shares its segment with other text than a final
 /// `:verb`.

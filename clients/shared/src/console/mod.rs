@@ -34,6 +34,7 @@
 //! }
 //! ```
 
+mod allowed_losses;
 mod confirm;
 mod failure;
 mod printable;
@@ -41,6 +42,7 @@ mod progress;
 mod safeguards;
 mod state_flags;
 
+pub use self::allowed_losses::AllowedLosses;
 pub use self::confirm::YesFlag;
 pub use self::failure::{Failure, exit_code, print};
 pub use self::printable::printable;

@@ -46,6 +46,19 @@ pub(crate) fn events(lines: &[u8], secrets: &Secrets) -> Vec<Event> {
     parse(lines).filter_map(|message| event(&message, secrets)).collect()
 }
 
+/// The warnings of a run. OpenTofu repeats some of them.
+pub(crate) fn warnings(lines: &[u8], secrets: &Secrets) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for event in events(lines, secrets) {
+        if let Event::Warning(warning) = event
+            && !warnings.contains(&warning)
+        {
+            warnings.push(warning);
+        }
+    }
+    warnings
+}
+
 /// The addresses of the resources that an apply has begun to create.
 pub(crate) fn attempted_creations(lines: &[u8]) -> BTreeSet<String> {
     let created = events(lines, &Secrets::default()).into_iter().filter_map(|event| match event {
@@ -69,7 +82,8 @@ pub(crate) fn failure(lines: &[u8], secrets: &Secrets) -> Option<Error> {
         // To override it would hide the resources of that state, and create them again.
         let reason = "the module declares a `backend` or `cloud` block, but Counterpart keeps the \
                       state of each instance; remove the block, or call the module from one \
-                      without it";
+                      without it. If the backend has resources, first save its state with `tofu \
+                      state pull` and import that state, or they are created a second time";
         return Some(Error::Module(reason.to_owned()));
     }
     if let Some(problems) =

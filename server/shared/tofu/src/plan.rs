@@ -21,6 +21,7 @@ pub struct Plan {
     resources: Vec<String>,
     outputs: Outputs,
     digest: String,
+    pub(crate) warnings: Vec<String>,
     /// The output of `tofu show -json`, with secrets.
     pub(crate) shown: Arc<Value>,
     /// The workspace recognizes its latest plan by this allocation.
@@ -50,6 +51,7 @@ pub struct Change {
     pub action: Action,
     /// The names of the attributes that an update changes, or that force a replacement.
     pub attributes: Vec<String>,
+    word: &'static str,
 }
 
 /// What happens to a resource.
@@ -87,6 +89,19 @@ impl Plan {
             .collect()
     }
 
+    /// The addresses of the resources that leave the state and continue to exist, as after a
+    /// `removed` block.
+    pub fn forgotten(&self) -> Vec<&str> {
+        let forgotten = self.changes.iter().filter(|change| change.action == Action::Forget);
+        forgotten.map(|change| change.address.as_str()).collect()
+    }
+
+    /// The warnings of OpenTofu and its providers, such as a failed `check`. Each is one line
+    /// without sensitive values.
+    pub fn warnings(&self) -> &[String] {
+        &self.warnings
+    }
+
     /// What was updated or deleted outside of OpenTofu since the state was written.
     pub fn drift(&self) -> &[Change] {
         &self.drift
@@ -109,6 +124,16 @@ impl Plan {
         &self.outputs
     }
 
+    /// The names of the outputs that are added, removed, or get another value that is known
+    /// already. One such as `timestamp()`, which differs in every apply, is not among them.
+    pub fn changed_outputs(&self) -> Vec<&str> {
+        let changed = properties(&self.shown["output_changes"]).filter(|(name, change)| {
+            let action = &change["actions"][0];
+            action == "delete" || action != "no-op" && self.outputs.contains_key(*name)
+        });
+        changed.map(|(name, _)| name.as_str()).collect()
+    }
+
     /// SHA-256 of the changes with their values, except sensitive ones, in hexadecimal. Equal plans
     /// have equal digests.
     pub fn digest(&self) -> &str {
@@ -125,13 +150,13 @@ impl Plan {
             }
             .to_owned();
         }
-        let describe = |Change { action, address, attributes, .. }: &Change| {
+        let describe = |Change { word, address, attributes, .. }: &Change| {
             let names = if attributes.is_empty() {
                 String::new()
             } else {
                 format!(" ({})", attributes.join(", "))
             };
-            format!("{action} {address}{names}")
+            format!("{word} {address}{names}")
         };
         self.changes.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
@@ -156,6 +181,7 @@ impl Plan {
                     resource_type: resource_type.to_owned(),
                     action: Action::Delete,
                     attributes: Vec::new(),
+                    word: Action::Delete.name(),
                 });
             }
         }
@@ -212,6 +238,7 @@ impl Plan {
             resources: resources.into_iter().collect(),
             outputs,
             digest,
+            warnings: Vec::new(),
             shown: Arc::new(plan),
             variables,
         })
@@ -219,6 +246,12 @@ impl Plan {
 }
 
 impl Change {
+    /// The action for people. Besides the names of [`Action`], it can be `import`, `move`,
+    /// `import and update`, `move and update` or `forget and create`.
+    pub fn word(&self) -> &'static str {
+        self.word
+    }
+
     fn parse(entry: &Value) -> Option<Self> {
         if entry["mode"] != "managed" {
             return None;
@@ -241,7 +274,18 @@ impl Change {
             Action::Update => differing(&change["before"], &change["after"]).collect(),
             Action::Create | Action::Delete | Action::Forget => BTreeSet::new(),
         };
+        let is_imported = !change["importing"].is_null();
+        let is_moved = !entry["previous_address"].is_null();
+        let word = match actions[..] {
+            ["no-op"] if is_imported => "import",
+            ["no-op"] => "move",
+            ["update"] if is_imported => "import and update",
+            ["update"] if is_moved => "move and update",
+            ["forget", "create"] | ["create", "forget"] => "forget and create",
+            _ => action.name(),
+        };
         Some(Self {
+            word,
             address: text(&entry["address"]).to_owned(),
             resource_type: text(&entry["type"]).to_owned(),
             action,

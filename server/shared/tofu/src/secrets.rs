@@ -53,6 +53,10 @@ impl Secrets {
         }
     }
 
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(String::as_str)
+    }
+
     pub(crate) fn redact(&self, text: &str) -> String {
         redact(text, &self.0, "(sensitive)")
     }

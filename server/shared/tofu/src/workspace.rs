@@ -14,7 +14,8 @@ use crate::copy::{self, COPY, LOCK_FILE};
 use crate::error::{AtPath, Error};
 use crate::folder::{APPLY_LOG, Folder, LOCK, PREVIOUS_STATE, STATE};
 use crate::messages::{self, Event};
-use crate::plan::Plan;
+use crate::plan::{Effect, Plan};
+use crate::plan_text;
 use crate::process::{self, Canceller};
 use crate::program::Tofu;
 use crate::secrets::Secrets;
@@ -96,15 +97,24 @@ impl Workspace {
         self.save_plan(&["-refresh-only"], variables).await
     }
 
+    /// OpenTofu's own text of the latest plan, with its values except sensitive ones. It is empty
+    /// if the plan changes nothing.
+    pub async fn describe(&mut self, plan: &Plan) -> Result<String, Error> {
+        self.require_latest(plan)?;
+        if plan.effect() == Effect::Nothing {
+            return Ok(String::new());
+        }
+
+        let file = self.folder.path(PLAN);
+        let shown = self.run_tofu(&["show", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
+        Ok(plan_text::for_review(&String::from_utf8_lossy(&shown), &self.secrets))
+    }
+
     /// Applies exactly this plan, which must be the latest of this workspace.
     ///
     /// Even after an error, [`state`](Self::state) has what was created.
     pub async fn apply(&mut self, plan: &Plan) -> Result<Outputs, Error> {
-        if !self.saved_plan.ptr_eq(&Arc::downgrade(&plan.variables)) {
-            return Err(Error::Failed(
-                "the plan was applied already, or is not the latest; plan again".to_owned(),
-            ));
-        }
+        self.require_latest(plan)?;
         self.saved_plan = Weak::new();
         self.canceller.check()?;
         self.write_variables(APPLIED_VARIABLES, &plan.variables)?;
@@ -252,6 +262,15 @@ impl Workspace {
         }
     }
 
+    fn require_latest(&self, plan: &Plan) -> Result<(), Error> {
+        if !self.saved_plan.ptr_eq(&Arc::downgrade(&plan.variables)) {
+            return Err(Error::Failed(
+                "the plan was applied already, or is not the latest; plan again".to_owned(),
+            ));
+        }
+        Ok(())
+    }
+
     fn add_stored_secrets(&mut self) {
         if let Ok(Some(state)) = self.state() {
             self.secrets.add_state(&state);
@@ -328,11 +347,12 @@ impl Workspace {
         let mut arguments = vec!["plan", "-json", "-input=false"];
         arguments.extend(mode);
         arguments.extend(files.iter().map(String::as_str));
-        self.run_initialized(&arguments).await?;
+        let log = self.run_initialized(&arguments).await?;
         let file = self.folder.path(PLAN);
         let shown =
             self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
         let mut plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
+        plan.warnings = messages::warnings(&log, &self.secrets);
         if let Some(state) = self.state()? {
             plan.add_unreported_drift(&state);
         }

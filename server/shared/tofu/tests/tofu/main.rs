@@ -3,6 +3,7 @@
 mod fingerprints;
 mod interruptions;
 mod modules;
+mod reviews;
 
 use std::fs;
 use std::path::{Path, PathBuf};

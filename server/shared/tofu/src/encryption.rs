@@ -6,8 +6,9 @@
 
 use std::fs;
 
-use crate::copy::{COPY, is_configuration};
 use crate::error::Error;
+use crate::snapshot::copy::COPY;
+use crate::snapshot::is_configuration;
 use crate::state::State;
 use crate::workspace::{VARIABLES, Workspace};
 

@@ -54,6 +54,11 @@ impl Folder {
         self.lock.set_len(0).and_then(|()| self.lock.try_clone()).at(&self.path(LOCK))
     }
 
+    /// A second handle, which keeps the lock too.
+    pub(crate) fn try_clone(&self) -> Result<Self, Error> {
+        Ok(Self { root: self.root.clone(), lock: self.lock.try_clone().at(&self.path(LOCK))? })
+    }
+
     pub(crate) fn path(&self, name: &str) -> PathBuf {
         self.root.join(name)
     }

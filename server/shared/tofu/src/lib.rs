@@ -19,30 +19,32 @@
 //! ```
 
 mod commands;
-mod copy;
 mod encryption;
 mod error;
 mod fingerprint;
 mod folder;
 mod foreign_state;
 mod messages;
+mod pins;
 mod plan;
 mod plan_text;
 mod process;
 mod program;
 mod secrets;
+mod snapshot;
 mod state;
 mod variables;
 mod workspace;
 
 pub use commands::{BACKUP_FILE, Commands};
-pub use copy::{is_configuration, is_skipped};
 pub use error::{Error, Problem};
 pub use fingerprint::Fingerprint;
 pub use messages::Event;
+pub use pins::Pins;
 pub use plan::{Action, Change, Effect, Plan};
 pub use process::Canceller;
 pub use program::Tofu;
+pub use snapshot::{Snapshot, is_configuration, is_skipped};
 pub use state::{Import, Output, Outputs, State};
 pub use variables::{Variable, Variables};
 pub use workspace::Workspace;

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use crate::copy::digest;
 use crate::error::Error;
 use crate::secrets::Secrets;
+use crate::snapshot::copy::digest;
 use crate::state::{Outputs, State, items, known_outputs, properties, text};
 use crate::variables::Variables;
 

@@ -3,6 +3,7 @@
 //! OpenTofu only warns about an unknown variable, and drops an unknown attribute silently, so a
 //! typo would select a default.
 
+use counterpart_formats::json_pointer;
 use serde_json::{Map, Value, json};
 
 use crate::error::{Error, Problem};
@@ -24,10 +25,20 @@ pub struct Variable {
     pub required: bool,
     /// Whether it is `sensitive` or `ephemeral`.
     pub sensitive: bool,
+    /// Whether it is `ephemeral`, so that OpenTofu stores its value nowhere.
+    pub ephemeral: bool,
     /// The default, unless the variable is sensitive.
     pub default: Option<Value>,
     /// A JSON Schema for its type; `{}` for any.
     pub schema: Value,
+}
+
+impl Variable {
+    /// The JSON pointers of the numbers in a value that OpenTofu converts to strings. Such a string
+    /// need not be what the user has written: `15.10` in YAML becomes `"15.1"`.
+    pub fn numbers_for_strings(&self, value: &Value) -> Vec<String> {
+        numbers_for_strings(&self.schema, value, "")
+    }
 }
 
 /// Reads the output of `tofu show -json -module`.
@@ -41,6 +52,7 @@ pub(crate) fn parse(shown: &[u8]) -> Result<Vec<Variable>, Error> {
             description: block["description"].as_str().map(str::to_owned),
             required: block["required"] == true,
             sensitive,
+            ephemeral: block["ephemeral"] == true,
             default: block.get("default").filter(|_| !sensitive).cloned(),
             schema: schema(&block["type"]),
         }
@@ -68,6 +80,24 @@ pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Err
             .extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
     }
     if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
+}
+
+fn numbers_for_strings(schema: &Value, value: &Value, pointer: &str) -> Vec<String> {
+    if value.is_number() && schema["type"] == "string" {
+        return vec![pointer.to_owned()];
+    }
+
+    let mut found = Vec::new();
+    for (index, item) in items(value).iter().enumerate() {
+        let inner = schema.get("items").unwrap_or(&schema["prefixItems"][index]);
+        found.extend(numbers_for_strings(inner, item, &format!("{pointer}/{index}")));
+    }
+    for (name, property) in properties(value) {
+        let inner = schema["properties"].get(name).unwrap_or(&schema["additionalProperties"]);
+        let pointer = format!("{pointer}/{}", json_pointer::escape(name));
+        found.extend(numbers_for_strings(inner, property, &pointer));
+    }
+    found
 }
 
 /// Converts a type such as `["list", "string"]`.

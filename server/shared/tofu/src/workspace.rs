@@ -1,7 +1,6 @@
 //! The operations on one instance of a module.
 
 use std::fs::File;
-use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Weak};
@@ -10,26 +9,25 @@ use serde_json::Value;
 use tokio::process::Child;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
-use crate::copy::{self, COPY, LOCK_FILE};
 use crate::error::{AtPath, Error};
 use crate::folder::{APPLY_LOG, Folder, LOCK, PREVIOUS_STATE, STATE};
 use crate::messages::{self, Event};
+use crate::pins::{INITIALIZED, Pins};
 use crate::plan::{Effect, Plan};
 use crate::plan_text;
 use crate::process::{self, Canceller};
 use crate::program::Tofu;
 use crate::secrets::Secrets;
+use crate::snapshot::copy::{self, COPY};
 use crate::state::{Import, Outputs, State};
 use crate::variables::{self, Variable, Variables};
 
-/// Exists once `init` has succeeded for the present copy.
-const INITIALIZED: &str = "initialized";
 /// The description of the present copy.
 const DECLARATIONS: &str = "module.json";
 pub(crate) const VARIABLES: &str = "variables.tfvars.json";
 const APPLIED_VARIABLES: &str = "applied.tfvars.json";
 const PLAN: &str = "saved.tfplan";
-const OUTPUT: &str = "output.log";
+pub(crate) const OUTPUT: &str = "output.log";
 
 /// One instance of a module, locked. It runs `tofu init` when that is needed.
 ///
@@ -41,6 +39,12 @@ pub struct Workspace {
     pub(crate) module: PathBuf,
     pub(crate) canceller: Canceller,
     pub(crate) folder: Folder,
+    pub(crate) pinned: Pins,
+    pub(crate) is_edited: bool,
+    /// The variables that the caller can give again.
+    supplied: Vec<String>,
+    /// The flags of each deletion.
+    destroy_flags: Vec<&'static str>,
     secrets: Secrets,
     events: Option<UnboundedSender<Event>>,
     /// Identifies the plan in the file [`PLAN`].
@@ -88,7 +92,19 @@ impl Workspace {
     /// Plans the deletion of all resources.
     pub async fn plan_destroy(&mut self, variables: &Variables) -> Result<Plan, Error> {
         self.folder.check_recorded()?;
-        self.save_plan(&["-destroy"], variables).await
+        self.save_plan(&self.destroy_flags.clone(), variables).await
+    }
+
+    /// Makes deletions trust the state, and read neither resources nor data sources first. That is
+    /// the way on if one of them can no longer be read.
+    pub fn skip_refresh(&mut self) {
+        self.destroy_flags = vec!["-destroy", "-refresh=false"];
+    }
+
+    /// Names the variables that the caller can give again for a deletion. Those that are
+    /// `ephemeral` are left out of the [applied variables](Self::applied_variables).
+    pub fn supply_again(&mut self, names: impl IntoIterator<Item = String>) {
+        self.supplied = names.into_iter().collect();
     }
 
     /// Finds drift and the present resources, and changes nothing. Applying the result only updates
@@ -117,9 +133,17 @@ impl Workspace {
         self.require_latest(plan)?;
         self.saved_plan = Weak::new();
         self.canceller.check()?;
-        self.write_variables(APPLIED_VARIABLES, &plan.variables)?;
+        let mut stored = Variables::clone(&plan.variables);
+        for variable in self.declared()? {
+            if variable.ephemeral && self.supplied.contains(&variable.name) {
+                stored.remove(&variable.name);
+            }
+        }
+        self.write_variables(APPLIED_VARIABLES, &stored)?;
+
         // A plan does not contain ephemeral variables.
-        let values = self.path_flag("-var-file", APPLIED_VARIABLES);
+        self.write_variables(VARIABLES, &plan.variables)?;
+        let values = self.path_flag("-var-file", VARIABLES);
         self.change(&[&values, &self.folder.path(PLAN).to_string_lossy()]).await?;
         self.outputs()
     }
@@ -133,7 +157,7 @@ impl Workspace {
         }
         self.prepare(variables).await?;
         let values = self.path_flag("-var-file", VARIABLES);
-        let flags = ["-destroy", "-auto-approve", values.as_str()];
+        let flags = [&self.destroy_flags[..], &["-auto-approve", values.as_str()]].concat();
         match self.change(&flags).await {
             Err(error) if needs_init(&error) => self.init().await?,
             result => return result,
@@ -191,6 +215,13 @@ impl Workspace {
     }
 
     pub(crate) async fn open(tofu: Tofu, module: &Path, folder: &Path) -> Result<Self, Error> {
+        let module = Self::find_module(module, folder)?;
+        let folder = Folder::lock(folder, tofu.lock_wait).await?;
+        Self::open_locked(tofu, module, folder).await
+    }
+
+    /// The canonical path of the user's module.
+    pub(crate) fn find_module(module: &Path, folder: &Path) -> Result<PathBuf, Error> {
         let missing = |error| {
             Error::Module(format!("the module {} cannot be read: {error}", module.display()))
         };
@@ -201,17 +232,21 @@ impl Workspace {
                 module.display()
             )));
         }
-        let folder = Folder::lock(folder, tofu.lock_wait).await?;
+        Ok(module)
+    }
+
+    pub(crate) async fn open_locked(
+        tofu: Tofu,
+        module: PathBuf,
+        folder: Folder,
+    ) -> Result<Self, Error> {
         folder.recover()?;
-        folder.remove(&state_link())?;
-        // The task owns the lock, since it goes on if this future is dropped.
         let original = module.clone();
-        let copying = tokio::task::spawn_blocking(move || {
-            copy::update(&original, &folder.root, &[INITIALIZED, DECLARATIONS]).map(|()| folder)
-        });
-        let folder = copying
-            .await
-            .map_err(|error| Error::Io(format!("the module was not copied: {error}")))??;
+        let update = move |folder: &Folder| {
+            copy::update(&original, &folder.root, &[INITIALIZED, DECLARATIONS])
+        };
+        let (folder, ()) = in_background(folder, update).await?;
+
         let canceller = Canceller::new();
         let secrets = Secrets::default();
         let mut workspace = Self {
@@ -219,11 +254,16 @@ impl Workspace {
             module,
             canceller,
             folder,
+            pinned: Pins::default(),
+            is_edited: false,
+            supplied: Vec::new(),
+            destroy_flags: vec!["-destroy"],
             secrets,
             events: None,
             saved_plan: Weak::new(),
             running: None,
         };
+        workspace.remove_state_link()?;
         workspace.add_stored_secrets();
         if let (Ok(declared), Ok(Some(applied))) =
             (workspace.declared(), workspace.applied_variables())
@@ -277,7 +317,7 @@ impl Workspace {
         }
     }
 
-    fn write_variables(&self, name: &str, variables: &Variables) -> Result<(), Error> {
+    pub(crate) fn write_variables(&self, name: &str, variables: &Variables) -> Result<(), Error> {
         self.folder
             .write(name, &serde_json::to_vec(variables).expect("JSON values can be serialized"))
     }
@@ -297,43 +337,6 @@ impl Workspace {
         self.check(variables).await?;
         self.initialize(variables).await?;
         self.refuse_encryption().await
-    }
-
-    async fn initialize(&mut self, variables: &Variables) -> Result<(), Error> {
-        self.write_variables(VARIABLES, variables)?;
-        if self.folder.path(INITIALIZED).exists() { Ok(()) } else { self.init().await }
-    }
-
-    async fn init(&mut self) -> Result<(), Error> {
-        // To delete the last resource of a provider that the module no longer names, `init` has to
-        // find it in the state, and it has no `-state`. The link does not stay, since a module can
-        // pack its own folder into an archive.
-        let link = self.folder.path(&state_link());
-        self.folder.remove(&state_link())?;
-        symlink(self.folder.path(STATE), &link).at(&link)?;
-        let installed = self.install().await;
-        self.folder.remove(&state_link())?;
-
-        installed?;
-        self.folder.write(INITIALIZED, b"")
-    }
-
-    async fn install(&mut self) -> Result<(), Error> {
-        // A backend of the module is never contacted; the next run reports it. Sources of modules
-        // can use variables.
-        let values = self.path_flag("-var-file", VARIABLES);
-        let mut arguments =
-            vec!["init", "-json", "-input=false", "-backend=false", values.as_str()];
-        let has_lock_file = self.module.join(LOCK_FILE).exists();
-        match self.run_tofu(&arguments, OUTPUT).await {
-            // The lock file of an earlier `init` keeps the providers' versions only while the
-            // module allows them.
-            Err(Error::Failed(text)) if !has_lock_file && text.contains("init -upgrade") => {
-                arguments.push("-upgrade");
-                self.run_tofu(&arguments, OUTPUT).await.map(drop)
-            }
-            result => result.map(drop),
-        }
     }
 
     async fn save_plan(&mut self, mode: &[&str], variables: &Variables) -> Result<Plan, Error> {
@@ -389,7 +392,11 @@ impl Workspace {
     }
 
     /// Runs OpenTofu with its standard output in the file `log`, and returns that output.
-    async fn run_tofu(&mut self, arguments: &[&str], log: &str) -> Result<Vec<u8>, Error> {
+    pub(crate) async fn run_tofu(
+        &mut self,
+        arguments: &[&str],
+        log: &str,
+    ) -> Result<Vec<u8>, Error> {
         self.settle().await?;
         self.canceller.check()?;
         let path = self.folder.path(log);
@@ -474,9 +481,14 @@ impl<'a> Reporter<'a> {
     }
 }
 
-/// Where OpenTofu looks for a state by default.
-fn state_link() -> String {
-    format!("{COPY}/{STATE}")
+/// Works on many files in a thread of its own. That thread owns the lock, since it goes on if the
+/// future is dropped.
+pub(crate) async fn in_background<T: Send + 'static>(
+    folder: Folder,
+    work: impl FnOnce(&Folder) -> Result<T, Error> + Send + 'static,
+) -> Result<(Folder, T), Error> {
+    let task = tokio::task::spawn_blocking(move || work(&folder).map(|result| (folder, result)));
+    task.await.map_err(|error| Error::Io(format!("the module was not copied: {error}")))?
 }
 
 /// A module outside of the copy can change unnoticed, and the cache of providers can be deleted.

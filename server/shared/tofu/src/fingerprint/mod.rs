@@ -23,9 +23,10 @@ use serde_json::{Value, json};
 
 use self::flow::Flow;
 use self::sources::Module;
-use crate::copy::{COPY, digest};
 use crate::error::{AtPath, Error};
+use crate::pins::lock_file::used_versions;
 use crate::plan::Plan;
+use crate::snapshot::copy::{COPY, digest};
 use crate::state::text;
 use crate::variables::Variables;
 use crate::workspace::Workspace;
@@ -126,7 +127,7 @@ impl Workspace {
 
         Ok(Fingerprint {
             configuration: digest_of_files(&modules),
-            providers: digest_of(json!(sources::providers(&copy, &plan["configuration"])?), &[]),
+            providers: digest_of(json!(used_versions(&copy, &plan["configuration"])?), &[]),
             last_part: VALUES,
             values: digest_of(json!([values, files]), &replacements),
             public_values: digest_of(json!([public_values, public_files]), &replacements),
@@ -166,7 +167,7 @@ impl Workspace {
 
         Ok(Fingerprint {
             configuration: digest_of_files(&modules),
-            providers: digest_of(json!(sources::providers(&copy, &configuration)?), &[]),
+            providers: digest_of(json!(used_versions(&copy, &configuration)?), &[]),
             last_part: VARIABLES,
             values: digest_of(values.into(), &[]),
             public_values: digest_of(public_values.into(), &[]),

@@ -1,4 +1,4 @@
-//! The configuration files and the providers that OpenTofu works with.
+//! The configuration files that OpenTofu works with.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::copy::{LOCK_FILE, is_configuration};
 use crate::error::Error;
 use crate::folder::read_if_present;
+use crate::snapshot::is_configuration;
 use crate::state::{items, properties, text};
 
 /// Where `init` has found the called modules. It keeps those that are no longer called.
@@ -61,19 +61,6 @@ pub(super) fn modules(copy: &Path, configuration: &Value) -> Result<Vec<Module>,
     Ok(modules)
 }
 
-/// The selected versions of the providers that `configuration` lists, by their addresses.
-pub(super) fn providers(
-    copy: &Path,
-    configuration: &Value,
-) -> Result<BTreeMap<String, String>, Error> {
-    let lock = read_if_present(&copy.join(LOCK_FILE))?.unwrap_or_default();
-    let mut versions = locked_versions(&String::from_utf8_lossy(&lock));
-    versions.retain(|address, _| {
-        properties(&configuration["provider_config"]).any(|(_, it)| it["full_name"] == *address)
-    });
-    Ok(versions)
-}
-
 /// Like OpenTofu, it skips hidden files, such as the lock of an editor. A plan fails if one of the
 /// others cannot be read.
 fn configuration_files(folder: &Path) -> BTreeMap<String, String> {
@@ -88,19 +75,4 @@ fn configuration_files(folder: &Path) -> BTreeMap<String, String> {
         }
     }
     files
-}
-
-/// Reads `provider "ADDRESS" {` and the following `version = "VERSION"`, as `init` writes them.
-fn locked_versions(lock_file: &str) -> BTreeMap<String, String> {
-    let mut versions = BTreeMap::new();
-    let mut address = "";
-    for line in lock_file.lines().map(str::trim_start) {
-        let quoted = line.split('"').nth(1).unwrap_or_default();
-        if line.starts_with("provider") {
-            address = quoted;
-        } else if line.starts_with("version") {
-            versions.insert(address.to_owned(), quoted.to_owned());
-        }
-    }
-    versions
 }

@@ -4,6 +4,7 @@ mod fingerprints;
 mod interruptions;
 mod modules;
 mod reviews;
+mod snapshots;
 
 use std::fs;
 use std::path::{Path, PathBuf};

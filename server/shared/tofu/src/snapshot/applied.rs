@@ -1,0 +1,163 @@
+//! The snapshot of the latest apply, in the folder of its instance.
+//!
+//! Two folders take turns, and a record names the valid one, so an interruption leaves the earlier
+//! snapshot whole.
+
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+
+use serde::{Deserialize, Serialize};
+
+use super::copy::{self, COPY, Manifest};
+use super::listing::{Links, Listing, normalize};
+use super::{ROOT, place};
+use crate::error::{AtPath, Error};
+use crate::folder::Folder;
+use crate::pins::Pins;
+use crate::plan::Plan;
+use crate::program::Tofu;
+use crate::workspace::{Workspace, in_background};
+
+const RECORD: &str = "applied.json";
+const PLACES: [&str; 2] = ["applied-a", "applied-b"];
+
+#[derive(Serialize, Deserialize)]
+struct Record {
+    /// One of [`PLACES`].
+    place: String,
+    files: Manifest,
+    /// The folders between the modules, such as `..`, whose other entries are not in the snapshot.
+    surroundings: Vec<PathBuf>,
+    pins: Pins,
+}
+
+impl Tofu {
+    /// Like [`open`](Self::open), with the module of the latest [`Workspace::keep_snapshot`], if
+    /// there was one. Other files are read from around `module`, which need not exist any more.
+    pub async fn open_applied(&self, module: &Path, folder: &Path) -> Result<Workspace, Error> {
+        let locked = Folder::lock(folder, self.lock_wait).await?;
+        let Some(record) = Record::read(&locked.root)? else {
+            let module = Workspace::find_module(module, folder)?;
+            return Workspace::open_locked(self.clone(), module, locked).await;
+        };
+
+        let original = module.canonicalize().or_else(|_| std::path::absolute(module)).at(module)?;
+        let pins = record.pins.clone();
+        let (locked, restored) = in_background(locked, {
+            let original = original.clone();
+            move |folder| record.restore(&original, &folder.root)
+        })
+        .await?;
+
+        let is_edited = restored.is_some();
+        let mut workspace =
+            Workspace::open_locked(self.clone(), restored.unwrap_or(original), locked).await?;
+        workspace.is_edited = is_edited;
+        workspace.pin(pins);
+        Ok(workspace)
+    }
+}
+
+impl Workspace {
+    /// Keeps the module of the latest plan for [`Tofu::open_applied`]. Call it before that plan is
+    /// applied, since a failed apply can change resources too.
+    pub async fn keep_snapshot(&mut self, plan: &Plan) -> Result<(), Error> {
+        let pins = self.pins(plan)?;
+        let module = self.module.clone();
+        let keep = move |folder: &Folder| keep(&module, folder, pins);
+        in_background(self.folder.try_clone()?, keep).await.map(drop)
+    }
+
+    /// Whether [`Tofu::open_applied`] has found that any file of the user's module differs from the
+    /// applied one.
+    pub fn is_edited(&self) -> bool {
+        self.is_edited
+    }
+}
+
+impl Record {
+    fn read(folder: &Path) -> Result<Option<Self>, Error> {
+        let path = folder.join(RECORD);
+        let Some(bytes) = crate::folder::read_if_present(&path)? else { return Ok(None) };
+        let record = serde_json::from_slice(&bytes).ok();
+        let record = record.filter(|record: &Self| PLACES.contains(&record.place.as_str()));
+        record.map(Some).ok_or_else(|| Error::State(format!("{} is damaged", path.display())))
+    }
+
+    /// Returns the root module of the snapshot, unless the original is still the same. The original
+    /// is preferred, since its path is in the `path.module` of a called module.
+    fn restore(&self, original: &Path, folder: &Path) -> Result<Option<PathBuf>, Error> {
+        if list(original).is_ok_and(|(_, files)| files == self.files) {
+            return Ok(None);
+        }
+
+        let snapshot = folder.join(&self.place);
+        for name in &self.surroundings {
+            copy::link_entries(&normalize(&original.join(name)), &snapshot.join(place(name)?))?;
+        }
+        Ok(Some(snapshot.join(ROOT)))
+    }
+}
+
+fn keep(module: &Path, folder: &Folder, pins: Pins) -> Result<(), Error> {
+    // The user may have edited the root module since it was copied and planned.
+    let copied = copy::manifest(&folder.root)?;
+    let (listing, mut files) = list(module)?;
+    let is_behind_link = |name: &Path| name.ancestors().skip(1).any(|it| copied.contains_key(it));
+    files.retain(|name, _| name.starts_with(Component::ParentDir) || is_behind_link(name));
+    for (name, description) in &copied {
+        if !listing.modules.iter().any(|called| called.starts_with(name)) {
+            files.insert(name.clone(), description.clone());
+        }
+    }
+
+    let earlier = Record::read(&folder.root).ok().flatten();
+    let [first, second] = PLACES;
+    let mut record =
+        Record { place: first.to_owned(), files, surroundings: surroundings(&listing), pins };
+    match earlier {
+        Some(earlier) if earlier.files == record.files => record.place = earlier.place,
+        earlier => {
+            if earlier.is_some_and(|earlier| earlier.place == first) {
+                second.clone_into(&mut record.place);
+            }
+            let snapshot = folder.path(&record.place);
+            remove_folder(&snapshot)?;
+            for name in record.files.keys() {
+                let in_copy = folder.path(COPY).join(name);
+                let is_copied = copied.contains_key(name) && in_copy.exists();
+                let from = if is_copied { in_copy } else { module.join(name) };
+                copy::copy_entry(&from, &snapshot.join(place(name)?))?;
+            }
+        }
+    }
+
+    folder.write(RECORD, &serde_json::to_vec(&record).expect("only paths in UTF-8 are listed"))?;
+    remove_folder(&folder.path(if record.place == first { second } else { first }))
+}
+
+/// Skips the files that cannot be read. OpenTofu reports those that it needs.
+fn list(module: &Path) -> Result<(Listing<'_>, Manifest), Error> {
+    let listing = Listing::new(module, Links::Keep)?.with_called_modules()?;
+    let described = listing.entries.iter().filter_map(|(name, entry)| {
+        Some((name.clone(), copy::describe(&module.join(name), *entry).ok()?))
+    });
+    let files = described.collect();
+    Ok((listing, files))
+}
+
+fn surroundings(listing: &Listing<'_>) -> Vec<PathBuf> {
+    let levels = Path::new(ROOT).components().count();
+    let parents = (1..=levels).map(|count| PathBuf::from(vec![".."; count].join("/")));
+    let between = listing.modules.iter().flat_map(|module| module.ancestors().map(Path::to_owned));
+
+    let mut folders: Vec<PathBuf> = parents.chain(between).collect();
+    folders.retain(|folder| !listing.covers(folder));
+    folders.sort();
+    folders.dedup();
+    folders
+}
+
+fn remove_folder(folder: &Path) -> Result<(), Error> {
+    if folder.exists() { fs::remove_dir_all(folder).at(folder) } else { Ok(()) }
+}

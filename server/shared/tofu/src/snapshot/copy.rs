@@ -1,0 +1,140 @@
+//! Keeps a copy of a module, in which OpenTofu and the module may write.
+//!
+//! The copy lies a few folders deep. Those folders have links to what surrounds the original, so
+//! that a source such as `../network` is found.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::{Path, PathBuf};
+
+use sha2::{Digest, Sha256};
+
+use super::listing::{Entry, Links, Listing, is_configuration};
+use crate::error::{AtPath, Error};
+use crate::folder::read_if_present;
+
+/// The copy, from the folder of the instance. It never moves, because states can contain its path.
+pub(crate) const COPY: &str = "copy/_/_/_/_/_/_";
+const LEVELS: usize = 6;
+const MANIFEST: &str = "copied.json";
+
+/// The digests of files and the targets of links, by their paths from the root module.
+pub(super) type Manifest = BTreeMap<PathBuf, String>;
+
+/// Updates the copy. If it differs from the module, the files `derived` are deleted from the
+/// instance's folder first.
+pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(), Error> {
+    let listing = Listing::new(module, Links::Keep)?;
+    if listing.configuration(Path::new("")).is_empty() {
+        return Err(Error::Module(format!(
+            "{} is not a module: it has no .tf or .tofu files",
+            module.display()
+        )));
+    }
+
+    let mut files = Manifest::new();
+    for (name, entry) in &listing.entries {
+        files.insert(name.clone(), describe(&module.join(name), *entry)?);
+    }
+    let copy = folder.join(COPY);
+    let copied = manifest(folder)?;
+    if copied != files || !copy.exists() {
+        // Files that the module has written itself are in neither list, and stay.
+        let outdated = copied.keys().chain(files.keys()).map(|path| copy.join(path));
+        for path in derived.iter().map(|name| folder.join(name)).chain(outdated) {
+            if path.is_symlink() || path.is_file() {
+                fs::remove_file(&path).at(&path)?;
+            }
+        }
+        // An interrupted copy matches no module, and all its files are listed.
+        write_manifest(folder, &files.keys().map(|path| (path.clone(), String::new())).collect())?;
+        for path in files.keys() {
+            copy_entry(&module.join(path), &copy.join(path))?;
+        }
+        write_manifest(folder, &files)?;
+    }
+
+    let names_parent = |name: &PathBuf| {
+        is_configuration(name)
+            && fs::read(copy.join(name)).is_ok_and(|text| text.windows(2).any(|two| two == b".."))
+    };
+    // A module outside of the copy can call one that is further up.
+    let levels = if files.keys().any(names_parent) { LEVELS } else { 0 };
+    let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(levels);
+    surroundings.try_for_each(|(original, links)| link_entries(original, links))
+}
+
+/// Whether OpenTofu reads values of variables from a file of the module.
+pub(crate) fn has_values(module: &Path) -> bool {
+    fs::read_dir(module).into_iter().flatten().flatten().any(|entry| {
+        let name = entry.file_name();
+        let name = name.to_string_lossy();
+        let name = name.trim_end_matches(".json");
+        name == "terraform.tfvars" || name.ends_with(".auto.tfvars")
+    })
+}
+
+/// SHA-256 in hexadecimal.
+pub(crate) fn digest(content: &[u8]) -> String {
+    let mut text = String::new();
+    for byte in Sha256::digest(content).as_slice() {
+        text += &format!("{byte:02x}");
+    }
+    text
+}
+
+/// The files that were copied into the folder of an instance.
+pub(super) fn manifest(folder: &Path) -> Result<Manifest, Error> {
+    let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
+    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+}
+
+/// What a [`Manifest`] has for an entry.
+pub(super) fn describe(path: &Path, entry: Entry) -> Result<String, Error> {
+    match entry {
+        Entry::File => Ok(digest(&fs::read(path).at(path)?)),
+        Entry::Link => Ok(path.canonicalize().at(path)?.display().to_string()),
+    }
+}
+
+/// Copies a file, or a link to a folder.
+pub(super) fn copy_entry(from: &Path, to: &Path) -> Result<(), Error> {
+    if let Some(parent) = to.parent() {
+        fs::create_dir_all(parent).at(parent)?;
+    }
+    // The module had a folder of this name before.
+    if to.is_dir() {
+        fs::remove_dir_all(to).at(to)?;
+    }
+    if from.is_dir() {
+        symlink(from.canonicalize().at(from)?, to).at(to)
+    } else {
+        fs::copy(from, to).map(drop).at(to)
+    }
+}
+
+/// Gives `links` a link to each entry of `original` that it does not have itself.
+pub(super) fn link_entries(original: &Path, links: &Path) -> Result<(), Error> {
+    // OpenTofu would fail to read the link to a deleted `.tf` file.
+    for link in fs::read_dir(links).into_iter().flatten().flatten().map(|entry| entry.path()) {
+        let is_outdated = |target: PathBuf| target.parent() != Some(original) || !target.exists();
+        if fs::read_link(&link).is_ok_and(is_outdated) {
+            fs::remove_file(&link).at(&link)?;
+        }
+    }
+    // A folder that cannot be listed gets no links; OpenTofu reports it if the module needs one.
+    for entry in fs::read_dir(original).into_iter().flatten().flatten() {
+        let link = links.join(entry.file_name());
+        if link.symlink_metadata().is_err() {
+            symlink(entry.path(), &link).at(&link)?;
+        }
+    }
+    Ok(())
+}
+
+fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {
+    let path = folder.join(MANIFEST);
+    let bytes = serde_json::to_vec(manifest).expect("only paths in UTF-8 are listed");
+    fs::write(&path, bytes).at(&path)
+}

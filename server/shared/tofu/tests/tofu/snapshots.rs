@@ -1,0 +1,174 @@
+//! The module as it was applied, and the revisions of what it calls.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::Command;
+
+use counterpart_tofu::{Effect, Pins, Snapshot, Variables, Workspace};
+use serde_json::json;
+
+use crate::{Fixture, variables};
+
+impl Fixture {
+    /// Commits a module that outputs `value`, in a subfolder of a repository.
+    fn commit(&self, repository: &str, value: &str) {
+        self.write(&format!("{repository}/sub/main.tf"), &format!("output \"v\" {{\n{value}\n}}"));
+        let identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
+        for words in [
+            &["-c", "init.defaultBranch=main", "init", "-q"][..],
+            &["add", "."],
+            &["commit", "-qm", "edit"],
+        ] {
+            let mut git = Command::new("git");
+            git.current_dir(self.path(repository)).args(identity).args(words);
+            assert!(git.status().expect("git runs").success());
+        }
+    }
+
+    async fn open_machine(&self, name: &str, pins: &Pins) -> Workspace {
+        let opened = self.tofu.open(&self.path("module"), &self.path(name)).await;
+        let mut workspace = opened.expect("the instance opens");
+        workspace.pin(pins.clone());
+        workspace
+    }
+}
+
+/// Returns the output `v` and the pins.
+async fn apply(mut workspace: Workspace) -> (String, Pins) {
+    let plan = workspace.plan(&Variables::new()).await.expect("a plan");
+    let pins = workspace.pins(&plan).expect("pins");
+    (workspace.apply(&plan).await.expect("an apply")["v"].text(), pins)
+}
+
+#[tokio::test]
+async fn all_folders_use_the_pinned_commits_until_an_upgrade() {
+    let Some(fixture) = Fixture::new("") else { return };
+    let url = format!("git::file://{}//sub?ref=main", fixture.path("remote").display());
+    let module = format!(
+        r#"
+        module "first" {{ source = "{url}" }}
+        module "shallow" {{ source = "{url}&depth=1" }}
+        module "local" {{ source = "../local" }}
+        output "v" {{ value = "${{module.first.v}}${{module.shallow.v}}${{module.local.v}}" }}
+        "#
+    );
+    fixture.write("module/main.tf", &module);
+    let copied = format!(
+        "module \"copy\" {{ source = \"{url}\" }}\noutput \"v\" {{ value = module.copy.v }}"
+    );
+    fixture.write("local/main.tf", &copied);
+    fixture.commit("remote", "value = 1");
+    let (value, old) = apply(fixture.open_machine("a", &Pins::default()).await).await;
+    assert_eq!(value, "111");
+
+    fixture.commit("remote", "value = 2");
+    let mut workspace = fixture.open_machine("b", &old).await;
+    let plan = workspace.plan(&Variables::new()).await.unwrap();
+    assert_eq!(workspace.pins(&plan).unwrap(), old);
+    assert_eq!(workspace.apply(&plan).await.unwrap()["v"].text(), "111");
+
+    let new = workspace.upgrade(&Variables::new()).await.unwrap();
+    let changes = new.changes_since(&old);
+    assert!(
+        changes.len() == 3 && changes[1].starts_with("module.local.module.copy: "),
+        "{changes:?}"
+    );
+    assert_eq!(apply(fixture.open_machine("a", &new).await).await, ("222".to_owned(), new.clone()));
+
+    // The history is rewritten, so the commit is gone.
+    fs::remove_dir_all(fixture.path("remote")).unwrap();
+    fixture.commit("remote", "value = 3");
+    let error = fixture.open_machine("c", &new).await.plan(&Variables::new()).await.unwrap_err();
+    assert!(error.to_string().starts_with("module.first was applied at "), "{error}");
+    fixture.write("module/main.tf", "output \"v\" { value = 4 }");
+    let without_calls = apply(fixture.open_machine("d", &new).await).await;
+    assert_eq!(without_calls, ("4".to_owned(), Pins::default()));
+}
+
+#[tokio::test]
+async fn a_provider_keeps_its_version_while_the_module_allows_it() {
+    let module = "data \"local_file\" \"a\" { filename = \"main.tf\" }\noutput \"v\" { value = 1 }";
+    let Some(fixture) = Fixture::new(module) else { return };
+    let old = json!({ "providers": { "registry.opentofu.org/hashicorp/local": "0.0.1" } });
+    let old: Pins = serde_json::from_value(old).unwrap();
+    let error = fixture.open_machine("a", &old).await.plan(&Variables::new()).await.unwrap_err();
+    assert!(error.to_string().contains("`upgrade-modules`"), "{error}");
+
+    let constraint = "terraform {\nrequired_providers {\nlocal = { version = \">= 1\" }\n}\n}";
+    fixture.write("module/versions.tf", constraint);
+    let (_, new) = apply(fixture.open_machine("a", &old).await).await;
+    assert!(
+        new.changes_since(&old)[0].starts_with("registry.opentofu.org/hashicorp/local: 0.0.1 -> ")
+    );
+}
+
+#[tokio::test]
+async fn what_exists_is_inspected_and_removed_with_the_applied_module() {
+    let module = r#"
+        variable "size" {}
+        variable "token" { ephemeral = true }
+        module "names" { source = "../modules/names" }
+        module "linked" { source = "./linked/inner" }
+        resource "terraform_data" "a" {
+          input = [var.size, module.names.v, module.linked.v, file("../policy")]
+        }
+    "#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    fixture.write("modules/names/main.tf", r#"output "v" { value = file("${path.module}/../v") }"#);
+    fixture.write("modules/v", "shop");
+    fixture.write("policy", "strict");
+    fixture.write("shared/inner/main.tf", r#"output "v" { value = 1 }"#);
+    symlink(fixture.path("shared"), fixture.path("module/linked")).unwrap();
+    let open_applied = async || {
+        fixture.tofu.open_applied(&fixture.path("module"), &fixture.path("instance")).await
+    };
+
+    let settings = variables(json!({ "size": 1, "token": "hunter-22" }));
+    let mut workspace = open_applied().await.unwrap();
+    workspace.supply_again(["size".to_owned(), "token".to_owned()]);
+    let plan = workspace.plan(&settings).await.unwrap();
+    workspace.keep_snapshot(&plan).await.unwrap();
+    workspace.apply(&plan).await.unwrap();
+    assert_eq!(workspace.applied_variables().unwrap(), Some(variables(json!({ "size": 1 }))));
+    drop(workspace);
+    assert!(!open_applied().await.unwrap().is_edited());
+
+    fixture.write("module/more.tf", "variable \"required\" {}");
+    fixture.write("modules/names/main.tf", r#"output "v" { value = "other" }"#);
+    fixture.write("shared/inner/main.tf", r#"output "v" { value = 2 }"#);
+    let mut workspace = open_applied().await.unwrap();
+    assert!(workspace.is_edited());
+    assert_eq!(workspace.plan(&settings).await.unwrap().effect(), Effect::Nothing);
+    drop(workspace);
+
+    fs::remove_file(fixture.path("module/more.tf")).unwrap();
+    assert_eq!(fixture.open().await.plan(&settings).await.unwrap().effect(), Effect::KeepsData);
+
+    fs::remove_dir_all(fixture.path("module")).unwrap();
+    let mut workspace = open_applied().await.unwrap();
+    workspace.destroy(&settings).await.unwrap();
+    assert!(workspace.state().unwrap().unwrap().resources().is_empty());
+}
+
+#[test]
+fn a_snapshot_names_the_files_that_it_leaves_out() {
+    let module = r#"
+        module "names" { source = "../names" }
+        # file("../commented")
+        locals {
+          a = fileset("${path.module}/../policies", "*")
+          b = file("../names/main.tf")
+          c = file("../absent")
+          d = templatefile("${path.root}/../pages/${var.page}.html", {})
+          e = "wait..."
+        }
+    "#;
+    let Some(fixture) = Fixture::new(module) else { return };
+    fixture.write("names/main.tf", r#"locals { a = file("${path.module}/../list") }"#);
+    for name in ["policies/a", "pages/a.html", "list", "commented"] {
+        fixture.write(name, "");
+    }
+    let snapshot = Snapshot::read(&fixture.path("module")).unwrap();
+    assert_eq!(snapshot.left_out(), ["../list", "../pages", "../policies"].map(Path::new));
+}

@@ -2,12 +2,13 @@
 //! `--help`.
 
 use crate::{
-    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, TokenRules,
-    TokenType, encode_subject, mint,
+    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, RequiredClaim, Secret,
+    TokenRules, TokenType, encode_subject, mint,
 };
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_process::settings::{SettingsCheck, parse_path};
+use std::collections::BTreeMap;
 use std::marker::PhantomData;
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
@@ -53,6 +54,10 @@ pub struct RuleFlags {
     /// Type that tokens must have (header `typ`); `at+jwt` refuses ID tokens [default: any]
     #[arg(long, env = "COUNTERPART_JWT_TYPE", value_name = "any|at+jwt")]
     jwt_type: Option<String>,
+    /// Claim that tokens must have with exactly this text, such as `hd=example.com`. For several
+    /// claims, repeat the flag, or give the variable one on each line
+    #[arg(long, env = "COUNTERPART_REQUIRED_CLAIM", value_name = "NAME=VALUE")]
+    required_claim: Vec<String>,
 }
 
 impl RuleFlags {
@@ -71,8 +76,39 @@ impl RuleFlags {
         let aliases = aliases.split(',').map(str::trim).filter(|alias| !alias.is_empty());
         rules.issuer_aliases = aliases.map(str::to_owned).collect();
         rules.principal_type = PrincipalTypeClaim::optional(self.principal_type_claim);
+        rules.required_claims.extend(parse_required_claims(&self.required_claim)?);
         Ok(rules)
     }
+}
+
+/// Commas separate nothing, since values such as `OU=Staff,DC=example` contain them.
+fn parse_required_claims(texts: &[String]) -> Result<Vec<RequiredClaim>, String> {
+    const SETTING: &str = "COUNTERPART_REQUIRED_CLAIM (--required-claim)";
+    let mut values = BTreeMap::new();
+
+    // An empty text is a mistake too: a variable that was not expanded must not let everyone in.
+    for line in texts.iter().flat_map(|text| text.trim().split('\n')) {
+        let (name, value) = line.split_once('=').unwrap_or_default();
+        let name = name.trim();
+        let value = value.trim();
+        if name.is_empty() || value.is_empty() {
+            return Err(format!(
+                "{SETTING}: `{}` is not a name and a value, such as `hd=example.com`",
+                line.escape_debug()
+            ));
+        }
+        if values.insert(name, value).is_some_and(|earlier| earlier != value) {
+            return Err(format!(
+                "{SETTING}: `{}` has two values, but a token must match all required claims; \
+                 remove one",
+                name.escape_debug()
+            ));
+        }
+    }
+
+    // The settings are read once in a process.
+    let claim = |(name, value): (&str, &str)| RequiredClaim::new(name.to_owned().leak(), value);
+    Ok(values.into_iter().map(claim).collect())
 }
 
 #[derive(Debug, clap::Args)]

@@ -6,9 +6,6 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Map, Value};
 
-/// Maximum length of a token. It is that of the header section, since tokens that list groups
-/// exceed 10 KiB.
-const MAX_LENGTH: usize = 16 << 10;
 /// Values of `typ` that access tokens have. Tokens for other purposes, such as `logout+jwt`, are
 /// rejected.
 const TYPES: [&str; 3] = ["jwt", "at+jwt", "application/at+jwt"];
@@ -28,8 +25,8 @@ pub(crate) struct UnverifiedToken<'t> {
 }
 
 impl<'t> UnverifiedToken<'t> {
-    pub(crate) fn parse(token: &'t str) -> Result<Self, TokenError> {
-        if token.len() > MAX_LENGTH {
+    pub(crate) fn parse(token: &'t str, max_length: usize) -> Result<Self, TokenError> {
+        if token.len() > max_length {
             return Err(TokenError::TooLong);
         }
         let (signed, signature) = token.rsplit_once('.').ok_or(TokenError::Malformed)?;

@@ -167,15 +167,21 @@ impl TokenVerifier {
         token: &str,
         now: SystemTime,
     ) -> Result<VerifiedToken, TokenError> {
-        let token = UnverifiedToken::parse(token)?;
-        if self.0.rules.token_type == TokenType::AccessToken && !token.is_access_token {
+        let rules = &self.0.rules;
+        let token = UnverifiedToken::parse(token, rules.max_length)?;
+        if rules.token_type == TokenType::AccessToken && !token.is_access_token {
             return Err(TokenError::Type);
         }
-        self.verify_against(&token, &self.0.expected, now)
+
+        let verified = self.verify_against(&token, &self.0.expected, now)?;
+        for required in &rules.required_claims {
+            required.check(&verified.claims)?;
+        }
+        Ok(verified)
     }
 
     /// Verifies a token of the same issuer for another audience, such as an ID token for a client
-    /// of this server.
+    /// of this server. Such a token gives no access, so it needs no required claims.
     pub fn verify_for_audience(
         &self,
         token: &str,
@@ -186,7 +192,8 @@ impl TokenVerifier {
             issuer: self.0.expected.issuer.clone(),
             audience: audience.to_owned(),
         };
-        self.verify_against(&UnverifiedToken::parse(token)?, &expected, now)
+        let token = UnverifiedToken::parse(token, self.0.rules.max_length)?;
+        self.verify_against(&token, &expected, now)
     }
 
     fn verify_against(

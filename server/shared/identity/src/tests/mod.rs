@@ -8,7 +8,6 @@ mod reload;
 mod rules;
 
 use super::*;
-use crate::token::UnverifiedToken;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};

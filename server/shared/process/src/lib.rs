@@ -61,7 +61,8 @@ pub mod traces;
 
 pub use self::failure::{Failure, with_causes};
 pub use self::http::{
-    ApiDocument, Application, HttpServer, Limits, Operations, Probe, ProblemTypeBase,
+    ApiDocument, Application, HttpServer, HttpServerBuilder, Limits, Operations, Probe,
+    ProblemTypeBase,
 };
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;

@@ -19,7 +19,8 @@ pub struct Limits {
     pub header_bytes: usize,
     /// Maximum number of header fields.
     pub header_fields: usize,
-    /// Maximum time until the header section has arrived.
+    /// Maximum time until the header section has arrived. It also ends idle connections, unless the
+    /// server has an [`idle_timeout`](crate::HttpServerBuilder::idle_timeout).
     pub header_timeout: Duration,
     /// Maximum time for a request. Two seconds later, it is cancelled with 503.
     pub request_timeout: Duration,

@@ -15,4 +15,4 @@ pub use self::document::ApiDocument;
 pub use self::limits::Limits;
 pub use self::pages::Probe;
 pub use self::problem_types::ProblemTypeBase;
-pub use self::server::HttpServer;
+pub use self::server::{HttpServer, HttpServerBuilder};

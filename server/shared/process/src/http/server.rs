@@ -8,6 +8,7 @@ use super::routes::Routes;
 use crate::metrics::Metrics;
 use axum::Router;
 use counterpart::server::serve_connections;
+use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
@@ -21,12 +22,17 @@ pub struct HttpServer {
 }
 
 impl HttpServer {
+    /// Begins a server with further options.
+    pub fn builder() -> HttpServerBuilder {
+        HttpServerBuilder::default()
+    }
+
     /// Accepts connections from now on. Must be called within a Tokio runtime.
     pub fn start<P: Probe, S: Operations>(
         listener: TcpListener,
         application: Application<P, S>,
     ) -> Self {
-        Self::start_site(listener, application)
+        Self::builder().start(listener, application)
     }
 
     /// Like [`start`](Self::start), for routes that have no contract. Requests beyond the limits
@@ -41,23 +47,8 @@ impl HttpServer {
         limits: Limits,
     ) -> Self {
         // `with_state` builds the services of the routes once, instead of for each request.
-        Self::start_site(listener, Routes { router: router.with_state(()), metrics, limits })
-    }
-
-    fn start_site(listener: TcpListener, site: impl Site) -> Self {
-        let (drain, drained) = oneshot::channel();
-        let limits = site.limits().of_connections();
-        let dispatcher = Dispatcher::new(site);
-        let draining = dispatcher.clone();
-        let shutdown = async move {
-            let _ = drained.await;
-            draining.start_draining();
-        };
-        let respond = move |request| dispatcher.clone().handle(request);
-        Self {
-            drain,
-            acceptor: tokio::spawn(serve_connections(listener, limits, respond, shutdown)),
-        }
+        let routes = Routes { router: router.with_state(()), metrics, limits };
+        Self::builder().start_site(listener, routes)
     }
 
     /// Stops accepting connections, ends event streams, and waits for running requests, up to
@@ -68,5 +59,49 @@ impl HttpServer {
         if self.acceptor.await.is_err() {
             tracing::error!("the task that accepts connections had panicked");
         }
+    }
+}
+
+/// The options of an [`HttpServer`] that [`Limits`] has no field for.
+#[derive(Debug, Clone, Default)]
+#[must_use]
+pub struct HttpServerBuilder {
+    idle_timeout: Option<Duration>,
+}
+
+impl HttpServerBuilder {
+    /// The time after which a connection without a request is closed. With `None`, the default, it
+    /// is [`Limits::header_timeout`].
+    pub fn idle_timeout(mut self, timeout: impl Into<Option<Duration>>) -> Self {
+        self.idle_timeout = timeout.into();
+        self
+    }
+
+    /// Like [`HttpServer::start`], with these options.
+    pub fn start<P: Probe, S: Operations>(
+        self,
+        listener: TcpListener,
+        application: Application<P, S>,
+    ) -> HttpServer {
+        self.start_site(listener, application)
+    }
+
+    fn start_site(self, listener: TcpListener, site: impl Site) -> HttpServer {
+        let mut limits = site.limits().of_connections();
+        if let Some(timeout) = self.idle_timeout {
+            limits.idle_timeout = timeout;
+        }
+
+        let (drain, drained) = oneshot::channel();
+        let dispatcher = Dispatcher::new(site);
+        let draining = dispatcher.clone();
+        let shutdown = async move {
+            let _ = drained.await;
+            draining.start_draining();
+        };
+
+        let respond = move |request| dispatcher.clone().handle(request);
+        let acceptor = tokio::spawn(serve_connections(listener, limits, respond, shutdown));
+        HttpServer { drain, acceptor }
     }
 }

@@ -17,9 +17,11 @@
 //! ```
 
 mod command_line;
+mod connection_flags;
 mod file;
 
 pub use self::command_line::{parse, parse_from};
+pub use self::connection_flags::ConnectionFlags;
 pub use self::file::ConfigFlag;
 
 use std::ffi::OsString;

@@ -1,0 +1,48 @@
+//! The settings of connections that operators change. The doc comments of flags are the texts of
+//! `--help`.
+
+use crate::Limits;
+use std::time::Duration;
+
+/// Connections read no larger header section.
+const MOST_HEADER_BYTES: usize = 64 << 10;
+
+/// The flags `--idle-timeout` and `--header-bytes`, for [`clap`].
+#[derive(Debug, Clone, clap::Args)]
+pub struct ConnectionFlags {
+    /// Time after which a connection without a request is closed, from `1s` to `24h`. Behind a load
+    /// balancer, choose more than its own idle time, such as `75s` [default: 10s]
+    #[arg(long, env = "COUNTERPART_IDLE_TIMEOUT", value_name = "DURATION")]
+    idle_timeout: Option<String>,
+    /// Maximum size of the header section of a request, up to 65536. Raise it if tokens with many
+    /// groups get status 431 [default: 16384]
+    #[arg(long, env = "COUNTERPART_HEADER_BYTES", value_name = "NUMBER")]
+    header_bytes: Option<String>,
+}
+
+impl ConnectionFlags {
+    /// The value for [`HttpServerBuilder::idle_timeout`](crate::HttpServerBuilder::idle_timeout).
+    pub fn idle_timeout(&self) -> Result<Option<Duration>, String> {
+        let Some(text) = &self.idle_timeout else { return Ok(None) };
+        let allowed = Duration::from_secs(1)..=Duration::from_hours(24);
+        match humantime::parse_duration(text) {
+            Ok(timeout) if allowed.contains(&timeout) => Ok(Some(timeout)),
+            _ => Err(format!(
+                "COUNTERPART_IDLE_TIMEOUT (--idle-timeout): `{text}` is not a duration from `1s` \
+                 to `24h`"
+            )),
+        }
+    }
+
+    /// The value for [`Limits::header_bytes`].
+    pub fn header_bytes(&self) -> Result<usize, String> {
+        let Some(text) = &self.header_bytes else { return Ok(Limits::default().header_bytes) };
+        match text.parse() {
+            Ok(bytes @ 1024..=MOST_HEADER_BYTES) => Ok(bytes),
+            _ => Err(format!(
+                "COUNTERPART_HEADER_BYTES (--header-bytes): `{text}` is not a number from 1024 to \
+                 {MOST_HEADER_BYTES}"
+            )),
+        }
+    }
+}

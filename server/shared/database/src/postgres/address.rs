@@ -91,6 +91,16 @@ impl Address {
         }
     }
 
+    /// Of several hosts, uses only one that accepts writes, unless `target_session_attrs` selects
+    /// another kind than `any`.
+    ///
+    /// A server needs this. Otherwise it moves to a standby while the primary restarts, and stays
+    /// there.
+    #[must_use]
+    pub fn for_writing(self) -> Self {
+        Self { hosts: self.hosts.for_writing(), ..self }
+    }
+
     /// Changes the options of all hosts.
     #[must_use]
     pub fn with_options(self, adjust: impl Fn(PgConnectOptions) -> PgConnectOptions) -> Self {

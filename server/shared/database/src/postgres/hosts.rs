@@ -20,7 +20,7 @@ pub(super) struct Hosts {
     target: Target,
 }
 
-/// The value of `target_session_attrs`.
+/// The value of `target_session_attrs`, or what the program needs in its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Target {
     Any,
@@ -28,6 +28,8 @@ pub(super) enum Target {
     ReadOnly,
     Primary,
     Standby,
+    /// Like `ReadWrite`, although the URL allows any host.
+    NeededForWrites,
 }
 
 impl Hosts {
@@ -41,6 +43,12 @@ impl Hosts {
 
     pub(super) fn map(self, adjust: impl Fn(PgConnectOptions) -> PgConnectOptions) -> Self {
         Self { all: self.all.into_iter().map(adjust).collect(), ..self }
+    }
+
+    /// A single host is used as it is, so that a program can report why it cannot write there.
+    pub(super) fn for_writing(self) -> Self {
+        let has_choice = self.all.len() > 1 && self.target == Target::Any;
+        if has_choice { Self { target: Target::NeededForWrites, ..self } } else { self }
     }
 
     pub(super) fn current(&self) -> &PgConnectOptions {
@@ -99,15 +107,22 @@ impl Target {
         let is_standby: bool = state.try_get(0)?;
         let is_read_only: bool = state.try_get(1)?;
         let objection = match self {
-            Self::ReadWrite | Self::Primary if is_standby => "it is a hot standby",
-            Self::ReadWrite if is_read_only => "it is read-only",
+            Self::ReadWrite | Self::NeededForWrites | Self::Primary if is_standby => {
+                "it is a hot standby"
+            }
+            Self::ReadWrite | Self::NeededForWrites if is_read_only => "it is read-only",
             Self::ReadOnly if !is_read_only => "it accepts writes",
             Self::Standby if !is_standby => "it is a primary",
             _ => return Ok(connection),
         };
         // The host is unsuitable, whether or not it gets the farewell.
         let _ = connection.close().await;
-        Err(io::Error::other(format!("{objection}, which `target_session_attrs` excludes")).into())
+
+        let conflict = match self {
+            Self::NeededForWrites => "and this program has to write",
+            _ => "which `target_session_attrs` excludes",
+        };
+        Err(io::Error::other(format!("{objection}, {conflict}")).into())
     }
 }
 

@@ -3,6 +3,7 @@
 mod address;
 mod differences;
 mod hosts;
+mod lock_wait;
 mod schema;
 
 pub use self::address::{Address, AddressError};

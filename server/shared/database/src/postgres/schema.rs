@@ -6,6 +6,7 @@
 use sqlx::postgres::PgConnection;
 use sqlx::{AssertSqlSafe, Connection, Row};
 
+use super::lock_wait::LockWait;
 use super::{Address, explain};
 use crate::OpenError;
 
@@ -66,6 +67,10 @@ impl<'m> Schema<'m> {
 
     /// Applies the missing migrations in one transaction. Processes that start at the same time
     /// take turns.
+    ///
+    /// If another session uses a table that has to change, this repeats the transaction until the
+    /// table is free. Each time, it names that session in the log, or on standard error if there is
+    /// no log.
     pub async fn migrate(
         &self,
         address: &Address,
@@ -75,15 +80,30 @@ impl<'m> Schema<'m> {
         if self.version(address, connection).await? == self.migrations.len() {
             return Ok(());
         }
+
         let failed = |error| address.failed(explain(&error));
-        let mut transaction =
-            connection.begin_with(AssertSqlSafe(self.begin_statement())).await.map_err(failed)?;
-        let take_turn =
-            format!("SELECT pg_advisory_xact_lock(hashtext('{} migration'))", self.name);
-        sqlx::raw_sql(AssertSqlSafe(take_turn)).execute(&mut *transaction).await.map_err(failed)?;
-        let found = self.version(address, &mut transaction).await?;
-        self.apply_from(found, &mut transaction).await.map_err(failed)?;
-        transaction.commit().await.map_err(failed)
+        let mut wait = LockWait::new(self.name);
+        loop {
+            let begin = AssertSqlSafe(self.begin_statement());
+            let mut transaction = connection.begin_with(begin).await.map_err(failed)?;
+            self.take_turn(&mut transaction).await.map_err(failed)?;
+            let found = self.version(address, &mut transaction).await?;
+
+            match self.apply_from(found, &mut transaction).await {
+                Ok(()) => return transaction.commit().await.map_err(failed),
+                Err(error) if LockWait::is_blocked(&error) => {
+                    transaction.rollback().await.map_err(failed)?;
+                    wait.report_and_pause(connection).await;
+                }
+                Err(error) => return Err(failed(error)),
+            }
+        }
+    }
+
+    /// Waits until no other process is migrating. This wait is in the way of no other statement.
+    async fn take_turn(&self, connection: &mut PgConnection) -> Result<(), sqlx::Error> {
+        let lock = format!("SELECT pg_advisory_xact_lock(hashtext('{} migration'))", self.name);
+        sqlx::raw_sql(AssertSqlSafe(lock)).execute(connection).await.map(drop)
     }
 
     async fn read_version(&self, connection: &mut PgConnection) -> Result<usize, sqlx::Error> {
@@ -149,6 +169,7 @@ impl<'m> Schema<'m> {
         connection: &mut PgConnection,
     ) -> Result<(), sqlx::Error> {
         let name = self.name;
+        LockWait::limit(connection).await?;
         if self.is_for_team {
             sqlx::raw_sql(AssertSqlSafe(self.act_as_owner_statement()))
                 .execute(&mut *connection)

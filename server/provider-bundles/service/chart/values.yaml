@@ -38,6 +38,8 @@ issuer:
   # Other spellings of `url` in tokens, and `at+jwt` to refuse ID tokens.
   aliases: []
   tokenType: ""
+  # Claims that each token must have with exactly this text, such as ["hd=example.com"].
+  requiredClaims: []
   principalTypeClaim: ""
   # PEM of a private authority that verifies the issuer: --set-file issuer.authority=ca.pem
   authority: ""
@@ -56,6 +58,10 @@ cursorKeys:
 # An OpenTelemetry collector, such as http://collector:4318.
 tracesUrl: ""
 outboxInterval: ""
+# How long a connection without a request stays open. Choose more than the idle time of your balancer, such as 75s.
+idleTimeout: ""
+# The size of a request's header section, up to 65536. Raise it if tokens with many groups get status 431.
+headerBytes: null
 # The beginning of the `type` of problems, such as https://docs.example.org/problems/.
 problemTypeBase: ""
 # With `false`, every operation responds with 501.

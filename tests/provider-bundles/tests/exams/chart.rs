@@ -44,6 +44,7 @@ fn mistakes_in_values_are_named() {
         (json!({ "spicedb": { "url": "https://spicedb:50051" } }), "set both spicedb.url"),
         (json!({ "spicedb": { "ulr": "https://spicedb:50051" } }), "ulr"),
         (json!({ "issuer": { "url": "id.example" } }), "set issuer.url"),
+        (json!({ "issuer": { "url": ISSUER, "requiredClaims": ["hd="] } }), "requiredClaims"),
         (json!({ "relationships": ["ada"] }), "relationships"),
     ] {
         let error = helm.render(&installation(&changes)).map(drop).unwrap_err();
@@ -61,13 +62,15 @@ fn the_chart_has_a_value_for_each_setting() {
         "spicedb": { "url": "https://b", "token": { "secretName": "c" }, "authority": authority, "timeout": "1s" },
         "issuer": {
             "url": ISSUER, "audience": "d", "aliases": ["e"], "tokenType": "at+jwt", "principalTypeClaim": "f",
-            "authority": authority, "keys": "{}",
+            "authority": authority, "keys": "{}", "requiredClaims": ["l=m,n", "o=p"],
         },
         "relationships": ["group:g#member@user:h"],
         "cursorKeys": { "secretName": "i" },
         "tracesUrl": "http://j",
         "outboxInterval": "1s",
         "problemTypeBase": "urn:k:",
+        "idleTimeout": "75s",
+        "headerBytes": 65536,
     }));
     assert_eq!(helm.lint(&complete), Ok(()));
     let release = helm.render(&complete).unwrap();
@@ -84,6 +87,8 @@ fn the_chart_has_a_value_for_each_setting() {
     ];
     expected.extend(of_libraries.map(str::to_owned));
     assert_eq!(variables(&release), expected);
+    let claims = json!({ "name": "COUNTERPART_REQUIRED_CLAIM", "value": "l=m,n\no=p" });
+    assert!(items(&release.pod()["containers"][0]["env"]).contains(&claims));
 
     let strategy =
         |release: &Release| release.find("Deployment").unwrap()["spec"]["strategy"].clone();

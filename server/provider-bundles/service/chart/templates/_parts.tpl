@@ -37,6 +37,12 @@ labels:
 {{- $issuer := .Values.issuer }}
 {{- $spicedb := .Values.spicedb }}
 COUNTERPART_LISTEN: 0.0.0.0:8080
+{{- with .Values.idleTimeout }}
+COUNTERPART_IDLE_TIMEOUT: {{ quote . }}
+{{- end }}
+{{- with .Values.headerBytes }}
+COUNTERPART_HEADER_BYTES: {{ int . | quote }}
+{{- end }}
 COUNTERPART_LOG: {{ .Values.log | quote }}
 COUNTERPART_OUTBOX_INTERVAL: {{ .Values.outboxInterval | quote }}
 COUNTERPART_PROBLEM_TYPE_BASE: {{ .Values.problemTypeBase | quote }}
@@ -76,6 +82,9 @@ COUNTERPART_JWT_ISSUER: {{ required "set issuer.url to the issuer of your caller
 COUNTERPART_JWT_AUDIENCE: {{ $issuer.audience | quote }}
 COUNTERPART_JWT_ISSUER_ALIASES: {{ join "," $issuer.aliases | quote }}
 COUNTERPART_JWT_TYPE: {{ $issuer.tokenType | quote }}
+{{- with $issuer.requiredClaims }}
+COUNTERPART_REQUIRED_CLAIM: {{ join "\n" . | quote }}
+{{- end }}
 COUNTERPART_PRINCIPAL_TYPE_CLAIM: {{ $issuer.principalTypeClaim | quote }}
 {{- if $issuer.keys }}
 COUNTERPART_JWKS_FILE: /etc/counterpart/jwks.json

@@ -1,6 +1,7 @@
 //! The commands of `counterpart-server`. The doc comments of flags and commands are the texts of
 //! `--help`.
 
+mod administrators;
 mod archive;
 mod archive_file;
 mod audit;

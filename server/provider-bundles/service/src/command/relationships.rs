@@ -3,6 +3,7 @@
 //! The commands only write to the database. Servers look there before each check, so nothing has to
 //! reach them or SpiceDB.
 
+use super::administrators::{hand_over_help, orphans};
 use super::author::AuthorFlag;
 use super::{change_database, read_database, require_database, spicedb, warn};
 use crate::relationships_text::{RelationshipsText, refuse};
@@ -12,7 +13,7 @@ use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_provider_bundles::pending_grants;
 use counterpart_relationships::{Subject, SyntaxError};
-use counterpart_store::{AccessChange, Actor, Location, RelationshipLog, Relationships};
+use counterpart_store::{AccessChange, Actor, Database, Location, RelationshipLog, Relationships};
 use std::collections::{BTreeSet, HashSet};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -122,6 +123,11 @@ fn revoke(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
         let absent = store.absent(&relationships).await?;
         store.change_access(AccessChange::Revoke(&relationships), actor).await?;
         warn_of_absent(location, &absent);
+
+        let absent: HashSet<_> = absent.into_iter().collect();
+        let revoked: Vec<_> =
+            relationships.into_iter().filter(|text| !absent.contains(text)).collect();
+        warn_of_orphans(store, &revoked).await;
         print(&format!(
             "relationships deleted or already absent: {}\n",
             effective.len() + ineffective.len()
@@ -133,7 +139,7 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
     require_database(location)?;
     let text = subject.to_string();
     change_database(location, async |store| {
-        let mut count = 0;
+        let mut all_revoked = Vec::new();
         // The subject can create more until the first round is committed.
         loop {
             // An event leaves the outbox only after its relationships are stored, so this order
@@ -145,11 +151,14 @@ fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> Comm
             if revoked.is_empty() {
                 break;
             }
-            count += revoked.len();
             let lines: Vec<_> =
                 revoked.iter().map(|relationship| format!("revoked: {relationship}\n")).collect();
             print(&lines.concat())?;
+            all_revoked.extend(revoked);
         }
+
+        warn_of_orphans(store, &all_revoked).await;
+        let count = all_revoked.len();
         if count == 0 {
             warn(&format!("`{subject}` has no relationships in `{location}`; {SPELLING_HELP}"));
         }
@@ -182,6 +191,19 @@ fn parse_subject(text: &str) -> Result<Subject, String> {
 fn warn_of_absent(location: &Location, absent: &[String]) {
     for relationship in absent {
         warn(&format!("`{relationship}` was not granted in `{location}`; {SPELLING_HELP}"));
+    }
+}
+
+/// The revocation is in force by now, so a failure here must not make the command fail.
+async fn warn_of_orphans(store: &Database, revoked: &[String]) {
+    match orphans(store, revoked).await {
+        Ok(objects) => {
+            for object in objects {
+                let help = hand_over_help(&object).unwrap_or_default();
+                warn(&format!("`{object}` has lost its last administrator; {help}"));
+            }
+        }
+        Err(error) => warn(&format!("cannot check that each Cloud has an administrator: {error}")),
     }
 }
 

@@ -1,5 +1,6 @@
 //! `counterpart-server relationships compare` and `take-over`
 
+use super::administrators::hand_over_help;
 use super::author::AuthorFlag;
 use super::{change_database, read_database, require_database, require_latest_schema};
 use crate::serve::schema;
@@ -158,14 +159,10 @@ fn effects_on_rights(comparison: &Comparison, revocations: Revocations) -> Vec<S
 /// such a deletion looks like the revocation of all of their relationships. So the hint must not
 /// advise granting the same ones again.
 fn orphan_hint(object: &str) -> Option<String> {
-    let relation = match object.split_once(':')?.0 {
-        "provider_bundle" => "bundle_admin",
-        "cloud" => "cloud_admin",
-        _ => return None,
-    };
+    // The platform cannot be deleted.
+    let help = hand_over_help(object).filter(|_| !object.starts_with("platform:"))?;
     Some(format!(
-        "`{object}` will have no administrator: it was deleted, or its last one was revoked; to \
-         name one, give `relationships touch` the line `{object}#{relation}@user:NAME`"
+        "`{object}` will have no administrator: it was deleted, or its last one was revoked; {help}"
     ))
 }
 

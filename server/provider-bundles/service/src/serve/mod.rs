@@ -41,7 +41,7 @@ pub async fn start_with_options(
     let verifier = TokenVerifier::open_with(
         settings.keys.clone(),
         settings.expected.clone(),
-        options.token_rules.clone(),
+        options.token_rules.clone().for_header_bytes(settings.limits.header_bytes),
     )?;
     let store = open_database(&settings, &options).await?;
     let started = Box::pin(start_on(store.clone(), &settings, &options, verifier)).await;
@@ -105,16 +105,17 @@ async fn start_on(
     };
     let outbox = SyncOptions { interval: settings.outbox_interval, ..SyncOptions::default() };
     let background = Background::start(store.clone(), checker, verifier, outbox);
-    let http = HttpServer::start(listener, application);
+    let http =
+        HttpServer::builder().idle_timeout(options.idle_timeout).start(listener, application);
     tracing::info!(%address, database = %location(settings, options), "listening");
     Ok(RunningServer { address, http, background, relationships, store, lock })
 }
 
 fn location(settings: &Settings, options: &Options) -> Location {
-    options
-        .postgres
-        .clone()
-        .map_or_else(|| Location::File(settings.database.clone()), Location::Server)
+    match &options.postgres {
+        Some(address) => Location::Server(address.clone().for_writing()),
+        None => Location::File(settings.database.clone()),
+    }
 }
 
 async fn open_database(settings: &Settings, options: &Options) -> Result<Database, Failure> {

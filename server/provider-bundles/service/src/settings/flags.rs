@@ -2,6 +2,7 @@
 //! `--help`.
 
 use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
+use counterpart_process::settings::ConnectionFlags;
 
 #[derive(Debug, Clone)]
 pub(crate) struct ProviderBundles;
@@ -25,6 +26,8 @@ pub(crate) struct ServeFlags {
     /// Address and port to listen on; port 0 selects a free port [default: 127.0.0.1:8080]
     #[arg(long, env = "COUNTERPART_LISTEN", value_name = "ADDRESS")]
     pub(super) listen: Option<String>,
+    #[command(flatten)]
+    pub(super) connection: ConnectionFlags,
     #[command(flatten)]
     pub(super) database: DatabaseFlag,
     /// Maximum number of connections of this server to PostgreSQL [default: 16]

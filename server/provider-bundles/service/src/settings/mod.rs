@@ -50,6 +50,9 @@ pub struct Options {
     pub token_rules: TokenRules,
     /// The beginning of the `type` of problems. `None` keeps that of the contract.
     pub problem_type_base: Option<ProblemTypeBase>,
+    /// The time after which a connection without a request is closed. `None` selects the time for a
+    /// header section.
+    pub idle_timeout: Option<Duration>,
 }
 
 impl Default for Options {
@@ -60,6 +63,7 @@ impl Default for Options {
             spicedb: None,
             token_rules: TokenRules::for_relationships(),
             problem_type_base: None,
+            idle_timeout: None,
         }
     }
 }

@@ -14,6 +14,8 @@ impl ServeFlags {
     pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
+        let idle_timeout = check.take(self.connection.idle_timeout());
+        let header_bytes = check.take(self.connection.header_bytes());
         let database =
             check.take(parse_database_url(DATABASE_URL, self.database.database_url.as_deref()));
         let connections =
@@ -45,6 +47,7 @@ impl ServeFlags {
                 spicedb: spicedb?,
                 token_rules: token_rules?,
                 problem_type_base: problem_type_base?,
+                idle_timeout: idle_timeout?,
             };
             let settings = Settings {
                 listen: listen?,
@@ -56,7 +59,7 @@ impl ServeFlags {
                 outbox_interval: outbox_interval?,
                 api: api?,
                 log: log?,
-                limits: Limits::default(),
+                limits: Limits { header_bytes: header_bytes?, ..Limits::default() },
             };
             Some((settings, options))
         };

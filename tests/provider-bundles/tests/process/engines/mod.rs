@@ -1,11 +1,13 @@
 //! Access, outages and replicas on each combination of engines, and the moves between them.
 
+mod administrators;
 mod files;
 mod moving;
 mod outages;
 mod replicas;
 mod revocation;
 mod take_over;
+mod upgrade;
 
 use counterpart_provider_bundles_tests::process::{Caller, Server, World, eventually};
 use nix::sys::signal::Signal;

@@ -127,3 +127,24 @@ async fn the_embedded_checker_follows_a_standby_that_has_other_relationships() {
     recovers_to(&zoe, &id, 403).await;
     server.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_does_not_move_to_a_standby_while_the_primary_restarts() {
+    let Some(mut world) = World::on(Engines::POSTGRES) else { return };
+    let _standby = world.add_standby();
+    let url = world.database_url().strip_suffix("&target_session_attrs=read-write").unwrap();
+    let server = world.serve_with(&[("DATABASE_URL", url)]);
+    let ada = world.caller(&server, "ada");
+    let id = ada.create(BUNDLES, bundle("kept", 0)).await;
+
+    world.postgres().crash();
+    eventually("the server has tried the standby", async || {
+        !is_ready(&server).await && server.said().contains("and this program has to write")
+    })
+    .await;
+
+    world.postgres().restart();
+    eventually("the server is ready", async || is_ready(&server).await).await;
+    recovers_to(&ada, &id, 200).await;
+    server.stop().await;
+}

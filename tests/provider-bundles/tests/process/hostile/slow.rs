@@ -7,7 +7,7 @@ use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tokio::time::sleep;
 
-use super::raw::{check, connect, creation, head, rest};
+use super::raw::{check, connect, creation, head, rest, some};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn slow_heads_and_bodies_time_out() {
@@ -20,6 +20,24 @@ async fn slow_heads_and_bodies_time_out() {
         a_body_that_never_comes(&world, &server),
     );
     assert_eq!(server.caller().get("/readyz").await.status, 200);
+    server.stop().await;
+}
+
+/// The end of the slow connection shows that the time for a head has passed.
+#[tokio::test(flavor = "multi_thread")]
+async fn an_idle_connection_can_outlast_the_time_for_a_head() {
+    let world = World::new();
+    let server = world.serve_with(&[("IDLE_TIMEOUT", "1h")]);
+    let request = head(&world, "GET /healthz", "");
+    let mut idle = connect(&server).await;
+    idle.write_all(request.as_bytes()).await.unwrap();
+    assert!(some(&mut idle).await.starts_with("HTTP/1.1 200 "));
+
+    a_head_byte_by_byte(&world, &server).await;
+
+    let last = head(&world, "GET /healthz", "Connection: close\r\n");
+    idle.write_all(last.as_bytes()).await.unwrap();
+    assert!(rest(&mut idle).await.contains("HTTP/1.1 200 "));
     server.stop().await;
 }
 

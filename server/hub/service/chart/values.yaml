@@ -30,6 +30,8 @@ issuer:
   # Other spellings of `url` in tokens, and `at+jwt` to refuse ID tokens.
   aliases: []
   tokenType: ""
+  # Claims that each token must have with exactly this text, such as ["hd=example.com"].
+  requiredClaims: []
   # PEM of a private authority that verifies the issuer: --set-file issuer.authority=ca.pem
   authority: ""
   # A JSON Web Key Set, if the hub cannot fetch the keys from the issuer: --set-file issuer.keys=jwks.json
@@ -69,6 +71,10 @@ providers:
   # Requests that may wait for one provider at the same time, and that one token may have open at kcp.
   requests: null
 
+# How long a connection without a request stays open. Choose more than the idle time of your balancer, such as 75s.
+idleTimeout: ""
+# The size of a request's header section, up to 65536. Raise it if tokens with many groups get status 431.
+headerBytes: null
 requestTimeout: ""
 toolTimeout: ""
 # `text` or `json`

@@ -89,8 +89,9 @@ function card(provider) {
         element("h2", {}, displayName),
         element("small", {}, [provider.category, provider.vendor, provider.version].filter(Boolean).join(" · ")))),
     provider.description && element("p", {}, provider.description),
-    note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
-    note("warn", missing.length && `Enable ${displayNames(missing)} first.`),
+    missing.length
+      ? note("warn", `Enable ${displayNames(missing)} first.`)
+      : note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
     note("", rejected.length && `No access to ${rejected.join(", ")}`),
     note("", binding?.state === "enabled" && provider.apiExport && !provider.isUsable && "You may not use this provider."),
     note("warn", undecided.length ? `A decision is needed: it asks for new access to ${undecided.join(", ")}` : binding?.message),
@@ -112,13 +113,15 @@ function icon(provider) {
   return element("span", { className, ariaHidden: "true" }, [...provider.displayName][0]?.toUpperCase(), image);
 }
 
-function buttons({ name, apiExport, binding, permissionClaims }) {
+function buttons(provider) {
+  const { name, apiExport, binding, permissionClaims } = provider;
   const { mayEnable, mayDisable } = catalogue;
-  const button = (text, className, action) =>
-    element("button", { className, disabled: busy.has(name), onclick: () => action(find(name)) }, text);
+  const button = (text, className, action, properties) =>
+    element("button", { className, disabled: busy.has(name), onclick: () => action(find(name)), ...properties }, text);
+  const blocked = missingFor(provider).length > 0 && { className: "enable blocked", disabled: true };
   const needsDecision = binding?.undecidedClaims.length > 0;
   return [
-    mayEnable && !binding && apiExport && button("Enable", "enable primary", enable),
+    mayEnable && !binding && apiExport && button("Enable", "enable primary", enable, blocked),
     mayEnable && binding?.state === "enabled" && permissionClaims.length
       && button("Permissions", needsDecision ? "permissions primary" : "permissions", enable),
     mayDisable && binding && binding.state !== "disabling" && button("Disable", "disable", disable),
@@ -129,10 +132,10 @@ async function enable(provider) {
   const path = providersPath(session, `${provider.name}/enable`);
   const reason = obstacle(provider, { missing: missingFor(provider) });
   if (reason) return showError(reason, "change");
-  const [page, place] = [location.hash, providersPath(session, "")];
+  const isStillHere = rememberPlace();
   // The decision does not depend on the kinds, so it can do without them.
   const kinds = provider.binding ? [] : await whileBusy(provider, () => loadKinds(provider).catch(() => []));
-  if (!session || location.hash !== page || providersPath(session, "") !== place) return;
+  if (!isStillHere()) return;
   const acceptedClaims = await askForClaims(provider, kinds);
   if (!acceptedClaims) return;
   // The hub grants the verbs that the provider declares now, which must be those that the user has seen.
@@ -146,7 +149,22 @@ async function disable(provider) {
   const path = providersPath(session, `${provider.name}/disable`);
   const reason = obstacle(provider, { dependents: dependentsOf(provider) });
   if (reason) return showError(reason, "change");
-  if (await askToDisable(provider, session)) await change(provider, path);
+  const isStillHere = rememberPlace();
+  // A provider that is broken must stay removable, so the question can do without the numbers.
+  const counts = await whileBusy(provider, () => countObjects(provider).catch(() => null));
+  if (!isStillHere()) return;
+  if (await askToDisable(provider, session, counts)) await change(provider, path);
+}
+
+async function countObjects({ name }) {
+  const [org, workspace] = [session.org, session.workspace].map(encodeURIComponent);
+  return (await request("GET", `/api/inventory/orgs/${org}/workspaces/${workspace}/providers/${name}`)).items;
+}
+
+// Returns a function that tells whether the user is still on this page of this workspace.
+function rememberPlace() {
+  const [page, place] = [location.hash, providersPath(session, "")];
+  return () => session && location.hash === page && providersPath(session, "") === place;
 }
 
 // Why a provider cannot be enabled or disabled, from the catalogue or from a problem of the hub.

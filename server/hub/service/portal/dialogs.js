@@ -43,10 +43,28 @@ function risks({ group, resource, verbs }) {
   ].filter(Boolean);
 }
 
-export function askToDisable({ displayName }, { org, workspace }) {
+// `counts` has the `kind` and the `count` of the provider's objects. It is `null` if the hub could not count them.
+export function askToDisable({ displayName }, { org, workspace }, counts) {
   const warning = element("p", { className: "bad" },
     `All objects of this provider in ${org} / ${workspace} will be deleted. Enabling it again does not restore them.`);
-  return confirmed(`Disable ${displayName}?`, [warning], { textContent: "Disable and delete", className: "danger" });
+  const details = [warning, ...describeCounts(counts)];
+  return confirmed(`Disable ${displayName}?`, details, { textContent: "Disable and delete", className: "danger" });
+}
+
+function describeCounts(counts) {
+  const summary = (text) => element("p", { id: "object-count" }, element("b", {}, text));
+  if (!counts) return [summary("The objects could not be counted.")];
+
+  const kinds = counts.filter(({ count }) => count !== 0);
+  if (!kinds.length) return [summary("There are no such objects at present.")];
+
+  const total = kinds.reduce((sum, { count }) => sum + (count ?? 0), 0);
+  const isComplete = kinds.every(({ count }) => count !== undefined);
+  const row = ({ kind, count }) => element("li", {}, `${kind}: ${count ?? "unknown"}`);
+  return [
+    summary(isComplete ? `This deletes ${total} ${total === 1 ? "object" : "objects"}:` : "Not all objects could be counted:"),
+    element("ul", {}, ...kinds.map(row)),
+  ];
 }
 
 export function dismissDialogs() {

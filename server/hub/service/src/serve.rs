@@ -60,7 +60,7 @@ impl RunningServer {
 /// yet. `/readyz` tells when the catalogue is complete.
 pub async fn start_with(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
     let plane = connect(&settings.kubeconfig).await?;
-    let mut rules = options.token_rules.clone();
+    let mut rules = options.token_rules.clone().for_header_bytes(settings.limits.header_bytes);
     rules.principal_type = settings.principal_type.clone();
     let verifier =
         TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), rules)?;
@@ -103,7 +103,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     tracing::info!(%address, "listening");
     Ok(RunningServer {
         address,
-        http: HttpServer::start(listener, application),
+        http: HttpServer::builder().idle_timeout(options.idle_timeout).start(listener, application),
         passed_watches,
         background,
         candidate,

@@ -20,6 +20,21 @@ const PROVIDERS: &str = "/api/orgs/acme/workspaces/shop/providers";
 const RBAC: &str = "rbac.authorization.k8s.io";
 const MANUAL: &str = include_str!("../../../../docs/hub/access.md");
 
+pub(crate) fn token_with_claim(world: &World, name: &str, claim: &str, value: Value) -> String {
+    let plain = token(name);
+    let parts: Vec<_> = plain.split('.').collect();
+    let mut claims: Value =
+        serde_json::from_slice(&URL_SAFE_NO_PAD.decode(parts[1]).unwrap()).unwrap();
+    claims[claim] = value;
+    let signed = format!("{}.{}", parts[0], URL_SAFE_NO_PAD.encode(claims.to_string()));
+    let key = hmac::Key::new(
+        hmac::HMAC_SHA256,
+        &std::fs::read(world.folder.path().join("secret")).unwrap(),
+    );
+    let signature = URL_SAFE_NO_PAD.encode(hmac::sign(&key, signed.as_bytes()));
+    format!("{signed}.{signature}")
+}
+
 /// The holder of a token.
 struct Visitor<'w> {
     world: &'w World,
@@ -34,18 +49,8 @@ impl<'w> Visitor<'w> {
 
     /// A user whose token has one more claim.
     fn with_claim(world: &'w World, name: &str, claim: &str, value: Value) -> Self {
-        let plain = token(name);
-        let parts: Vec<_> = plain.split('.').collect();
-        let mut claims: Value =
-            serde_json::from_slice(&URL_SAFE_NO_PAD.decode(parts[1]).unwrap()).unwrap();
-        claims[claim] = value;
-        let signed = format!("{}.{}", parts[0], URL_SAFE_NO_PAD.encode(claims.to_string()));
-        let key = hmac::Key::new(
-            hmac::HMAC_SHA256,
-            &std::fs::read(world.folder.path().join("secret")).unwrap(),
-        );
-        let signature = URL_SAFE_NO_PAD.encode(hmac::sign(&key, signed.as_bytes()));
-        Self { world, header: "authorization", credentials: format!("Bearer {signed}.{signature}") }
+        let token = token_with_claim(world, name, claim, value);
+        Self { world, header: "authorization", credentials: format!("Bearer {token}") }
     }
 
     async fn send(&self, request: http::request::Builder, body: String) -> Reply {

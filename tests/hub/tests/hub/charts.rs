@@ -83,7 +83,7 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
         "issuer": {
             "url": "https://id.example", "audience": "a", "authority": "-----BEGIN CERTIFICATE-----\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
             "clientSecret": { "secretName": "e" }, "groupsClaim": "f", "groupsPrefix": "oidc: ", "principalTypeClaim": "g",
-            "aliases": ["id.example"], "tokenType": "at+jwt",
+            "aliases": ["id.example"], "tokenType": "at+jwt", "requiredClaims": ["l=m"],
             "kubectlClientId": "j", "usernameClaim": "email", "usernamePrefix": "-",
         },
         "providers": {
@@ -94,6 +94,8 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
         "passThrough": false,
         "requestTimeout": "1m",
         "toolTimeout": "2m",
+        "idleTimeout": "75s",
+        "headerBytes": 65536,
     }));
     assert_eq!(helm.lint(&complete), Ok(()));
     let release = helm.render(&complete).unwrap();

@@ -6,6 +6,7 @@ mod access;
 mod bootstrap;
 mod browser;
 mod catalogue;
+mod changes;
 mod charts;
 mod clusters;
 mod converge;

@@ -24,7 +24,7 @@ const IN_WORKSPACE: [&str; 4] =
     ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
 const PROXIES: [&str; 2] = ["ProxyProviderUi", "ProxyProviderBackend"];
 const METADATA: [&str; 2] = ["DescribeHubResource", "DescribeMcpResource"];
-const PORTAL: [&str; 2] = ["ListKinds", "DescribeCluster"];
+const PORTAL: [&str; 3] = ["ListKinds", "DescribeCluster", "CountObjects"];
 const WELL_KNOWN: &str = "/.well-known/oauth-protected-resource";
 
 /// Checks that a response is the problem with this code, in the documented form.
@@ -75,6 +75,10 @@ impl Draft {
             "DescribeCluster" => {
                 (Method::GET, format!("/api/portal/orgs/{org}/workspaces/{workspace}/cluster"))
             }
+            "CountObjects" => (
+                Method::GET,
+                format!("/api/inventory/orgs/{org}/workspaces/{workspace}/providers/{provider}"),
+            ),
             "ListProviders" => (Method::GET, "/api/providers".to_owned()),
             "HeartbeatProvider" => (Method::POST, format!("/api/providers/{provider}/heartbeat")),
             "ListEnabledProviders" => (Method::GET, format!("{tenant}/enabled")),
@@ -143,6 +147,7 @@ async fn every_problem_of_every_operation() {
     let contract =
         |name: &str| Build::new(root().join(format!("contracts/{name}/openapi.yaml"))).name(name);
     let coverage = Coverage::default().contract(&contract("hub-v2")).unwrap();
+    let coverage = coverage.contract(&contract("hub-inventory")).unwrap();
     // This operation only repeats the token.
     let coverage = coverage
         .contract(&contract("hub-portal"))
@@ -273,12 +278,12 @@ async fn portal(world: &World) {
             .await;
     }
     Draft::new("ListKinds", "unknown").fails("provider_not_found", world).await;
-    let cluster = || Draft::new("DescribeCluster", "");
-    cluster()
-        .with("authorization", &format!("Bearer {}", token("eve")))
-        .fails("not_a_member", world)
-        .await;
-    cluster().at("/shop/", "/shop:x/").fails("not_a_member", world).await;
+    for operation in ["DescribeCluster", "CountObjects"] {
+        let draft = || Draft::new(operation, "quickstart");
+        let eve = format!("Bearer {}", token("eve"));
+        draft().with("authorization", &eve).fails("not_a_member", world).await;
+        draft().at("/shop/", "/shop:x/").fails("not_a_member", world).await;
+    }
 }
 
 async fn callers(world: &World, provider: &ProviderAccess) {

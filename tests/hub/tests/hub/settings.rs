@@ -1,5 +1,6 @@
 //! Settings of the program `counterpart-hub serve`.
 
+use crate::access::token_with_claim;
 use crate::browser::Browser;
 use crate::clusters::{admin_token, kubeconfig};
 use crate::proxies::read_until;
@@ -116,6 +117,37 @@ async fn a_flag_turns_the_pass_through_off() {
     let Some(browser) = Browser::start().await else { return };
     browser.open(&format!("{}/#token={}&org=acme&workspace=shop", world.url, token("ada"))).await;
     browser.sees("#kubectl:not(:has(button)) .names code", "ada").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_larger_header_section_admits_a_token_with_many_groups() {
+    let mut world = World::without_hub().await;
+    let group = "CN=team-001-developers,OU=Groups,OU=Engineering,DC=example,DC=com";
+    let token = token_with_claim(&world, "ada", "groups", json!(vec![group; 200]));
+    for (flags, expected) in [(&[][..], 431), (&["--header-bytes", "32768"], 200)] {
+        let (_hub, _) = serve(&mut world, flags);
+        assert_eq!(world.get("/api/portal/user", Some(&token)).await.status, expected);
+    }
+}
+
+/// The end of the slow connection shows that the time for a header section has passed.
+#[tokio::test(flavor = "multi_thread")]
+async fn an_idle_connection_can_outlast_the_time_for_a_header_section() {
+    let mut world = World::without_hub().await;
+    let (_hub, _) = serve(&mut world, &["--idle-timeout", "1h"]);
+    let address = world.url.replace("http://", "");
+    let request = b"GET /healthz HTTP/1.1\r\nHost: hub\r\n\r\n";
+    let mut idle = TcpStream::connect(&address).await.unwrap();
+    idle.write_all(request).await.unwrap();
+    read_until(&mut idle, "alive").await;
+
+    let mut slow = TcpStream::connect(&address).await.unwrap();
+    slow.write_all(b"GET /healthz HT").await.unwrap();
+    // A reset ends it too.
+    let _ = slow.read_to_end(&mut Vec::new()).await;
+
+    idle.write_all(request).await.unwrap();
+    assert!(read_until(&mut idle, "alive").await.contains("200 OK"));
 }
 
 #[test]

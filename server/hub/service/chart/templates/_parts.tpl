@@ -26,6 +26,12 @@ COUNTERPART_PROBLEM_TYPE_BASE: {{ .Values.problemTypeBase | quote }}
 COUNTERPART_PUBLIC_URL: {{ .Values.publicUrl | quote }}
 COUNTERPART_REQUEST_TIMEOUT: {{ .Values.requestTimeout | quote }}
 COUNTERPART_TOOL_TIMEOUT: {{ .Values.toolTimeout | quote }}
+{{- with .Values.idleTimeout }}
+COUNTERPART_IDLE_TIMEOUT: {{ quote . }}
+{{- end }}
+{{- with .Values.headerBytes }}
+COUNTERPART_HEADER_BYTES: {{ int . | quote }}
+{{- end }}
 COUNTERPART_LOG: {{ .Values.log | quote }}
 {{- /* After `helm upgrade --reuse-values`, the value can be missing. */}}
 {{- if eq (toString .Values.passThrough) "false" }}
@@ -36,6 +42,9 @@ COUNTERPART_JWT_ISSUER: {{ required "set issuer.url to the OpenID Connect issuer
 COUNTERPART_JWT_AUDIENCE: {{ $issuer.audience | quote }}
 COUNTERPART_JWT_ISSUER_ALIASES: {{ join "," $issuer.aliases | quote }}
 COUNTERPART_JWT_TYPE: {{ $issuer.tokenType | quote }}
+{{- with $issuer.requiredClaims }}
+COUNTERPART_REQUIRED_CLAIM: {{ join "\n" . | quote }}
+{{- end }}
 COUNTERPART_OIDC_CLIENT_ID: {{ $issuer.clientId | quote }}
 COUNTERPART_OIDC_SCOPES: {{ join "," $issuer.scopes | quote }}
 COUNTERPART_KUBECTL_CLIENT_ID: {{ $issuer.kubectlClientId | quote }}

@@ -1,11 +1,15 @@
 //! API bindings, with the parts of their status that only the hub reads.
 
-use counterpart_hub_protocol::kinds::{APIBinding, APIBindingSpec, ExportedClaim};
+use counterpart_hub_protocol::kinds::{APIBinding, APIBindingSpec, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::{ControlPlane, if_found};
 use hub_v2::types::EnablementState as State;
 use kube::Api;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, Object};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The objects in one response while they are counted.
+const PAGE_SIZE: u32 = 50;
 
 pub(crate) type Binding = Object<APIBindingSpec, BindingStatus>;
 
@@ -131,12 +135,7 @@ pub(crate) async fn find_content(
 ) -> Result<Content, kube::Error> {
     let Some(status) = &binding.status else { return Ok(Content::Empty) };
     for bound in &status.bound_resources {
-        let Some(version) = bound.storage_versions.last() else { return Ok(Content::Unknown) };
-        let kind = ApiResource::from_gvk_with_plural(
-            &GroupVersionKind::gvk(&bound.group, version, ""),
-            &bound.resource,
-        );
-        let objects = Api::<DynamicObject>::all_with(plane.workspace(cluster), &kind);
+        let Some(objects) = bound.objects(plane, cluster) else { return Ok(Content::Unknown) };
         match if_found(objects.list(&ListParams::default().limit(1)).await)? {
             None => return Ok(Content::Unknown),
             Some(list) if !list.items.is_empty() => return Ok(Content::Objects),
@@ -144,4 +143,51 @@ pub(crate) async fn find_content(
         }
     }
     Ok(Content::Empty)
+}
+
+/// Counts the objects that would be deleted together with a binding, by kind. A kind that cannot be
+/// listed has no number.
+pub(crate) async fn count_objects(
+    plane: &ControlPlane,
+    cluster: &str,
+    binding: &Binding,
+) -> Result<BTreeMap<String, Option<u64>>, kube::Error> {
+    let mut counts = BTreeMap::new();
+    let Some(status) = &binding.status else { return Ok(counts) };
+    for bound in &status.bound_resources {
+        let count = match bound.objects(plane, cluster) {
+            Some(objects) => if_found(Box::pin(count(&objects)).await)?,
+            None => None,
+        };
+        counts.insert(qualified_name(&bound.group, &bound.resource), count);
+    }
+    Ok(counts)
+}
+
+async fn count(objects: &Api<DynamicObject>) -> Result<u64, kube::Error> {
+    let mut parameters = ListParams::default().limit(PAGE_SIZE);
+    let mut total = 0;
+    loop {
+        let page = objects.list(&parameters).await?;
+        total += page.items.len() as u64;
+
+        // A server that tells how many remain spares the further pages.
+        if let Some(remaining) = page.metadata.remaining_item_count {
+            return Ok(total + remaining.unsigned_abs());
+        }
+        match page.metadata.continue_.filter(|token| !token.is_empty()) {
+            Some(token) => parameters.continue_token = Some(token),
+            None => return Ok(total),
+        }
+    }
+}
+
+impl BoundResource {
+    /// The objects of all namespaces; `None` while the kind has no version.
+    fn objects(&self, plane: &ControlPlane, cluster: &str) -> Option<Api<DynamicObject>> {
+        let version = self.storage_versions.last()?;
+        let kind = GroupVersionKind::gvk(&self.group, version, "");
+        let resource = ApiResource::from_gvk_with_plural(&kind, &self.resource);
+        Some(Api::all_with(plane.workspace(cluster), &resource))
+    }
 }

@@ -4,7 +4,7 @@ mod binding;
 mod claims;
 
 pub(crate) use self::binding::{
-    Binding, BindingExt, Content, bindings_of, find_content, new_binding,
+    Binding, BindingExt, Content, bindings_of, count_objects, find_content, new_binding,
 };
 pub(crate) use self::claims::{Claims, Unacceptable, declared_claims};
 

@@ -70,6 +70,16 @@ impl hub_portal::server::Authenticator for UserTokens {
     }
 }
 
+impl hub_inventory::server::Authenticator for UserTokens {
+    async fn authenticate(
+        &self,
+        credentials: hub_inventory::server::Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
+        self.caller(credentials.bearer).await
+    }
+}
+
 impl UserTokens {
     pub(super) fn new(verifier: TokenVerifier, settings: &Settings, options: &Options) -> Self {
         let names = UserNameRule::new(&settings.expected.issuer, options);

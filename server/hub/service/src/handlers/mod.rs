@@ -3,6 +3,7 @@
 mod access;
 mod authenticator;
 mod enablement;
+mod inventory;
 mod portal;
 mod providers;
 mod proxies;
@@ -34,6 +35,7 @@ use kube::api::ListParams;
 pub(crate) struct Services {
     pub(crate) hub: Service,
     pub(crate) portal: Service,
+    pub(crate) inventory: Service,
 }
 
 #[derive(Clone)]
@@ -99,6 +101,7 @@ impl Handlers {
     ) -> Services {
         let users = authenticator::UserTokens::new(verifier, settings, options);
         let portal = self.portal_service(users.clone());
+        let inventory = self.inventory_service(users.clone());
         let mut options = counterpart::server::Options::default();
         options.deadline = Some(settings.limits.request_timeout);
         let router = Router {
@@ -112,7 +115,8 @@ impl Handlers {
         };
         Services {
             hub: router.into_service().with_options(options.clone()),
-            portal: portal.with_options(options),
+            portal: portal.with_options(options.clone()),
+            inventory: inventory.with_options(options),
         }
     }
 
@@ -190,10 +194,17 @@ fn loading<E: From<ControlPlaneUnavailable>>(loading: Loading) -> Failure<E> {
 
 /// The failure of a request to the control plane.
 fn failure<E: From<ControlPlaneUnavailable>>(error: kube::Error) -> Failure<E> {
-    if is_unavailable(&error) {
-        tracing::warn!(error = error_text(&error), "the control plane is unavailable");
-        let detail = "the control plane does not respond; repeat the request";
-        return Failure::Problem(ControlPlaneUnavailable::new(detail).into());
+    match unavailable(&error) {
+        Some(detail) => Failure::Problem(ControlPlaneUnavailable::new(detail).into()),
+        None => error.into(),
     }
-    error.into()
+}
+
+/// If the control plane is to blame for an error, logs it and returns the detail for the caller.
+fn unavailable(error: &kube::Error) -> Option<&'static str> {
+    if !is_unavailable(error) {
+        return None;
+    }
+    tracing::warn!(error = error_text(error), "the control plane is unavailable");
+    Some("the control plane does not respond; repeat the request")
 }

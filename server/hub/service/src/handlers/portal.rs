@@ -2,11 +2,11 @@
 //! implement its traits.
 
 use super::authenticator::UserTokens;
-use super::{Handlers, not_a_member, provider_not_found};
+use super::{Handlers, not_a_member, provider_not_found, unavailable};
 use crate::tenants::{Right, TenantName, Verdict};
 use counterpart::server::{Call, Failure, Service};
+use counterpart_hub_protocol::if_found;
 use counterpart_hub_protocol::kinds::{APIExport, qualified_name};
-use counterpart_hub_protocol::{error_text, if_found, is_unavailable};
 use hub_portal::operations::{
     DescribeClusterError, DescribeClusterRequest, DescribeClusterResponse, DescribeUserError,
     DescribeUserRequest, DescribeUserResponse, ListKindsError, ListKindsRequest, ListKindsResponse,
@@ -76,10 +76,8 @@ impl Handlers {
 
 /// Like [`super::failure`], with the problem of this contract.
 fn failure<E: From<ControlPlaneUnavailable>>(error: kube::Error) -> Failure<E> {
-    if is_unavailable(&error) {
-        tracing::warn!(error = error_text(&error), "the control plane is unavailable");
-        let detail = "the control plane does not respond; repeat the request";
-        return Failure::Problem(ControlPlaneUnavailable::new(detail).into());
+    match unavailable(&error) {
+        Some(detail) => Failure::Problem(ControlPlaneUnavailable::new(detail).into()),
+        None => error.into(),
     }
-    error.into()
 }

@@ -19,6 +19,7 @@ use http::{HeaderValue, Method, Request, Response, StatusCode};
 const ANY: HeaderValue = HeaderValue::from_static("*");
 const MCP_SERVERS: &str = "/services/mcpserver/";
 const PORTAL_API: &str = "/api/portal/";
+const INVENTORY_API: &str = "/api/inventory/";
 
 /// A part of providers that the hub serves below its own address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -50,6 +51,7 @@ impl Mount {
 pub(crate) struct Front {
     service: Service,
     portal: Service,
+    inventory: Service,
     files: PortalFiles,
     pass_through: PassThrough,
     resource: ProtectedResource,
@@ -71,6 +73,9 @@ impl Operations for Front {
             path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
             path if path.starts_with(MCP_SERVERS) => self.with_challenge(request).await,
             path if path.starts_with(PORTAL_API) => Operations::handle(&self.portal, request).await,
+            path if path.starts_with(INVENTORY_API) => {
+                Operations::handle(&self.inventory, request).await
+            }
             _ => self.operation(request).await,
         }
     }
@@ -95,10 +100,11 @@ impl Front {
         settings: &Settings,
         options: &Options,
     ) -> Self {
-        let Services { hub: service, portal } = services;
+        let Services { hub: service, portal, inventory } = services;
         Self {
             service,
             portal,
+            inventory,
             files: PortalFiles::new(options),
             pass_through,
             resource: ProtectedResource::new(settings, options),

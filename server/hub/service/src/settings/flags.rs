@@ -2,6 +2,7 @@
 //! `--help`.
 
 use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
+use counterpart_process::settings::ConnectionFlags;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Hub;
@@ -24,6 +25,8 @@ pub(crate) struct ServeFlags {
     /// Address and port to listen on; port 0 selects a free port [default: 127.0.0.1:8080]
     #[arg(long, env = "COUNTERPART_LISTEN", value_name = "ADDRESS")]
     pub(super) listen: Option<String>,
+    #[command(flatten)]
+    pub(super) connection: ConnectionFlags,
     #[command(flatten)]
     pub(super) control_plane: ControlPlaneFlag,
     #[command(flatten)]

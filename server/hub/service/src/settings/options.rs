@@ -65,6 +65,9 @@ pub struct Options {
     /// How long a request stays open after the last check that has confirmed its access, if later
     /// ones get no answer.
     pub access_lifetime: Duration,
+    /// The time after which a connection without a request is closed. `None` selects the time for a
+    /// header section.
+    pub idle_timeout: Option<Duration>,
 }
 
 impl Default for Options {
@@ -92,6 +95,7 @@ impl Default for Options {
             public_ca_file: None,
             access_check_interval: Duration::from_secs(10),
             access_lifetime: Duration::from_secs(45),
+            idle_timeout: None,
         }
     }
 }

@@ -16,6 +16,8 @@ impl ServeFlags {
         let mut check = SettingsCheck::default();
         check.take(self.check_server_of_providers());
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
+        let idle_timeout = check.take(self.connection.idle_timeout());
+        let header_bytes = check.take(self.connection.header_bytes());
         let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
         let expected = check.take(self.token.expected_claims());
         let keys = check.take(self.token.key_source(self.jwks_file));
@@ -27,6 +29,8 @@ impl ServeFlags {
         let request_timeout =
             check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
         let options = self.options.into_options(&mut check, rules.clone());
+        let options =
+            options.and_then(|options| Some(Options { idle_timeout: idle_timeout?, ..options }));
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
             Some(Settings {
@@ -38,7 +42,11 @@ impl ServeFlags {
                 provider_server_url: provider_server_url?,
                 provider_hosts: AddressPolicy::new(hosts),
                 log: log?,
-                limits: Limits { request_timeout: request_timeout?, ..Limits::default() },
+                limits: Limits {
+                    request_timeout: request_timeout?,
+                    header_bytes: header_bytes?,
+                    ..Limits::default()
+                },
             })
         };
         check.finish(settings().zip(options))
@@ -117,6 +125,7 @@ impl OptionFlags {
             public_ca_file: public_ca_file?,
             access_check_interval: default.access_check_interval,
             access_lifetime: default.access_lifetime,
+            idle_timeout: default.idle_timeout,
         })
     }
 }

@@ -108,15 +108,11 @@ impl SessionCheck {
         let verify = |token: String| {
             self.verifier.verify_with_claims(&token, now).map(|verified| (token, verified))
         };
-        let bearer = tokens
-            .id
-            .and_then(|token| verify(token).ok())
-            .map_or_else(|| verify(tokens.access), Ok);
-        let (token, verified) = bearer.map_err(|error| {
-            Rejection(format!(
-                "no ID token has the audience of the hub, and the access token is invalid: {error}"
-            ))
-        })?;
+        let (token, verified) = match tokens.id.map(verify) {
+            Some(Ok(bearer)) => bearer,
+            refused => verify(tokens.access)
+                .map_err(|error| no_bearer_token(refused.and_then(Result::err), error))?,
+        };
         self.names.name(&verified.claims).map_err(Rejection)?;
         let named = identity.unwrap_or(&verified);
         let user = NAMES
@@ -130,6 +126,19 @@ impl SessionCheck {
             user: user.to_owned(),
         })
     }
+}
+
+fn no_bearer_token(id_error: Option<TokenError>, access_error: TokenError) -> Rejection {
+    Rejection(match id_error {
+        // The ID token is for the hub, but lacks a required claim.
+        Some(error @ TokenError::Claim(_)) => {
+            format!("the hub does not admit this user: {error}")
+        }
+        _ => format!(
+            "no ID token has the audience of the hub, and the access token is invalid: \
+             {access_error}"
+        ),
+    })
 }
 
 fn text_claim<'t>(token: &'t VerifiedToken, name: &str) -> Option<&'t str> {

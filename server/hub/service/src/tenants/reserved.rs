@@ -15,7 +15,7 @@ use super::accounts::Accounts;
 use super::user::AUTHENTICATED;
 use crate::settings::{Options, Settings};
 use counterpart_hub_protocol::ControlPlane;
-use counterpart_identity::unverified_claims;
+use counterpart_identity::{RequiredClaim, unverified_claims};
 use serde_json::{Map, Value};
 
 const RESERVED: [&str; 2] = ["system:", "apis.kcp.io:binding:"];
@@ -34,6 +34,7 @@ pub(crate) struct TokenGate {
     issuers: Vec<String>,
     user: NameSource,
     groups: NameSource,
+    required_claims: Vec<RequiredClaim>,
     accounts: Accounts,
 }
 
@@ -45,6 +46,8 @@ pub(crate) enum Objection {
     /// kcp would fetch the groups from an address in the token.
     DistributedGroups,
     AmbiguousClaims,
+    /// A token of the hub's issuer lacks a required claim, which kcp may not have been told about.
+    RequiredClaim,
     /// The hub has asked kcp, which lacks the prefix that would make a name harmless.
     MissingPrefix,
     /// The hub has asked kcp, which does not accept the token.
@@ -71,7 +74,13 @@ impl TokenGate {
             claim: options.groups_claim.clone(),
             prefix: options.groups_prefix.clone(),
         };
-        Self { issuers, user: NameSource { claim, prefix }, groups, accounts: Accounts::new(plane) }
+        Self {
+            issuers,
+            user: NameSource { claim, prefix },
+            groups,
+            required_claims: options.token_rules.required_claims.clone(),
+            accounts: Accounts::new(plane),
+        }
     }
 
     /// Logs an objection, since it tells the operator of an attack or of a missing prefix.
@@ -100,6 +109,10 @@ impl TokenGate {
 
         let issuer = claims.get("iss").and_then(Value::as_str).unwrap_or_default();
         let is_own_issuer = self.issuers.iter().any(|own| own == issuer);
+        if is_own_issuer && self.required_claims.iter().any(|claim| claim.check(&claims).is_err()) {
+            return Ok(Some(Objection::RequiredClaim));
+        }
+
         let any_groups = self.groups.alternatives("groups");
         if !is_own_issuer && is_of_service_account(issuer, &claims) {
             return Ok(group_objection(&any_groups, &claims));
@@ -160,6 +173,7 @@ impl Objection {
                  a prefix for groups"
             }
             Self::AmbiguousClaims => "the claims of the token are not JSON with unique names",
+            Self::RequiredClaim => "the token lacks a claim or a value that the hub requires",
             Self::MissingPrefix => {
                 "the control plane reads a reserved user or group from the token; its \
                  `--oidc-username-prefix`, `--oidc-groups-prefix` or claims differ from those of \

@@ -85,11 +85,14 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
     let hub = Program::start(command.env("SSL_CERT_FILE", &authority));
     world.url.clone_from(&hub.url);
     world.wait_until_ready().await;
-    let token = |name: &str, teams: &[&str]| {
+    let token_of_domain = |domain: &str, name: &str, teams: &[&str]| {
         let expiry = UNIX_EPOCH.elapsed().unwrap().as_secs() + 3600;
-        let claims = json!({ "iss": issuer_url, "aud": "hub", "exp": expiry, "sub": "u1", "login": name, "teams": teams });
-        issuer.sign(&claims)
+        issuer.sign(&json!({
+            "iss": issuer_url, "aud": "hub", "exp": expiry, "sub": "u1",
+            "hd": domain, "login": name, "teams": teams,
+        }))
     };
+    let token = |name: &str, teams: &[&str]| token_of_domain("example.com", name, teams);
     let linus = token("linus", &[]);
     for (token, may_enable) in [(&linus, true), (&token("grace", &["staff"]), false)] {
         let list =
@@ -105,6 +108,13 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
         world.get(&secrets, Some(&intruder)).await.status == refusal
     })
     .await;
+    let stranger = token_of_domain("other.example", "linus", &[]);
+    for path in [&secrets, "/api/workspaces"] {
+        assert_eq!(world.get(path, Some(&stranger)).await.status, 401, "{path}");
+    }
+    if matches!(plane, ControlPlane::Kcp(_)) {
+        check_own_address_of_kcp(&world, &secrets, &intruder, &stranger).await;
+    }
 
     let hub_url = tls::put_in_front(&hub.url, &identity).await;
     shell.variables = vec![("HUB", hub_url.clone()), ("TOKEN", plane.token_for(&linus))];
@@ -117,6 +127,21 @@ async fn the_page_leads_from_the_issuer_to_kubectl() {
     let Some(browser) = Browser::start().await else { return };
     browser.open(&format!("{hub_url}/#token={linus}&org=acme&workspace=shop")).await;
     use_kubeconfigs_of_portal(&browser, &shell, &plane, &issuer_url).await;
+}
+
+/// Without the hub in between, only the flags of kcp protect it. The relay passes tokens on
+/// unchanged.
+async fn check_own_address_of_kcp(world: &World, secrets: &str, intruder: &str, stranger: &str) {
+    let client = reqwest::Client::builder().tls_certs_only([]).no_proxy().build().unwrap();
+    let status = async |path: &str, token: &str| {
+        let request = client.get(format!("{}{path}", world.relay.url())).bearer_auth(token);
+        request.send().await.unwrap().status()
+    };
+
+    for path in [secrets, "/clusters/root/api/v1/secrets", counterpart_hub_tests::SECRETS] {
+        assert_eq!(status(path, intruder).await, 403, "{path}");
+    }
+    assert_eq!(status(secrets, stranger).await, 401);
 }
 
 async fn apply_roles(shell: &Shell, plane: &ControlPlane, cluster: &str) {
@@ -184,6 +209,7 @@ impl Flags {
             "CLAIM" => "login".to_owned(),
             "PREFIX" | "TEXT" => "oidc:".to_owned(),
             "NAME" => "teams".to_owned(),
+            "KEY=VALUE" => "hd=example.com".to_owned(),
             other => other.to_owned(),
         };
         let flags_in = |cell: &str| -> Vec<String> {

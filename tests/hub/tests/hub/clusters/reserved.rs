@@ -7,6 +7,7 @@ use axum::{Json, Router};
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use counterpart_hub_tests::{Backend, World, catalogue_entry};
+use counterpart_identity::RequiredClaim;
 use http::{HeaderMap, Request, StatusCode};
 use serde_json::{Value, json};
 
@@ -279,5 +280,23 @@ async fn a_heartbeat_does_not_take_a_reserved_name_to_the_control_plane() {
     for (token, code) in [(ordinary, "unauthenticated"), (administrator(), "not_this_provider")] {
         let reply = world.heartbeat("one", &token, "{}").await;
         assert_eq!(reply.code(), code, "{reply:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_required_claim_counts_even_if_the_control_plane_does_not_ask_for_it() {
+    let mut world = World::without_hub().await;
+    world.options.token_rules.required_claims = vec![RequiredClaim::new("hd", "example.com")];
+    let _plane = accept_all(&mut world).await;
+
+    for (claims, expected) in [
+        (json!({ "iss": OWN, "sub": "ada", "hd": "example.com" }), 200),
+        (json!({ "iss": OWN, "sub": "eve", "hd": "other.example" }), 401),
+        (json!({ "iss": OWN, "sub": "eve" }), 401),
+        (json!({ "iss": "kubernetes/serviceaccount", "sub": ACCOUNT }), 200),
+    ] {
+        let reply =
+            world.get(&format!("/clusters/root/{CONFIG_MAPS}"), Some(&token(&claims))).await;
+        assert_eq!(reply.status, expected, "{claims}");
     }
 }

@@ -40,7 +40,19 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
     open_child_page(&browser).await;
     use_page(&browser).await;
     disable(&browser, &world).await;
+    unknown_numbers_do_not_look_like_none(&browser).await;
     only_broken_bindings_look_deleted(&browser).await;
+}
+
+async fn unknown_numbers_do_not_look_like_none(browser: &Browser) {
+    for (counts, text) in [
+        (Value::Null, "The objects could not be counted"),
+        (json!([{ "kind": "a", "count": 0 }, { "kind": "b" }]), "Not all objects could be counted"),
+    ] {
+        let ask = format!("module => void module.askToDisable({{}}, {{}}, {counts})");
+        browser.value(&format!("import('/portal/dialogs.js').then({ask})")).await;
+        browser.sees("#object-count", text).await;
+    }
 }
 
 /// The catalogue also lacks the providers of a broken shard. The page gets such responses from
@@ -106,13 +118,9 @@ async fn enable(browser: &Browser) {
         .holds("document.querySelector('#provider-hostile img, #provider-reports img') == null")
         .await;
     browser.sees("#provider-hostile", "Enable Sales Reports first.").await;
-    browser.click("#provider-hostile .enable").await;
-    browser.sees("#error", "<i>Hostile</i> requires Sales Reports").await;
-    assert_eq!(
-        browser.value("document.querySelector('dialog') == null").await,
-        true,
-        "nothing is asked in vain"
-    );
+    let card = "document.querySelector('#provider-hostile')";
+    assert_eq!(browser.value(&format!("{card}.innerText.includes('Requires')")).await, false);
+    assert_eq!(browser.value(&format!("{card}.querySelector('.enable').disabled")).await, true);
 
     browser.type_into("#provider-quickstart .enable", ENTER).await;
     browser.sees("dialog", "configmaps: get, list, watch").await;
@@ -147,6 +155,7 @@ async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
     browser.click("dialog [value=configmaps]").await;
     browser.click("#confirm").await;
     browser.sees("#provider-reports", "Enabled").await;
+    browser.sees("#provider-hostile:has(.enable:enabled)", "Requires Sales Reports").await;
 
     declare_claims(reports, &["get", "list"]).await;
     browser
@@ -226,11 +235,15 @@ async fn disable(browser: &Browser, world: &World) {
     };
     browser.click("#provider-reports .disable").await;
     browser.sees("dialog", "All objects of this provider in acme / shop will be deleted").await;
-    // Within one script, the second dialog opens before the event `close` of the first.
+    browser.sees("#object-count", "There are no such objects").await;
+    // The event `close` of the first dialog must not end the second.
     let clicks = "['#cancel', '#provider-quickstart .disable'].forEach(button => \
                   document.querySelector(button).click())";
     browser.value(clicks).await;
     browser.sees("dialog", "Disable Quickstart?").await;
+    browser.sees("#object-count", "This deletes 1 object:").await;
+    browser.sees("dialog li", "greetings.quickstart.providers.kedge.faros.sh: 1").await;
+    browser.screenshot("disable").await;
     assert_eq!(enabled().await, 2);
     browser.click("#confirm").await;
     browser.sees("#provider-quickstart .enable", "Enable").await;

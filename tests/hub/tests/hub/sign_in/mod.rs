@@ -6,7 +6,7 @@ use self::issuer::{Fault, Issuer, parse_query};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
 use counterpart_hub_tests::{Program, Reply};
-use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim};
+use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim, RequiredClaim};
 use counterpart_process::{Failure, Limits, LogFormat};
 use counterpart_test_support::programs::program;
 use http::Request;
@@ -99,6 +99,19 @@ async fn only_the_tokens_of_the_attempt_begin_a_session() {
             "the issuer's description can repeat secrets"
         );
     }
+    assert_eq!(attempt.complete(&hub).await.status, 200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_user_without_a_required_claim_gets_no_session() {
+    let setup = Setup::new().await;
+    let mut options = Options::default();
+    options.token_rules.required_claims = vec![RequiredClaim::new("email", "ada@example.com")];
+    let hub = setup.hub(&options).await;
+    let attempt = Attempt::begin(&setup, &hub).await;
+
+    let reply = attempt.with("/id/email", json!("eve@example.com")).complete(&hub).await;
+    assert!(reply.code() == "sign_in_rejected" && reply.text.contains("`email`"), "{reply:?}");
     assert_eq!(attempt.complete(&hub).await.status, 200);
 }
 

@@ -2,8 +2,8 @@
 //!
 //! The hub reviews the user's right again for those requests, so it needs the user's groups, and
 //! any replica may get the request. The groups are therefore part of the token, but encrypted:
-//! `<signed claims>~<sealed groups>`. They take as much room as in the user's own token, which is
-//! limited to 8 KiB.
+//! `<signed claims>~<sealed groups>`. They take as much room as in the user's own token, which has
+//! to fit into the same header section.
 
 use crate::tenants::Groups;
 use counterpart::server::Caller;

@@ -1,6 +1,7 @@
 //! The steps of `EnableProvider`.
 
 use super::POLL_INTERVAL;
+use super::change_record::{Change, ChangeRecord};
 use crate::catalogue::Listing;
 use crate::enablement::{
     Binding, BindingExt, Bindings, Claims, Content, Enabled, Unacceptable, bindings_of,
@@ -149,7 +150,9 @@ impl Enabling<'_> {
         let export = ExportReference { path: self.provider.path.clone(), name: export.name_any() };
         let spec = APIBindingSpec { reference: BindingReference { export }, permission_claims };
         let api = bindings_of(&self.hub.plane, &self.tenant.cluster);
-        match api.create(&PostParams::default(), &new_binding(&self.provider.name, spec)).await {
+        let binding = new_binding(&self.provider.name, spec);
+        let record = self.record(Change::Enable(&binding.spec.permission_claims));
+        match record.around(Box::pin(api.create(&PostParams::default(), &binding))).await {
             Err(kube::Error::Api(status)) if status.code == 409 => Ok(None),
             // This is how kcp tells an administrator that the export has not reached the tenant's
             // shard yet.
@@ -190,14 +193,18 @@ impl Enabling<'_> {
         let metadata = json!({ "resourceVersion": binding.resource_version() });
         let patch =
             Patch::Merge(json!({ "metadata": metadata, "spec": { "permissionClaims": claims } }));
-        match bindings_of(&self.hub.plane, &self.tenant.cluster)
-            .patch(&name, &PatchParams::default(), &patch)
-            .await
-        {
+        let api = bindings_of(&self.hub.plane, &self.tenant.cluster);
+        let record = self.record(Change::DecideClaims(&claims));
+        match record.around(Box::pin(api.patch(&name, &PatchParams::default(), &patch))).await {
             Err(kube::Error::Api(status)) if matches!(status.code, 404 | 409) => Ok(None),
             Err(error) if self.may_repeat_after(&error) => Ok(None),
             changed => changed.map(Some).map_err(failure),
         }
+    }
+
+    fn record<'r>(&'r self, change: Change<'r>) -> ChangeRecord<'r> {
+        let provider = &self.provider.name;
+        ChangeRecord { call: self.call, tenant: &self.tenant, provider, change }
     }
 
     /// kcp can refuse a write because another request is changing a binding of the workspace.
@@ -254,7 +261,8 @@ impl Enabling<'_> {
             // The conflict may have ended since the binding was read.
             let unchanged =
                 Preconditions { uid: binding.uid(), resource_version: binding.resource_version() };
-            if !self.hub.delete_binding(&self.tenant, &binding.name_any(), unchanged).await? {
+            let record = self.record(Change::Withdraw);
+            if !self.hub.delete_binding(record, &binding.name_any(), unchanged).await? {
                 return Ok(Withdrawal::NotYet);
             }
         }

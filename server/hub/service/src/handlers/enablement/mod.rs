@@ -1,7 +1,9 @@
 //! Listing, enabling and disabling the providers of a tenant's workspace.
 
+mod change_record;
 mod enable;
 
+use self::change_record::{Change, ChangeRecord};
 use self::enable::Enabling;
 use super::{Handlers, failure, loading, provider_not_found};
 use crate::enablement::{Binding, Enabled, bindings_of};
@@ -114,7 +116,13 @@ impl Enablement for Handlers {
             }
             // The name may belong to another binding by now.
             let same = Preconditions { uid: own.binding.uid(), resource_version: None };
-            self.delete_binding(&tenant, &name, same).await.map_err(failure)?;
+            let record = ChangeRecord {
+                call: &call,
+                tenant: &tenant,
+                provider: &own.provider,
+                change: Change::Disable,
+            };
+            self.delete_binding(record, &name, same).await.map_err(failure)?;
         }
         let remaining =
             self.wait_until_gone(&tenant, &own.binding, Instant::now() + PATIENCE).await;
@@ -133,12 +141,14 @@ impl Handlers {
     /// Returns false if there is no binding that meets the preconditions.
     async fn delete_binding(
         &self,
-        tenant: &Tenant,
+        record: ChangeRecord<'_>,
         name: &str,
         same: Preconditions,
     ) -> Result<bool, kube::Error> {
+        let tenant = record.tenant;
         let api = bindings_of(&self.plane, &tenant.cluster);
-        let deleted = api.delete(name, &DeleteParams::default().preconditions(same)).await;
+        let parameters = DeleteParams::default().preconditions(same);
+        let deleted = record.around(Box::pin(api.delete(name, &parameters))).await;
         // A request that has failed may have had its effect too.
         self.recent_bindings.forget(tenant);
         match deleted {

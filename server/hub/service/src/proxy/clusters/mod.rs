@@ -244,7 +244,7 @@ impl From<Objection> for Refusal {
     fn from(objection: Objection) -> Self {
         let status = match objection {
             // Clients renew their token after this status.
-            Objection::InvalidToken => StatusCode::UNAUTHORIZED,
+            Objection::InvalidToken | Objection::RequiredClaim => StatusCode::UNAUTHORIZED,
             _ => StatusCode::FORBIDDEN,
         };
         Self::new(status, objection.message())

@@ -14,7 +14,7 @@ pub(crate) const BYTES_PER_STEP: usize = 64;
 
 /// The steps that are left. Clones share them.
 ///
-/// A step is an operand, a call, an item of a list or map, or 64 bytes of text.
+/// A step is an operand, an operator, a call, an item of a list or map, or 64 bytes of text.
 #[derive(Debug, Clone)]
 pub struct Budget(Arc<AtomicUsize>);
 
@@ -23,16 +23,20 @@ impl Budget {
         Self(Arc::new(AtomicUsize::new(steps)))
     }
 
+    pub fn left(&self) -> usize {
+        self.0.load(Ordering::Relaxed)
+    }
+
     /// Takes steps, before the work is done. After one failure, every later call fails.
     pub(crate) fn spend(&self, steps: usize) -> Result<(), ExecutionError> {
         // Only one thread evaluates. The interpreter merely demands that values are `Sync`.
-        let left = self.0.load(Ordering::Relaxed).saturating_sub(steps);
+        let left = self.left().saturating_sub(steps);
         self.0.store(left, Ordering::Relaxed);
         if left == 0 { Err(ExecutionError::Interrupted) } else { Ok(()) }
     }
 
     pub(crate) fn is_used_up(&self) -> bool {
-        self.0.load(Ordering::Relaxed) == 0
+        self.left() == 0
     }
 }
 

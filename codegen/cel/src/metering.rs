@@ -8,7 +8,11 @@
 //! x in y           @whole(@meter, x) in @searched(@meter, y)
 //! x.contains(y)    @method(@meter, "contains", x, y)
 //! has(x.f)         @function(@meter, "has", x, "f")
+//! x.all(y, y > 0)  @range(@meter, x, 2).all(y, …)
 //! ```
+//!
+//! Literals, operators and selections cost the same each time. They are [counted](fixed_cost) once,
+//! and paid in advance for each evaluation and each iteration.
 //!
 //! `has` is among them because the interpreter takes every field that can be read for set, while an
 //! unset field of a message has a default.
@@ -17,7 +21,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use cel::common::ast::{CallExpr, EntryExpr, Expr, LiteralValue, operators as op};
-use cel::common::types::{CelBool, CelBytes, CelList, CelString, DYN_TYPE, Kind, Type};
+use cel::common::types::{CelBool, CelBytes, CelInt, CelList, CelString, DYN_TYPE, Kind, Type};
 use cel::common::value::{CowVal, StaticVal, Val};
 use cel::{DeclarationError, Env, ExecutionError, IdedExpr};
 
@@ -32,8 +36,15 @@ use crate::patterns::Patterns;
 pub(crate) const METER: &str = "@meter";
 const WHOLE: &str = "@whole";
 const SEARCHED: &str = "@searched";
+const RANGE: &str = "@range";
 const FUNCTION: &str = "@function";
 const METHOD: &str = "@method";
+
+/// The interpreter first tries each prefix of `this.a.b` as the name of a variable.
+const STEPS_TO_SELECT: usize = 3;
+
+/// A `double` can have 400 digits.
+const STEPS_TO_FORMAT: usize = 100;
 
 /// `text.replace(old, new, count)`
 const MOST_ARGUMENTS: usize = 4;
@@ -52,12 +63,39 @@ pub(crate) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     let any = |count: usize| (0..count).map(|_| DYN_TYPE).collect::<Vec<_>>();
     env.add_overload(WHOLE, WHOLE, any(2), whole)?;
     env.add_overload(SEARCHED, SEARCHED, any(2), searched)?;
+    env.add_overload(RANGE, RANGE, any(3), range)?;
     for count in 0..=MOST_ARGUMENTS {
         let id = count.to_string();
         env.add_overload(FUNCTION, &id, any(2 + count), |all| call(Style::Function, all))?;
         env.add_overload(METHOD, &id, any(2 + count), |all| call(Style::Method, all))?;
     }
     Ok(())
+}
+
+/// The steps of an expression that no request changes, without the iterations of its macros. It
+/// must not be rewritten yet.
+pub(crate) fn fixed_cost(expression: &IdedExpr) -> usize {
+    match &expression.expr {
+        Expr::Literal(LiteralValue::String(text)) => 1 + text.inner().len() / BYTES_PER_STEP,
+        Expr::Literal(LiteralValue::Bytes(bytes)) => 1 + bytes.inner().len() / BYTES_PER_STEP,
+        Expr::Literal(_) => 1,
+        Expr::Call(call) => {
+            let operands = call.target.as_deref().into_iter().chain(&call.args);
+            1 + operands.map(fixed_cost).sum::<usize>()
+        }
+        Expr::Select(select) => STEPS_TO_SELECT + fixed_cost(&select.operand),
+        Expr::Comprehension(parts) => 1 + fixed_cost(&parts.iter_range),
+        Expr::List(list) => 1 + list.elements.iter().map(fixed_cost).sum::<usize>(),
+        Expr::Map(map) => {
+            let entries = map.entries.iter().map(|entry| match &entry.expr {
+                EntryExpr::MapEntry(entry) => 1 + fixed_cost(&entry.key) + fixed_cost(&entry.value),
+                EntryExpr::StructField(_) => 0,
+            });
+            1 + entries.sum::<usize>()
+        }
+        // A variable pays where it is used.
+        Expr::Ident(_) | Expr::Struct(_) | Expr::Unspecified => 0,
+    }
 }
 
 pub(crate) fn rewrite(expression: &mut IdedExpr) {
@@ -72,9 +110,14 @@ pub(crate) fn rewrite(expression: &mut IdedExpr) {
             }
         }
         Expr::Comprehension(parts) => {
-            // This pays for the iterations, and for the copy of the item in each.
+            // The weight of the range pays for the operator that the macro has added.
+            let steps = fixed_cost(&parts.loop_step).saturating_sub(1);
+            let steps = LiteralValue::Int(i64::try_from(steps).unwrap_or(i64::MAX).into());
+            let steps = IdedExpr { id: 0, expr: Expr::Literal(steps) };
+
             rewrite(&mut parts.iter_range);
-            wrap(WHOLE, &mut parts.iter_range);
+            let items = std::mem::take(&mut parts.iter_range);
+            parts.iter_range.expr = Expr::Call(metered(RANGE, [items, steps]));
             rewrite(&mut parts.loop_step);
         }
         Expr::List(list) => list.elements.iter_mut().for_each(|item| rewrite_operand(WHOLE, item)),
@@ -155,6 +198,18 @@ fn whole<'b, 'v>(mut arguments: Arguments<'b, 'v>) -> Outcome<'b, 'v> {
     Ok(value)
 }
 
+/// Pays for all iterations, and for the copy of the item in each.
+fn range<'b, 'v>(mut arguments: Arguments<'b, 'v>) -> Outcome<'b, 'v> {
+    let steps = arguments.pop().ok_or_else(malformed)?;
+    let steps = *steps.downcast_ref::<CelInt>().ok_or_else(malformed)?.inner();
+    let items = arguments.last().and_then(|items| items.as_sizer());
+    let count = items.map_or(0, |items| *items.size().inner());
+
+    let total = usize::try_from(count.saturating_mul(steps)).unwrap_or(usize::MAX);
+    meter(&arguments)?.budget.spend(total)?;
+    whole(arguments)
+}
+
 /// A key is found in a map without reading the others.
 fn searched<'b, 'v>(mut arguments: Arguments<'b, 'v>) -> Outcome<'b, 'v> {
     let map = arguments.pop_if(|collection| collection.get_type().kind() == Kind::Map);
@@ -212,6 +267,11 @@ fn cost(function: &str, arguments: &[CowVal<'_, '_>]) -> usize {
         "indexOf" | "lastIndexOf" => weight_of(0).saturating_mul(text_at(1).len() / 16),
         "contains" if first.is_some_and(|one| one.downcast_ref::<CelBytes>().is_some()) => {
             weight_of(0).saturating_mul(4 * weight_of(1))
+        }
+        "duration" | "timestamp" => text_at(0).len() / 2,
+        "format" => {
+            let items = arguments.get(1).and_then(|one| one.downcast_ref::<CelList>());
+            items.map_or(0, |items| items.inner().len()) * STEPS_TO_FORMAT + 16 * weight_of(1)
         }
         // The results of these can be much larger than their arguments.
         "split" => occurrences(),

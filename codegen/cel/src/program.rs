@@ -32,6 +32,7 @@ pub struct Program {
     /// `rule`, `rules`, and the values of enums.
     constants: Vec<(String, Value)>,
     patterns: Arc<Patterns>,
+    fixed_cost: usize,
     can_quote_request: bool,
 }
 
@@ -85,9 +86,10 @@ impl Program {
         }
 
         let can_quote_request = can_quote_request(&expression);
+        let fixed_cost = metering::fixed_cost(&expression);
         metering::rewrite(&mut expression);
         let patterns = Arc::new(Patterns::new(texts));
-        Ok(Self { expression, constants, patterns, can_quote_request })
+        Ok(Self { expression, constants, patterns, fixed_cost, can_quote_request })
     }
 
     /// Whether a [`Verdict::Message`] can contain a value of the request.
@@ -96,7 +98,7 @@ impl Program {
     }
 
     pub fn evaluate(&self, this: &This, budget: &Budget) -> Result<Verdict, EvaluationError> {
-        budget.spend(1)?;
+        budget.spend(1 + self.fixed_cost)?;
         let variables = Variables {
             this,
             now: DateTime::<Utc>::from(SystemTime::now()).fixed_offset().into(),

@@ -58,6 +58,43 @@ fn quadratic_work_does_not() {
 }
 
 #[test]
+fn each_iteration_pays_for_the_length_of_its_condition() {
+    let order = large();
+    let list = format!("[{}]", ["1"; 100].join(","));
+    for condition in [
+        format!("!(n + 1000 in {list})"),
+        format!("size({{1: {list}}}) > 0"),
+        format!("!'{}'.isEmail()", "a".repeat(100 * 64)),
+        format!("this{}.count == 0", ".parent".repeat(25)),
+        "'%f'.format([1e300]) != ''".to_owned(),
+    ] {
+        let rule = format!("this.numbers.all(n, {condition})");
+        assert_eq!(evaluate(&rule, &order, STEPS), Err(TOO_LARGE.to_owned()), "{rule}");
+        assert_eq!(evaluate(&rule, &order, 10 * STEPS), Ok(Verdict::Valid), "{rule}");
+    }
+
+    // The rule of an item is evaluated once for each.
+    let rule = format!("1 in {list}");
+    assert_eq!(evaluate(&rule, &crate::order(""), 100), Err(TOO_LARGE.to_owned()));
+}
+
+#[test]
+fn a_pattern_from_the_request_pays_for_its_classes_and_its_size() {
+    let matches = |pattern: &str, length| {
+        let order = order(&format!("card: '{pattern}' name: '{}'", "a".repeat(length)));
+        evaluate("this.name.matches(this.card)", &order, 100_000)
+    };
+    for (pattern, length) in [("(?i)^[a-z]+$", 2000), (r"\\pL", 100), ("a{0,900}", 100)] {
+        assert_eq!(matches(pattern, length), Ok(Verdict::Valid), "{pattern}");
+    }
+    for (pattern, length) in
+        [(r"(?i)[a-\\x{10FFFF}]", 1), (r"(?si:[\\W])", 1), (r"(?i)\\pL", 1), ("a{0,900}", 2000)]
+    {
+        assert_eq!(matches(pattern, length), Err(TOO_LARGE.to_owned()), "{pattern}");
+    }
+}
+
+#[test]
 fn a_copied_list_costs_more_than_its_encoding() {
     let order = order(&"numbers: 1 ".repeat(300));
     let in_place = "this.numbers.all(n, size(this.numbers) > 0)";

@@ -76,7 +76,8 @@ pub trait Validate {
     }
 
     /// Like [`validate`](Self::validate), with another budget than 1,000,000 steps for the rules in
-    /// CEL. A step is an operand, a call, an item of a list or map, or 64 bytes of text.
+    /// CEL. A step is an operand, an operator, a call, an item of a list or map, or 64 bytes of
+    /// text.
     #[cfg(feature = "cel")]
     fn validate_with_budget(&self, steps: usize) -> Result<(), Violations> {
         let mut checker = checker::Checker::with_budget(steps);

@@ -1,5 +1,6 @@
 //! Rules in CEL. Generated code lists them, and each is compiled when it is first used.
 
+use std::cell::Cell;
 use std::sync::OnceLock;
 
 use counterpart_cel::{self as cel, Budget, EvaluationError, Predefined, Program, Verdict};
@@ -15,6 +16,26 @@ use super::violations::Violation;
 
 /// The budget of one message.
 const STEPS: usize = 1_000_000;
+
+/// The steps after which a request stream lets other tasks run.
+const STEPS_BETWEEN_PAUSES: usize = 10_000;
+
+thread_local! {
+    /// The steps that this thread has taken since a stream last paused.
+    static STEPS_SINCE_PAUSE: Cell<usize> = const { Cell::new(0) };
+}
+
+/// Whether a request stream has to let other tasks run before it checks its next message.
+///
+/// Each message has a budget of its own, and a caller can send a thousand at once. Neither tonic
+/// nor tokio interrupts a task that reads messages from a buffer.
+pub(crate) fn take_pause() -> bool {
+    let is_due = STEPS_SINCE_PAUSE.get() >= STEPS_BETWEEN_PAUSES;
+    if is_due {
+        STEPS_SINCE_PAUSE.set(0);
+    }
+    is_due
+}
 
 /// The descriptors of a contract, which are decoded on their first use.
 #[derive(Debug)]
@@ -184,6 +205,7 @@ impl Checker {
             return self.report(|| Violation::new("cel", "cannot be checked"));
         };
         let budget = self.budget.get_or_insert_with(|| Budget::new(STEPS)).clone();
+        let before = budget.left();
         let this = input.into_this(subject, &budget);
 
         for (expression, (program, rule)) in rules.all.iter().zip(programs) {
@@ -199,5 +221,6 @@ impl Checker {
                 });
             }
         }
+        STEPS_SINCE_PAUSE.set(STEPS_SINCE_PAUSE.get().saturating_add(before - budget.left()));
     }
 }

@@ -42,11 +42,21 @@ pub struct Receiver<Q> {
     check: Check<Q>,
     call: Call,
     interrupted: Option<Interrupted>,
+    /// Whether the checks of the earlier messages have held the thread long enough.
+    #[cfg(feature = "cel")]
+    must_pause: bool,
 }
 
 impl<Q> Receiver<Q> {
     pub(super) fn new(messages: Streaming<Q>, check: Check<Q>, call: Call) -> Self {
-        Self { messages, check, call, interrupted: None }
+        Self {
+            messages,
+            check,
+            call,
+            interrupted: None,
+            #[cfg(feature = "cel")]
+            must_pause: false,
+        }
     }
 
     /// Waits for the next message. After an error, it returns that error again. It is safe to
@@ -60,10 +70,22 @@ impl<Q> Receiver<Q> {
 
     /// Plain matches, because each adapter of `Result` or `Option` copies the message.
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Result<Option<Q>, Interrupted>> {
+        #[cfg(feature = "cel")]
+        if std::mem::take(&mut self.must_pause) {
+            // Unlike a plain wake, this lets tokio poll its sockets and timers first.
+            ready!(std::pin::pin!(tokio::task::yield_now()).poll(context));
+        }
+
         let status = match ready!(Pin::new(&mut self.messages).poll_next(context)) {
             None => return Poll::Ready(Ok(None)),
             Some(Ok(message)) => match (self.check)(&message) {
-                Ok(()) => return Poll::Ready(Ok(Some(message))),
+                Ok(()) => {
+                    #[cfg(feature = "cel")]
+                    {
+                        self.must_pause = crate::validation::cel::take_pause();
+                    }
+                    return Poll::Ready(Ok(Some(message)));
+                }
                 Err(status) => status,
             },
             Some(Err(status)) => status,

@@ -4,10 +4,11 @@ use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
 use counterpart_check::evolution::{Versioned, sentences};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_grpc::standard::rest::RestLayer;
-use counterpart_grpc::standard::{Call, Code, Failure};
+use counterpart_grpc::standard::{Call, Code, Failure, Receiver};
 use counterpart_grpc::validation::Validate;
 use counterpart_proto::{CelRules, Documents, Request};
 use counterpart_test_support::root;
+use futures::FutureExt as _;
 use http_body_util::BodyExt as _;
 use insta::assert_snapshot;
 use prost_types::Timestamp;
@@ -29,6 +30,22 @@ struct Hotel;
 impl hotel::Handlers for Hotel {
     async fn book(&self, _: Call, booking: Booking) -> Result<Booking, Failure<hotel::BookError>> {
         Ok(booking)
+    }
+
+    /// For each booking, `days` has the number of times that the handler had to wait for it.
+    async fn book_all(
+        &self,
+        _: Call,
+        mut bookings: Receiver<Booking>,
+    ) -> Result<Booking, Failure<hotel::BookAllError>> {
+        let mut days = vec![0];
+        loop {
+            match bookings.message().now_or_never().transpose()? {
+                None => *days.last_mut().unwrap() += 1,
+                Some(Some(_)) => days.push(0),
+                Some(None) => return Ok(Booking { days, ..Booking::default() }),
+            }
+        }
     }
 }
 
@@ -152,6 +169,18 @@ async fn a_server_refuses_the_request_over_grpc_and_rest() {
         let body = response.into_body().collect().await.unwrap().to_bytes();
         assert_eq!(String::from_utf8_lossy(&body).contains(message), status == 400);
     }
+}
+
+#[tokio::test]
+async fn a_stream_lets_other_tasks_run_after_an_expensive_message() {
+    let expensive = serde_json::json!({ "days": (0..120).collect::<Vec<_>>() });
+    let body = format!("{{}} {{}} {expensive} {expensive} {{}}");
+    let request = http::Request::post("/bookings:all").body(body).unwrap();
+    let mut rest = RestLayer::new(booking::REST_BINDINGS).layer(hotel::service(Hotel));
+
+    let body = rest.call(request).await.unwrap().into_body().collect().await.unwrap().to_bytes();
+    let text = String::from_utf8_lossy(&body);
+    assert!(text.contains(r#""days":[0,0,0,1,1,0]"#), "{text}");
 }
 
 #[test]

@@ -250,6 +250,9 @@ impl Mock {
     }
 
     async fn handle(&self, visit: &Visit, request: Request<Body>) -> Response<Body> {
+        if let Some(refusal) = self.refuse_other_verb(&request) {
+            return refusal;
+        }
         let fallback = self.fallback.as_ref().map(|service| (service, without_values(&request)));
         let Ok(response) = self.service.handle(request).await;
         let Some((service, request)) =
@@ -259,6 +262,33 @@ impl Mock {
         };
         let Ok(response) = service.handle(request).await;
         response
+    }
+
+    /// For a proto, the verb in `GET /books/1:lend` is no part of an id, also if only `POST` has it.
+    fn refuse_other_verb(&self, request: &Request<Body>) -> Option<Response<Body>> {
+        let target = request.uri();
+        let (_, verb) =
+            target.path().rsplit_once(':').filter(|_| self.document.is_from_protos())?;
+        let has_verb = |method: &Method| {
+            let Some(Route::Operation(index)) = self.route(method, target) else { return false };
+            let operation = self.document.contract.operations.get(index);
+            let parts = operation.and_then(|operation| operation.path.text.rsplit_once(':'));
+            parts.is_some_and(|(_, own)| own == verb)
+        };
+
+        let methods = [Method::DELETE, Method::GET, Method::PATCH, Method::POST, Method::PUT];
+        let allowed: Vec<_> =
+            methods.iter().filter(|one| has_verb(one)).map(Method::as_str).collect();
+        if allowed.is_empty() || has_verb(request.method()) {
+            return None;
+        }
+        let body =
+            serde_json::json!({ "code": 12, "message": "Method Not Allowed", "details": [] });
+        let response = Response::builder()
+            .status(StatusCode::METHOD_NOT_ALLOWED)
+            .header(http::header::ALLOW, allowed.join(", "))
+            .header(http::header::CONTENT_TYPE, "application/json");
+        response.body(Body::from(body.to_string())).ok()
     }
 
     fn path_hint(&self, unknown: &str) -> Option<String> {
@@ -395,7 +425,7 @@ fn note_refusal(refusal: &Refusal<'_>) -> Option<Response<Body>> {
 fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> {
     let (status, code) = match refusal.status.as_u16() {
         404 => (StatusCode::NOT_FOUND, 5),
-        405 => (StatusCode::NOT_IMPLEMENTED, 12),
+        405 => (StatusCode::METHOD_NOT_ALLOWED, 12),
         413 => (StatusCode::BAD_REQUEST, 11),
         400..500 => (StatusCode::BAD_REQUEST, 3),
         _ => return None,

@@ -24,6 +24,19 @@ async fn a_list_ends_with_an_empty_token() {
 }
 
 #[tokio::test]
+async fn a_wrong_method_gets_the_allowed_ones() {
+    let mock = library();
+    for (method, rest, allowed) in
+        [("PUT", "/a", "PATCH"), ("GET", "/a:lend", "POST"), ("DELETE", "/a:lend", "POST")]
+    {
+        let reply = send(&mock, &format!("{method} {BOOKS}{rest}")).await;
+        assert_eq!((reply.status, &reply.json()["code"]), (405, &json!(12)), "{method} {rest}");
+        assert!(reply.header("allow").contains(allowed), "{method} {rest}");
+    }
+    assert_eq!(send(&mock, &format!("GET {BOOKS}/a:other")).await.status, 200);
+}
+
+#[tokio::test]
 async fn a_name_repeats_the_path() {
     let mock = library();
     for (method, rest) in

@@ -1,4 +1,6 @@
 //! The memory of a REST call is a small multiple of its bodies and its message, for any JSON.
+//!
+//! With `--nocapture`, the tests print each multiple. The soak tier has bodies of 4 MiB.
 
 use bytes::Bytes;
 use counterpart_interop_tests::archive::types::archive::v1::Parcel;
@@ -6,6 +8,7 @@ use counterpart_interop_tests::archive::{self, archive::service};
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
 use counterpart_interop_tests::library::types::library::v1::Book;
 use counterpart_interop_tests::library::{REST_BINDINGS, library};
+use counterpart_test_support::random::sample_or_all;
 use http::Request;
 use http_body_util::{BodyExt as _, Full};
 use prost::Message as _;
@@ -18,7 +21,6 @@ use crate::library::Library;
 
 /// The factor in `docs/reference/limits.md`.
 const FACTOR: usize = 8;
-const LIMIT: usize = 64 << 10;
 
 const CREATE: &str = "POST /v1/shelves/1/books?bookId=emma";
 const UPDATE: &str = "PATCH /v1/shelves/1/books/2";
@@ -27,6 +29,10 @@ const IMPORT: &str = "POST /v1/books:import";
 /// Routes of a strict server.
 const PACK: &str = "POST /v1/parcels";
 const DELETE: &str = "DELETE /v1/books/1";
+
+fn limit() -> usize {
+    sample_or_all(64 << 10, 4 << 20)
+}
 
 /// Replaces `…` with items, up to about this length.
 fn filled(template: &str, length: usize, item: impl Fn(usize) -> String) -> String {
@@ -45,8 +51,8 @@ fn check(route: &str, body: &str, status: u16, messages: usize) {
         let head = Request::builder().method(method).uri(path);
         head.body(Full::new(Bytes::from(body.to_owned()))).unwrap()
     };
-    let routes = Routes::new(library::service(Library).max_decoding_message_size(LIMIT))
-        .add_service(service(Archive).max_decoding_message_size(LIMIT));
+    let routes = Routes::new(library::service(Library).max_decoding_message_size(limit()))
+        .add_service(service(Archive).max_decoding_message_size(limit()));
     let layer = RestLayer::new(REST_BINDINGS).with_bindings(archive::REST_BINDINGS);
     let mut server = layer.layer(routes);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
@@ -63,7 +69,11 @@ fn check(route: &str, body: &str, status: u16, messages: usize) {
         });
     });
     assert_eq!(response.0, status, "{:.200} for {body:.50}", String::from_utf8_lossy(&response.1));
-    let allowed = FACTOR * (body.len() + response.1.len()) + messages;
+    let bodies = body.len() + response.1.len();
+    let tenths = 10 * peak.saturating_sub(messages) / bodies;
+    println!("{}.{} times the bodies: {route} {body:.50}", tenths / 10, tenths % 10);
+
+    let allowed = FACTOR * bodies + messages;
     assert!(peak <= allowed, "{peak} bytes exceed {allowed} for {body:.50}");
 }
 
@@ -75,7 +85,7 @@ fn decoded_size(json: &str) -> usize {
 
 #[test]
 fn json_that_is_dropped_takes_no_more_than_a_multiple_of_its_text() {
-    let length = LIMIT - 100;
+    let length = limit() - 100;
     let same = |text: &'static str| move |_| text.to_owned();
     for (route, body, status) in [
         (CREATE, filled(r#"{"unknown":[…]}"#, length, same(r#"{"a":0}"#)), 200),
@@ -105,10 +115,10 @@ fn json_that_is_dropped_takes_no_more_than_a_multiple_of_its_text() {
 #[test]
 fn a_struct_that_is_sent_back_takes_little_more_than_its_message() {
     for item in ["0", "null", "[]", "[0]", r#"{"a":0}"#] {
-        let body = filled(r#"{"notes":{"a":[…]}}"#, LIMIT / 8, |_| item.to_owned());
+        let body = filled(r#"{"notes":{"a":[…]}}"#, limit() / 8, |_| item.to_owned());
         check(CREATE, &body, 200, 2 * decoded_size(&body));
     }
-    let body = filled(r#"{"notes":{…}}"#, LIMIT / 4, |index| format!(r#""{index}":0"#));
+    let body = filled(r#"{"notes":{…}}"#, limit() / 4, |index| format!(r#""{index}":0"#));
     check(UPDATE, &body, 200, 2 * decoded_size(&body));
 }
 
@@ -126,7 +136,7 @@ fn an_any_that_is_sent_back_takes_little_more_than_its_message() {
     for (innermost, item) in [(&list, "0"), (&list, r#"{"a":0}"#), (&book, "1"), (&mask, "a")] {
         for levels in [0, 30] {
             let template = nested(levels, innermost.clone());
-            let body = filled(&template, LIMIT / 8, |_| item.to_owned());
+            let body = filled(&template, limit() / 8, |_| item.to_owned());
             let encoded = serde_json::from_str::<Parcel>(&body).unwrap().encoded_len();
             check(PACK, &body, 200, 2 * encoded);
         }

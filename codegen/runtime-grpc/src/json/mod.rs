@@ -33,7 +33,7 @@ pub use serde;
 
 use self::document::Document;
 #[cfg(feature = "rest")]
-pub(crate) use self::read::Encoder;
+pub(crate) use self::read::{Encoder, OwnSyntax};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
 pub(crate) use self::write::EncodedJson;
 #[cfg(feature = "rest")]

@@ -1,16 +1,17 @@
 //! Refuses the parts of a request that would not reach the handler. A lenient server drops them.
 //!
-//! Those inside a body of JSON are found by its encoder, and those of a mask in `update_mask`.
+//! Those inside a body of JSON are found by its encoder, and those of a mask in `masks`.
 
 use std::collections::BTreeMap;
 
-use prost_reflect::FieldDescriptor;
+use prost_reflect::{FieldDescriptor, Kind};
 use tonic::Status;
 
 use super::merge::record_at;
 use super::message::invalid_body;
 use super::parameters::{Parameter, is_in_body, is_in_path, parameters};
 use super::routes::{Route, fields_along};
+use crate::json::Encoder;
 use crate::json::document::{Document, Json};
 
 /// Each parameter must have a field of its own, unless it is `ignored`.
@@ -24,6 +25,7 @@ pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Res
             Some(fields) if is_in_path(route, &fields) => "the path sets this field",
             Some(fields) if is_in_body(route, &fields) => "this field belongs in the body",
             Some(fields) => {
+                fields.last().map_or(Ok(()), |field| check_value(field, &parameter))?;
                 by_numbers.insert(fields.iter().map(FieldDescriptor::number).collect(), parameter);
                 continue;
             }
@@ -40,6 +42,27 @@ pub(super) fn check_query(route: &Route, query: &str, ignored: &[String]) -> Res
         }
     }
     Ok(())
+}
+
+/// The value of a `Struct` is JSON, which can repeat a name. That of a mask is checked as a whole,
+/// so it cannot be given path by path.
+fn check_value(field: &FieldDescriptor, parameter: &Parameter<'_>) -> Result<(), Status> {
+    if field.parent_message().full_name() == "google.protobuf.FieldMask" {
+        return Err(parameter.refusal("a mask is one parameter, with commas between its paths"));
+    }
+
+    let kind = match field.kind() {
+        Kind::Message(entry) if field.is_map() => entry.map_entry_value_field().kind(),
+        kind => kind,
+    };
+    let Kind::Message(message) = kind else { return Ok(()) };
+    if !matches!(message.full_name(), "google.protobuf.Struct" | "google.protobuf.Value") {
+        return Ok(());
+    }
+    let document = serde_json::from_str::<Document>(&parameter.value()?);
+    let document = document.map_err(|error| parameter.refusal(error))?;
+    let checked = Encoder::lossless(0).message(&message, &document.root());
+    checked.map_err(|error| parameter.refusal(error))
 }
 
 /// The body may repeat a variable of the path, but not contradict it. Both are encoded.

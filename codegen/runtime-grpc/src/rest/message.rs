@@ -4,15 +4,18 @@
 //! become a dynamic message.
 
 use std::fmt::Display;
+use std::sync::Arc;
 
 use prost::Message as _;
 use prost_reflect::{DynamicMessage, Value};
 use tonic::Status;
 
+use super::masks::MaskReader;
 use super::merge::merge;
 use super::request::too_large;
 use super::routes::{Matched, Part};
 use super::settings::Settings;
+use super::update_mask::Keys;
 use super::{frames, losses, parameters, update_mask};
 use crate::json::document::{Document, Json};
 use crate::json::{Encoder, MAX_DEPTH, Unknown};
@@ -76,6 +79,13 @@ impl Source<'_> {
         self.settings.is_strict(&self.matched.route)
     }
 
+    /// Without one, masks are converted letter by letter.
+    fn mask_reader(&self) -> Option<MaskReader> {
+        let route = &self.matched.route;
+        let masks = route.masks.as_ref().filter(|_| self.settings.keeps_keys(route))?;
+        Some(MaskReader { masks: Arc::clone(masks), is_strict: self.is_strict() })
+    }
+
     fn encoder(&self) -> Encoder {
         if self.is_strict() {
             Encoder::lossless(self.limit)
@@ -108,6 +118,9 @@ impl Source<'_> {
     ) -> Result<(), Status> {
         let json = document.root();
         let mut body = self.encoder();
+        if let Some(reader) = self.mask_reader() {
+            body.own_syntax = Some(Box::new(reader));
+        }
         let read = match part {
             Part::Whole => body.message(&self.matched.route.method.input(), &json),
             Part::Field(field) => body.field(&field.into(), &json),
@@ -126,7 +139,8 @@ impl Source<'_> {
     ) -> Result<(), Status> {
         let route = &self.matched.route;
         let mut message = DynamicMessage::new(route.method.input());
-        parameters::apply_query(route, self.query, &body.bytes, &mut message)?;
+        let query = parameters::Query { text: self.query, masks: self.mask_reader() };
+        parameters::apply_query(route, &query, &body.bytes, &mut message)?;
         parameters::apply_path(self.matched, &body.bytes, &mut message)?;
         let derived_mask = self.derive_mask(json, &mut message)?;
 
@@ -172,22 +186,17 @@ impl Source<'_> {
         let (Some(mask), Some(part @ Part::Field(body))) = (&route.update_mask, &route.body) else {
             return Ok(Vec::new());
         };
-        let is_checked = self.is_strict() && !part.is_raw(body.parent_message());
-
-        let sent = parameters.get_field(mask);
-        if update_mask::has_paths(&sent) {
-            if is_checked {
-                update_mask::check_paths(mask, &sent, body)?;
-            }
+        if update_mask::has_paths(&parameters.get_field(mask)) {
             return Ok(Vec::new());
         }
 
-        if is_checked {
+        if self.is_strict() && !part.is_raw(body.parent_message()) {
             update_mask::check_derivable(mask, body, json)?;
         }
         let Some(json) = json else { return Ok(Vec::new()) };
         parameters.clear_field(mask);
-        update_mask::derive(mask, body, json, self.limit)
+        let keys = if self.settings.keeps_keys(route) { Keys::Quoted } else { Keys::Bare };
+        update_mask::derive(mask, body, json, keys, self.limit)
     }
 }
 

@@ -22,10 +22,16 @@
 //!
 //! Crates with an interface before `v4` follow the defaults of grpc-gateway instead.
 
+// A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
+// build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
+// for the masks that are sent, and `update_mask` for one that is not. `response` and `error`
+// convert the result.
 mod builder;
 mod error;
 mod frames;
 mod losses;
+mod mask_paths;
+mod masks;
 mod merge;
 mod message;
 mod own_routes;
@@ -191,7 +197,8 @@ where
         if shares_port && is_grpc_web(request.headers()) {
             // Later layers receive gRPC, which needs this version.
             *request.version_mut() = http::Version::HTTP_2;
-            return Box::pin(GrpcWebLayer::new().layer(inner).call(request));
+            let responding = GrpcWebLayer::new().layer(inner).call(request);
+            return Box::pin(async { responding.await.map(response::without_framing) });
         }
         if is_grpc(request.headers()) {
             return inner.call(request);

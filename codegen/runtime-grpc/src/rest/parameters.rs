@@ -10,10 +10,14 @@ use prost_reflect::{
 use serde_json::Value as Json;
 use tonic::Status;
 
+use super::mask_paths::snake_case;
+use super::masks::{MaskReader, PATHS};
 use super::merge::occupied_oneof;
 use super::message::{invalid, nested_too_deeply};
 use super::routes::{Matched, Part, Route, fields_along, single_message};
 use crate::json::{MAX_DEPTH, Unknown, read_field};
+
+const REPEATED: &str = "it is given more than once";
 
 /// The place of a text in a URL.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,6 +27,19 @@ enum Place {
     Segments,
     /// `+` is a space.
     Query,
+}
+
+pub(super) struct Query<'q> {
+    pub(super) text: &'q str,
+    pub(super) masks: Option<MaskReader>,
+}
+
+/// The text for a field.
+struct Input<'t> {
+    text: &'t str,
+    /// The key, if the field is a map.
+    key: Option<&'t str>,
+    masks: Option<&'t MaskReader>,
 }
 
 /// A name and a value in a query.
@@ -39,6 +56,10 @@ impl Parameter<'_> {
             Some((path, key)) => (path, Some(key)),
             None => (&self.name, None),
         }
+    }
+
+    pub(super) fn value(&self) -> Result<Cow<'_, str>, Status> {
+        decode(self.encoded_value, Place::Query).map_err(|reason| self.refusal(reason))
     }
 
     pub(super) fn refusal(&self, reason: impl Display) -> Status {
@@ -69,7 +90,7 @@ pub(super) fn apply_path(
             if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
         let result = decode(text, place).and_then(|text| {
             check_oneofs(body, fields)?;
-            set(message, fields, None, &text)
+            set(message, fields, &Input { text: &text, key: None, masks: None })
         });
         result.map_err(|reason| {
             invalid(format!("invalid path parameter `{}`: {reason}", variable.field))
@@ -81,11 +102,11 @@ pub(super) fn apply_path(
 /// Parameters that name no field, or one of the path or the body, are skipped here.
 pub(super) fn apply_query(
     route: &Route,
-    query: &str,
+    query: &Query<'_>,
     body: &[u8],
     message: &mut DynamicMessage,
 ) -> Result<(), Status> {
-    if query.is_empty() || matches!(route.body, Some(Part::Whole)) {
+    if query.text.is_empty() || matches!(route.body, Some(Part::Whole)) {
         return Ok(());
     }
     let request = route.method.input();
@@ -94,7 +115,7 @@ pub(super) fn apply_query(
         matches!(&route.body, Some(Part::Field(field)) if !field.is_list() && !field.is_map());
     let body = if is_single { body } else { &[] };
     let mut seen = HashSet::new();
-    for parameter in parameters(query) {
+    for parameter in parameters(query.text) {
         let parameter = parameter?;
         let refusal = |reason: String| parameter.refusal(reason);
         let (path, key) = parameter.path_and_key();
@@ -104,14 +125,14 @@ pub(super) fn apply_query(
             return Err(nested_too_deeply());
         }
         let numbers: Vec<u32> = fields.iter().map(FieldDescriptor::number).collect();
-        if !fields.last().is_some_and(FieldDescriptor::is_list)
-            && !seen.insert((numbers, key.map(str::to_owned)))
-        {
-            return Err(refusal("it is given more than once".to_owned()));
+        let is_collection = fields.last().is_some_and(|field| field.is_list() || field.is_map());
+        if !is_collection && !seen.insert(numbers) {
+            return Err(parameter.refusal(REPEATED));
         }
-        let text = decode(parameter.encoded_value, Place::Query).map_err(refusal)?;
+        let text = parameter.value()?;
         check_oneofs(body, &fields).map_err(refusal)?;
-        set(message, &fields, key, &text).map_err(refusal)?;
+        let input = Input { text: &text, key, masks: query.masks.as_ref() };
+        set(message, &fields, &input).map_err(refusal)?;
     }
     Ok(())
 }
@@ -144,8 +165,7 @@ fn another_is_set(oneof: &OneofDescriptor) -> String {
 fn set(
     message: &mut DynamicMessage,
     fields: &[FieldDescriptor],
-    key: Option<&str>,
-    text: &str,
+    input: &Input<'_>,
 ) -> Result<(), String> {
     let Some((field, inner)) = fields.split_first() else { return Ok(()) };
     if let Some(oneof) = field.containing_oneof()
@@ -157,18 +177,25 @@ fn set(
         return message
             .get_field_mut(field)
             .as_message_mut()
-            .map_or(Ok(()), |nested| set(nested, inner, key, text));
+            .map_or(Ok(()), |nested| set(nested, inner, input));
     }
-    let Some(value) = parse(field, key, text)? else { return Ok(()) };
+    let Some(value) = parse(field, input)? else { return Ok(()) };
     match (message.get_field_mut(field), value) {
         (Value::List(items), Value::List(more)) => items.extend(more),
+        // The keys are compared as values, since `1` and `01` are the same number.
+        (Value::Map(entries), Value::Map(more))
+            if more.keys().any(|key| entries.contains_key(key)) =>
+        {
+            return Err(REPEATED.to_owned());
+        }
         (Value::Map(entries), Value::Map(more)) => entries.extend(more),
         (place, value) => *place = value,
     }
     Ok(())
 }
 
-fn parse(field: &FieldDescriptor, key: Option<&str>, text: &str) -> Result<Option<Value>, String> {
+fn parse(field: &FieldDescriptor, input: &Input<'_>) -> Result<Option<Value>, String> {
+    let Input { text, key, .. } = *input;
     let mask =
         single_message(field).filter(|message| message.full_name() == "google.protobuf.FieldMask");
     let json = match (field.kind(), key, mask) {
@@ -178,7 +205,7 @@ fn parse(field: &FieldDescriptor, key: Option<&str>, text: &str) -> Result<Optio
         }
         (_, Some(_), _) => return Err("only a map has keys".to_owned()),
         _ if field.is_map() => return Err("a map needs a key in brackets".to_owned()),
-        (_, _, Some(mask)) => return Ok(Some(field_mask(mask, text))),
+        (_, _, Some(mask)) => return field_mask(field, mask, input).map(Some),
         (kind, ..) if field.is_list() => Json::Array(vec![to_json(&kind, text)?]),
         (kind, ..) => to_json(&kind, text)?,
     };
@@ -212,21 +239,18 @@ fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
 
 /// Accepts the names of JSON, which ProtoJSON requires, and those of the proto, which grpc-gateway
 /// requires.
-fn field_mask(descriptor: MessageDescriptor, text: &str) -> Value {
-    let snake_case = |path: &str| {
-        let mut name = String::new();
-        for letter in path.chars() {
-            name.extend(letter.is_ascii_uppercase().then_some('_'));
-            name.push(letter.to_ascii_lowercase());
-        }
-        Value::String(name)
+fn field_mask(
+    field: &FieldDescriptor,
+    descriptor: MessageDescriptor,
+    input: &Input<'_>,
+) -> Result<Value, String> {
+    let paths = match input.masks.and_then(|masks| masks.read(field, input.text)) {
+        Some(paths) => paths.map(|path| path.map(Value::String)).collect::<Result<_, _>>()?,
+        None => input.text.split_terminator(',').map(snake_case).map(Value::String).collect(),
     };
     let mut mask = DynamicMessage::new(descriptor);
-    mask.set_field_by_name(
-        "paths",
-        Value::List(text.split_terminator(',').map(snake_case).collect()),
-    );
-    Value::Message(mask)
+    mask.set_field_by_number(PATHS, Value::List(paths));
+    Ok(Value::Message(mask))
 }
 
 fn decode(text: &str, place: Place) -> Result<Cow<'_, str>, String> {

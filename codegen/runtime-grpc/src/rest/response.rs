@@ -221,6 +221,15 @@ impl Stream for Chunks {
     }
 }
 
+/// Removes the metadata from a response of gRPC-Web that HTTP would take for a description of the
+/// body or the connection. A handler sets it for REST, and does not know who calls.
+pub(super) fn without_framing(mut response: Response<Body>) -> Response<Body> {
+    for name in CONNECTION_FIELDS.into_iter().chain(["content-encoding", "content-length"]) {
+        response.headers_mut().remove(name);
+    }
+    response
+}
+
 fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
     let route = &reply.route;
     let descriptor = route.method.output();

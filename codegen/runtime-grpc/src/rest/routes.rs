@@ -7,6 +7,7 @@ use counterpart_formats::path_template::PathTemplate;
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
 use tonic::codegen::http::{Method, Uri};
 
+use super::masks::{Clues, Masks, is_read_mask, mask_fields};
 use crate::bindings::{Binding, Defaults, RestBindings};
 
 /// The `kind` of a custom rule that accepts every HTTP method.
@@ -30,6 +31,7 @@ pub(super) struct Route {
     pub(super) response_body: Part,
     /// The field of a `PATCH` request that lists the properties of the body.
     pub(super) update_mask: Option<FieldDescriptor>,
+    pub(super) masks: Option<Arc<Masks>>,
     /// Those of its own contract. A server can have several.
     pub(super) defaults: Defaults,
 }
@@ -67,16 +69,25 @@ impl Routes {
     }
 
     pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Unmatched> {
-        for route in
-            self.0.iter().filter(|route| [method.as_str(), ANY_METHOD].contains(&route.http_method))
-        {
+        // The verb in `GET /books/1:lend` is no part of a name, also if only `POST` has it. Routes
+        // with a verb are sorted first.
+        let mut with_verb = self.0.iter().take_while(|route| route.template.verb.is_some());
+        let has_verb =
+            path.contains(':') && with_verb.any(|route| route.template.capture(path).is_some());
+        let candidates = self.0.iter().filter(|route| {
+            !has_verb || route.template.verb.is_some() || route.defaults == Defaults::Gateway
+        });
+
+        let has_method =
+            |route: &&Arc<Route>| [method.as_str(), ANY_METHOD].contains(&route.http_method);
+        for route in candidates.clone().filter(has_method) {
             if let Some(variables) = route.template.capture(path) {
                 let variables = variables.into_iter().map(str::to_owned).collect();
                 return Ok(Matched { route: Arc::clone(route), variables });
             }
         }
 
-        let others = || self.0.iter().filter(|route| route.template.capture(path).is_some());
+        let others = || candidates.clone().filter(|route| route.template.capture(path).is_some());
         let Some(first) = others().next() else { return Err(Unmatched::Path) };
         let allowed: BTreeSet<_> = others().map(|route| route.http_method).collect();
         Err(Unmatched::Method(allowed.into_iter().collect(), first.defaults))
@@ -92,7 +103,7 @@ impl Route {
         let template = PathTemplate::parse(binding.template).ok()?;
         let path_fields =
             template.variables.iter().map(|variable| fields_along(&request, &variable.field));
-        let path_fields = path_fields.collect::<Option<_>>()?;
+        let path_fields: Vec<_> = path_fields.collect::<Option<_>>()?;
         let body =
             if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
         let update_mask = match &body {
@@ -101,6 +112,10 @@ impl Route {
             }
             _ => None,
         };
+        let is_patch = binding.http_method == "PATCH";
+        let clues =
+            Clues { method: &method, is_patch, body: body.as_ref(), path_fields: &path_fields };
+        let masks = Masks::new(&clues).map(Arc::new);
         let response_body = Part::new(&method.output(), binding.response_body)?;
         let http_method = binding.http_method;
         let grpc_uri = binding.grpc_path.parse().ok()?;
@@ -113,6 +128,7 @@ impl Route {
             body,
             response_body,
             update_mask,
+            masks,
             defaults,
         })
     }
@@ -174,12 +190,8 @@ fn update_mask(
     defaults: Defaults,
 ) -> Option<FieldDescriptor> {
     single_message(body)?;
-    let counts = |mask: &FieldDescriptor| {
-        defaults == Defaults::Gateway || !mask.name().split('_').any(|word| word == "read")
-    };
-    let masks =
-        request.fields().filter(|field| field != body && holds(field, "google.protobuf.FieldMask"));
-    let mut masks = masks.filter(counts);
+    let counts = |mask: &FieldDescriptor| defaults == Defaults::Gateway || !is_read_mask(mask);
+    let mut masks = mask_fields(request).filter(|field| field != body && counts(field));
     let first = masks.next();
     first.filter(|_| masks.next().is_none())
 }

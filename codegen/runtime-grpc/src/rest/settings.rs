@@ -32,6 +32,11 @@ impl Settings {
         }
     }
 
+    /// Whether a mask tells the keys of maps from the names of fields.
+    pub(super) fn keeps_keys(&self, route: &Route) -> bool {
+        route.defaults == Defaults::Strict || self.is_strict(route)
+    }
+
     pub(super) fn prefixes_metadata(&self, route: &Route) -> bool {
         self.prefixes_metadata || route.defaults == Defaults::Gateway
     }

@@ -93,6 +93,17 @@ pub(super) fn encode_message(
     Ok(encoder.bytes)
 }
 
+/// Reads the strings of some fields in another way than ProtoJSON does.
+pub(crate) trait OwnSyntax {
+    /// Appends the record of the field. Returns `None` for a field that is left to ProtoJSON.
+    fn append(
+        &self,
+        field: &FieldDescriptor,
+        text: &str,
+        out: &mut Vec<u8>,
+    ) -> Option<Result<(), String>>;
+}
+
 /// The encoding of a message, while it is appended.
 pub(crate) struct Encoder {
     pub(crate) bytes: Vec<u8>,
@@ -101,6 +112,7 @@ pub(crate) struct Encoder {
     pub(crate) is_cut: bool,
     /// The greatest number of nested messages that prost will meet, which counts map entries.
     pub(crate) deepest: usize,
+    pub(crate) own_syntax: Option<Box<dyn OwnSyntax>>,
     depth: usize,
     unknown: Unknown,
     /// Whether repeated names and extensions are errors too. A handler would not receive them.
@@ -116,8 +128,16 @@ struct Placed {
 
 impl Encoder {
     pub(crate) fn new(unknown: Unknown, limit: usize) -> Self {
-        let bytes = Vec::new();
-        Self { bytes, is_cut: false, deepest: 0, depth: 0, unknown, is_lossless: false, limit }
+        Self {
+            bytes: Vec::new(),
+            is_cut: false,
+            deepest: 0,
+            own_syntax: None,
+            depth: 0,
+            unknown,
+            is_lossless: false,
+            limit,
+        }
     }
 
     /// An encoder that refuses all that it would have to drop.
@@ -220,7 +240,11 @@ impl Encoder {
         }
 
         let start = self.bytes.len();
-        self.field(&field, json)?;
+        let own = self.own_syntax.as_ref().zip(declared.as_ref()).zip(json.as_str());
+        match own.and_then(|((own, field), text)| own.append(field, text, &mut self.bytes)) {
+            Some(result) => result.map_err(ReadError::new)?,
+            None => self.field(&field, json)?,
+        }
         let range = start..self.bytes.len();
 
         let is_set = |member: FieldDescriptor| {

@@ -179,7 +179,13 @@ impl Exchange {
             }
             serve(call, messages).await
         };
-        traced(span, Box::pin(async move { Ok(grpc.streaming(Once(Some(admit)), request).await) }))
+        let responding = async move {
+            let mut response = grpc.streaming(Once(Some(admit)), request).await;
+            // As metadata of a handler, it would make the caller refuse or cut off the messages.
+            response.headers_mut().remove(http::header::CONTENT_LENGTH);
+            Ok(response)
+        };
+        traced(span, Box::pin(responding))
     }
 }
 

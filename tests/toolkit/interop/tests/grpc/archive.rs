@@ -37,7 +37,7 @@ impl archive::Handlers for Archive {
             headers.insert("cache-control", "max-age=60".parse().unwrap());
             headers.append("set-cookie", "a=1".parse().unwrap());
             headers.append("set-cookie", "b=2".parse().unwrap());
-            if request.name == "books/missing" {
+            if matches!(request.name.as_str(), "books/missing" | "books/framed") {
                 headers.insert("content-encoding", "gzip".parse().unwrap());
                 headers.insert("content-length", "1".parse().unwrap());
                 headers.insert("transfer-encoding", "gzip".parse().unwrap());

@@ -3,6 +3,7 @@
 mod evolution;
 mod guards;
 mod guide;
+mod masks;
 mod memory;
 mod port;
 mod requests;

@@ -8,6 +8,7 @@ use counterpart_interop_tests::archive::grpc::{self, Call, Failure, StatusError}
 use counterpart_interop_tests::archive::types::archive::v1::BookName;
 use counterpart_interop_tests::archive::{REST_BINDINGS, archive};
 use http::{StatusCode, Version};
+use prost::Message as _;
 use tonic::service::Routes;
 use tower_http::cors::CorsLayer;
 
@@ -65,6 +66,27 @@ async fn a_further_layer_for_grpc_web_changes_nothing() {
     let builder = grpc::rest::server(REST_BINDINGS).layer(tonic_web::GrpcWebLayer::new());
     tokio::spawn(builder.add_routes(routes()).serve_with_incoming(incoming));
     check_all_protocols(&url).await;
+}
+
+#[tokio::test]
+async fn metadata_does_not_describe_the_body_of_a_call() {
+    let url = serve();
+    for (name, is_found) in [("books/framed", true), ("books/missing", false)] {
+        let request = BookName { name: name.to_owned() };
+        let length = u32::try_from(request.encoded_len()).unwrap().to_be_bytes();
+        let frame = [&[0][..], &length, &request.encode_to_vec()].concat();
+        let response = web_call(&url).body(frame).send().await.unwrap();
+
+        let headers = response.headers().clone();
+        assert_eq!(headers["cache-control"], "max-age=60");
+        assert!(!headers.contains_key("content-encoding"), "{headers:?}");
+        assert!(headers.get_all("transfer-encoding").iter().all(|coding| coding == "chunked"));
+        assert_eq!(response.text().await.unwrap().contains("grpc-status:0"), is_found);
+
+        let client = archive::Client::new(grpc::connect(&url).await.unwrap());
+        let code = client.get_book(request).await.err().map(|error| error.code());
+        assert_eq!(code, (!is_found).then_some(grpc::Code::NotFound));
+    }
 }
 
 #[tokio::test]

@@ -19,7 +19,7 @@ fn layer() -> RestLayer {
 }
 
 /// `line` has the method and the path.
-fn request(line: &str, body: &str) -> Request<Full<Bytes>> {
+pub(super) fn request(line: &str, body: &str) -> Request<Full<Bytes>> {
     let (method, path) = line.split_once(' ').unwrap();
     let body = Full::new(Bytes::from(body.to_owned()));
     Request::builder().method(method).uri(path).body(body).unwrap()
@@ -29,7 +29,7 @@ async fn call(layer: &RestLayer, line: &str, body: &str) -> Response<Body> {
     layer.layer(archive::service(Archive)).call(request(line, body)).await.unwrap()
 }
 
-async fn outcome(response: Response<Body>) -> (u16, String) {
+pub(super) async fn outcome(response: Response<Body>) -> (u16, String) {
     let (head, body) = response.into_parts();
     let bytes = body.collect().await.unwrap().to_bytes();
     (head.status.as_u16(), String::from_utf8(bytes.to_vec()).unwrap())
@@ -75,6 +75,7 @@ async fn an_earlier_interface_keeps_its_defaults_unless_it_chooses_strictness() 
     assert_eq!(status(earlier(), misspelled).await, 200);
     assert_eq!(status(layer().with_bindings(library::REST_BINDINGS), misspelled).await, 200);
     assert_eq!(status(earlier().strict(), misspelled).await, 400);
+    assert_eq!(status(earlier(), "GET /v1/shelves/1/books/2:lend").await, 200);
     assert_eq!(status(earlier().strict(), "PUT /v1/books/2").await, 501);
 }
 
@@ -84,6 +85,25 @@ async fn a_wrong_method_gets_the_allowed_ones() {
     assert_eq!(response.headers()["allow"], "DELETE, GET, PATCH");
     let expected = r#"{"code":12,"details":[],"message":"Method Not Allowed"}"#;
     assert_eq!(outcome(response).await, (405, expected.to_owned()));
+}
+
+#[tokio::test]
+async fn a_verb_of_another_method_is_no_part_of_a_name() {
+    for (line, allowed) in [
+        ("GET /v1/books/1:lend", "POST"),
+        ("DELETE /v1/books/1:lend", "POST"),
+        ("PUT /v1/books/1:lend", "POST"),
+        ("DELETE /v1/books/1:watch", "GET"),
+    ] {
+        let response = call(&layer(), line, "").await;
+        assert_eq!(response.status(), 405, "{line}");
+        assert_eq!(response.headers()["allow"], allowed, "{line}");
+    }
+
+    for (id, name) in [("1:other", "books/1:other"), ("1%3Alend", "books/1:lend")] {
+        let (_, text) = outcome(call(&layer(), &format!("GET /v1/books/{id}"), "").await).await;
+        assert!(text.contains(name), "{text}");
+    }
 }
 
 #[tokio::test]

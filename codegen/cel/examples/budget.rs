@@ -1,6 +1,6 @@
-//! Prints the CPU time that rules take for requests that are made to be expensive. Each has the budget
-//! of a server, so the longest time is that for which a request can hold a thread. It
-//! needs Linux.
+//! Prints the CPU time that rules take for requests that are made to be expensive. Each has the
+//! budget of a server, so the longest time is that for which a request can hold a thread. It needs
+//! Linux.
 //!
 //! `cargo run --profile comparison -p counterpart-cel --example budget`
 

@@ -264,7 +264,8 @@ impl Mock {
         response
     }
 
-    /// For a proto, the verb in `GET /books/1:lend` is no part of an id, also if only `POST` has it.
+    /// For a proto, the verb in `GET /books/1:lend` is no part of an id, also if only `POST` has
+    /// it.
     fn refuse_other_verb(&self, request: &Request<Body>) -> Option<Response<Body>> {
         let target = request.uri();
         let (_, verb) =

@@ -75,7 +75,6 @@ impl Scope {
     /// Appends the segment as the handler receives it, and returns the scope inside it.
     fn enter(self, segment: &str, out: &mut String) -> Option<Self> {
         let inner = match self {
-            Self::Nothing => return None,
             Self::Fields(_) if segment == WILDCARD => Self::Nothing,
             Self::Fields(message) => {
                 let field = find_field(&message, segment)
@@ -86,7 +85,7 @@ impl Scope {
             Self::Keys(entry) if is_key(&entry.map_entry_key_field().kind(), segment) => {
                 Self::of_field(&entry.map_entry_value_field())
             }
-            Self::Keys(_) => return None,
+            Self::Keys(_) | Self::Nothing => return None,
             Self::Items(kind) if segment == WILDCARD => Self::of_kind(kind),
             // Many APIs write `books.title` for `books.*.title`. An index is no field.
             Self::Items(kind) => return Self::of_kind(kind).enter(segment, out),
@@ -143,9 +142,11 @@ fn is_well_formed(segment: &str) -> bool {
 
 /// A handler compares texts, so it would not find the key 1 under `01`.
 fn is_key(kind: &Kind, segment: &str) -> bool {
+    if segment == WILDCARD {
+        return true;
+    }
     let key = segment.trim_matches(QUOTE);
     match kind {
-        _ if segment == WILDCARD => true,
         Kind::String => true,
         Kind::Bool => key.parse::<bool>().is_ok(),
         _ => key.parse::<i128>().is_ok_and(|number| number.to_string() == key),

@@ -49,9 +49,15 @@ message GetRequest {
   google.protobuf.Struct notes = 4;
 }
 message UpdateRequest { Book book = 1; google.protobuf.FieldMask update_mask = 2; bool force = 3; }
-message FlatRequest { map<string, string> user_labels = 1; google.protobuf.FieldMask update_mask = 2; }
+message FlatRequest {
+  map<string, string> user_labels = 1;
+  google.protobuf.FieldMask update_mask = 2;
+}
 message BatchRequest { repeated UpdateRequest requests = 1; }
-message NotesRequest { google.protobuf.Struct notes = 1; google.protobuf.FieldMask update_mask = 2; }
+message NotesRequest {
+  google.protobuf.Struct notes = 1;
+  google.protobuf.FieldMask update_mask = 2;
+}
 "#;
 
 macro_rules! bindings {

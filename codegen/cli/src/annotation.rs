@@ -101,11 +101,8 @@ fn path_in_repository(file: &str) -> String {
     names.map(|name| name.to_string_lossy()).collect::<Vec<_>>().join("/")
 }
 
-/// The top of the repository around the current folder.
+/// Git is only asked once, since each annotation needs the result.
 fn repository() -> Option<&'static Path> {
-    static TOP: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
-        let top = crate::diff::git(&["rev-parse", "--show-toplevel"]).ok()?;
-        Path::new(top.trim_end_matches(['\n', '\r'])).canonicalize().ok()
-    });
+    static TOP: LazyLock<Option<PathBuf>> = LazyLock::new(|| crate::diff::top_of_repository().ok());
     TOP.as_deref()
 }

@@ -10,7 +10,7 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_build::{Build, Diagnostics, Include, Language, Sources};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 
-use super::tree::{Folder, Object, Tree, git};
+use super::tree::{Folder, Object, Tree, git, top_of_repository};
 use crate::temporary::temporary_folder;
 
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the
@@ -36,14 +36,11 @@ enum Links {
 
 impl Export {
     pub(super) fn new(revision: &str) -> Result<Self, String> {
-        let top = git(&["rev-parse", "--show-toplevel"]).map_err(|error| {
+        let top = top_of_repository().map_err(|error| {
             format!(
                 "no file has this name, and `{revision}` cannot be read as a git revision: {error}"
             )
         })?;
-        let top = Path::new(top.trim_end_matches(['\r', '\n']))
-            .canonicalize()
-            .map_err(|error| error.to_string())?;
         let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
         let tree =
             Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;

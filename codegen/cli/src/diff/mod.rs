@@ -28,7 +28,7 @@ use accepted::Accepted;
 pub(crate) use accepted::decode;
 use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
-pub(crate) use tree::git;
+pub(crate) use tree::top_of_repository;
 use version::Version;
 
 const HELP: &str = "\

@@ -143,8 +143,14 @@ fn object_name(tree: &str, path: &Path) -> Option<String> {
     Some(format!("{tree}:{}", names.collect::<Option<Vec<_>>>()?.join("/")))
 }
 
+/// The top folder of the working tree around the current folder.
+pub(crate) fn top_of_repository() -> io::Result<PathBuf> {
+    let output = git(&["rev-parse", "--show-toplevel"])?;
+    Path::new(output.trim_end_matches(['\r', '\n'])).canonicalize()
+}
+
 /// Runs git in the repository of the current folder, and returns its output.
-pub(crate) fn git(arguments: &[&str]) -> io::Result<String> {
+pub(super) fn git(arguments: &[&str]) -> io::Result<String> {
     git_in(None, arguments)
 }
 

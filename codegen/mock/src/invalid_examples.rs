@@ -11,6 +11,7 @@ use counterpart_model::{
 use counterpart_values::resources::percent_decoded;
 use counterpart_values::{Side, Validator, Violation, json};
 
+use crate::document::node_at;
 use crate::state::typed;
 use crate::values::examples_of;
 
@@ -79,14 +80,16 @@ impl<'d> Search<'_, 'd> {
     }
 
     fn parameter(&mut self, parameter: &Parameter) {
-        let holder = self.node(&parameter.origin);
-        for example in holder.into_iter().flat_map(|holder| examples_of(self.resolver, holder)) {
-            let text = example.value.as_str().filter(|_| example.value.key() != Some("dataValue"));
+        let Some(holder) = self.node(&parameter.origin) else { return };
+        for example in self.examples(holder) {
+            let text = example.as_str().filter(|_| example.key() != Some("dataValue"));
             if text.is_some_and(|text| self.is_serialized(parameter, text)) {
-                self.verdicts.insert(example.value.place(), Ok(()));
+                self.verdicts.insert(example.place(), Ok(()));
+            } else {
+                self.judge(example, &parameter.ty, &[Side::Request]);
             }
         }
-        self.holder(holder, &parameter.ty, Side::Request);
+        self.schema(holder.get("schema"), &parameter.ty);
     }
 
     /// Whether a text may be a valid value as a request has it, such as `1,2` or `limit=5`.
@@ -115,21 +118,20 @@ impl<'d> Search<'_, 'd> {
     fn bodies(&mut self, message: &Origin, all: &[Media], side: Side) {
         let content = self.node(message).and_then(|message| message.get("content"));
         for media in all {
-            if let Content::Json(ty) = &media.content {
-                self.holder(content.and_then(|content| content.get(&media.media_type)), ty, side);
+            let holder = content.and_then(|content| content.get(&media.media_type));
+            let (Content::Json(ty), Some(holder)) = (&media.content, holder) else { continue };
+
+            for example in self.examples(holder) {
+                self.judge(example, ty, &[side]);
             }
+            self.schema(holder.get("schema"), ty);
         }
     }
 
-    /// Checks a parameter or a media type.
-    fn holder(&mut self, holder: Option<Node<'d>>, ty: &Type, side: Side) {
-        let Some(holder) = holder else { return };
-        for example in examples_of(self.resolver, holder) {
-            if example.value.key() != Some("serializedValue") {
-                self.judge(example.value, ty, side);
-            }
-        }
-        self.schema(holder.get("schema"), ty);
+    /// The examples of a parameter or a media type. A `serializedValue` has no schema.
+    fn examples(&self, holder: Node<'d>) -> Vec<Node<'d>> {
+        let values = examples_of(self.resolver, holder).into_iter().map(|example| example.value);
+        values.filter(|value| value.key() != Some("serializedValue")).collect()
     }
 
     /// The example of a schema may show a request or a response.
@@ -140,35 +142,35 @@ impl<'d> Search<'_, 'd> {
         // The model allows `null` where a definition is used, and not in the definition.
         for example in schema.get("example").into_iter().chain(listed) {
             if !example.is_null() {
-                self.judge(example, ty, Side::Request);
-                self.judge(example, ty, Side::Response);
+                self.judge(example, ty, &[Side::Request, Side::Response]);
             }
         }
     }
 
-    fn judge(&mut self, example: Node<'d>, ty: &Type, side: Side) {
+    /// An example only has to be valid on one of the sides.
+    fn judge(&mut self, example: Node<'d>, ty: &Type, sides: &[Side]) {
         let span = example.place();
         if self.verdicts.get(&span).is_some_and(Result::is_ok) {
             return;
         }
         let Some(value) = json::constant(&counterpart_openapi::literal(example)) else { return };
 
-        let validator = match side {
-            Side::Request => &self.requests,
-            Side::Response => &self.responses,
-        };
-        match validator.check(ty, &value) {
-            Err(violation) if !violation.is_limit() => {
-                self.verdicts.entry(span).or_insert(Err(violation));
-            }
-            _ => {
+        for side in sides {
+            let validator = match side {
+                Side::Request => &self.requests,
+                Side::Response => &self.responses,
+            };
+            let violation = validator.check(ty, &value).err().filter(|one| !one.is_limit());
+            let Some(violation) = violation else {
                 self.verdicts.insert(span, Ok(()));
-            }
+                return;
+            };
+            self.verdicts.entry(span).or_insert(Err(violation));
         }
     }
 
     fn node(&self, origin: &Origin) -> Option<Node<'d>> {
-        self.resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
+        node_at(self.resolver.workspace(), origin)
     }
 }
 

@@ -193,8 +193,40 @@ pub(super) struct Server {
 pub(super) struct Run {
     pub(super) selected: usize,
     pub(super) reached: usize,
+    /// The operations with `PUT` or `PATCH`.
+    pub(super) changing: Progress,
+    pub(super) deleting: Progress,
+    /// The number of operations that lack trials because `--time` was up.
+    pub(super) late: usize,
     /// The reason for each.
     pub(super) leftovers: Vec<String>,
+}
+
+/// Numbers of operations.
+#[derive(Debug)]
+pub(super) struct Progress {
+    selected: usize,
+    pub(super) succeeded: usize,
+    pub(super) with_trials: usize,
+}
+
+impl Progress {
+    fn new(operations: &[Value], methods: &[&str]) -> Self {
+        let has_method = |operation: &&Value| {
+            methods.iter().any(|method| operation["id"].as_str().unwrap().starts_with(method))
+        };
+        let selected = operations.iter().filter(has_method);
+        Self {
+            selected: selected.clone().count(),
+            succeeded: selected.clone().filter(|one| one["succeeded"] == true).count(),
+            with_trials: selected.filter(|one| one["trials"]["made"] != 0).count(),
+        }
+    }
+
+    pub(super) fn summary(&self) -> String {
+        let Self { selected, succeeded, with_trials } = self;
+        format!("of {selected} operations, {succeeded} succeeded and {with_trials} had trials")
+    }
 }
 
 impl Server {
@@ -253,7 +285,15 @@ impl Server {
         let leftovers =
             report["leftovers"].as_array().unwrap().iter().map(|one| one["reason"].to_string());
         let reached = operations.iter().filter(|operation| operation["succeeded"] == true).count();
-        let run = Run { selected: operations.len(), reached, leftovers: leftovers.collect() };
+        let late = operations.iter().filter(|one| one["trials"]["reasons"].get("time").is_some());
+        let run = Run {
+            selected: operations.len(),
+            reached,
+            changing: Progress::new(operations, &["PUT", "PATCH"]),
+            deleting: Progress::new(operations, &["DELETE"]),
+            late: late.count(),
+            leftovers: leftovers.collect(),
+        };
         println!(
             "reached {} of {} operations, and left {} resources",
             run.reached,

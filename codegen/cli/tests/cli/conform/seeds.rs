@@ -26,9 +26,18 @@ fn for_ten_seeds(variable: &str, check: impl Fn(&Path, &Path, &str) -> Run) {
         let folder = empty_folder(&format!("{variable}-{seed}"));
         let run = check(&program, &folder, &format!("--seed={seed}"));
 
+        // A run that has not changed or deleted anything proves nothing.
+        assert_eq!(run.late, 0, "seed {seed}: {run:?}");
+        assert!(run.deleting.succeeded > 0 && run.deleting.with_trials > 0, "seed {seed}: {run:?}");
+
         // The harness would hide the output of `println!`, and a silent test program is killed.
-        let Run { reached, selected, .. } = run;
-        let _ = writeln!(std::io::stderr(), "{variable}, seed {seed}: {reached} of {selected}");
+        let Run { reached, selected, changing, deleting, .. } = run;
+        let _ = writeln!(
+            std::io::stderr(),
+            "{variable}, seed {seed}: {reached} of {selected}\n  changing: {}\n  deleting: {}",
+            changing.summary(),
+            deleting.summary()
+        );
     }
 }
 
@@ -141,7 +150,8 @@ fn document_of_alertmanager(program: &Path, folder: &Path) -> PathBuf {
     path
 }
 
-/// The time is too short for all trials, so the run also has to end well when it is interrupted.
+/// The limit is on requests, so that a busy machine gets as far as the removals too. New
+/// repositories get no commit, since each push starts Gitea's program again for its hooks.
 #[test]
 fn gitea_keeps_its_data() {
     for_ten_seeds("COUNTERPART_GITEA", |program, folder, seed| {
@@ -152,7 +162,7 @@ fn gitea_keeps_its_data() {
         let data = || read_from_gitea(&server, &["/repos/ada/notes", "/orgs/acme"]);
         let before = data();
 
-        let mut flags = vec![seed, "--value=auto_init=true", "--time=150"];
+        let mut flags = vec![seed, "--requests=8"];
         flags.extend(OUTGOING.iter().flat_map(|pattern| ["--skip", pattern]));
         let run = server.conform("/swagger.v1.json", folder, &flags);
 

@@ -25,9 +25,11 @@ fn comment() -> Value {
     object(&json!({ "comment": { "type": "string" } }), &["comment"])
 }
 
-/// Jobs are at `/job/{jobID}`, and no list shows them. `post` takes the comment of a valid request
-/// to `path`, and returns the id for the response.
-fn visit(path: &str, status: u16, post: fn(&mut Jobs, Value, u64) -> u64) -> (Report, Jobs) {
+/// Takes the comment and the number of a valid request, and returns the id for the response.
+type Post = fn(&mut Jobs, Value, u64) -> u64;
+
+/// Jobs are at `/job/{jobID}`, and no list shows them. `post` handles the requests to `path`.
+fn visit(path: &str, status: u16, post: Post) -> (Report, Jobs) {
     let jobs = Arc::new(Mutex::new(old_jobs()));
     let shared = Arc::clone(&jobs);
     let mut count = 0;
@@ -64,14 +66,54 @@ fn leftovers(report: &Report) -> usize {
 
 #[test]
 fn a_property_with_the_name_of_a_path_parameter_leads_to_the_new_resource() {
-    for (path, status) in [("/jobs", 200), ("/jobs/create", 201), ("/addJob", 200), ("/run", 202)] {
+    for (path, status) in [("/jobs", 200), ("/jobs/create", 201), ("/addJob", 200)] {
+        let (report, jobs) = visit(path, status, |jobs, comment, count| {
+            jobs.insert(9 + count, comment);
+            9 + count
+        });
+        assert!(has_succeeded(&report, "DELETE /job/{jobID}"), "{path}: {}", complaints(&report));
+        assert_eq!(jobs, old_jobs(), "{path}");
+        assert_eq!(leftovers(&report), 0, "{path}");
+    }
+}
+
+/// The job 101 might have existed before.
+#[test]
+fn the_first_resource_stays_if_the_run_has_not_seen_its_place_empty() {
+    for (path, status) in [("/jobs", 200), ("/addJob", 200), ("/run", 202)] {
         let (report, jobs) = visit(path, status, |jobs, comment, count| {
             jobs.insert(100 + count, comment);
             100 + count
         });
         assert!(has_succeeded(&report, "DELETE /job/{jobID}"), "{path}: {}", complaints(&report));
-        assert_eq!(jobs, old_jobs(), "{path}");
-        assert_eq!(leftovers(&report), 0, "{path}");
+        assert!(jobs.keys().eq(old_jobs().keys().chain(&[101])), "{path}: {jobs:?}");
+        assert_eq!(json_of(&report)["leftovers"][0]["resource"], "/job/101", "{path}");
+        assert_eq!(leftovers(&report), 1, "{path}");
+    }
+}
+
+#[test]
+fn the_last_resources_may_be_reused_before_new_ones_are_created() {
+    fn write(jobs: &mut Jobs, comment: Value, id: u64) -> u64 {
+        jobs.insert(id, comment);
+        id
+    }
+    let servers: [Post; 3] = [
+        // 9, 10, 11, …
+        |jobs, comment, count| write(jobs, comment, 8 + count),
+        // 7, 8, 9, 10, …
+        |jobs, comment, count| write(jobs, comment, 6 + count),
+        // 9, 8, 7, 10, …
+        |jobs, comment, count| write(jobs, comment, if count < 4 { 10 - count } else { 6 + count }),
+    ];
+
+    for (path, status) in [("/jobs", 200), ("/jobs", 201), ("/submit", 200), ("/jobs/claim", 201)] {
+        for (index, post) in servers.into_iter().enumerate() {
+            let (report, jobs) = visit(path, status, post);
+            let context = format!("{path}, status {status}, server {index}");
+            assert!(jobs.keys().eq(old_jobs().keys()), "{context}: {jobs:?}");
+            assert!(has_succeeded(&report, "DELETE /job/{jobID}"), "{context}");
+        }
     }
 }
 
@@ -112,14 +154,16 @@ fn an_existing_resource_may_get_the_text_of_the_request() {
 #[test]
 fn an_unconfirmed_resource_that_is_gone_is_not_left_behind() {
     let (report, _) = visit("/jobs/claim", 200, |jobs, comment, count| {
-        jobs.insert(count, comment);
+        // Only consecutive numbers show that the operation creates jobs.
+        let id = if count < 10 { 100 * count } else { 1000 + count };
+        jobs.insert(id, comment);
         if count == 10 {
-            jobs.remove(&1);
+            jobs.remove(&100);
         }
-        count
+        id
     });
     let listed = json_of(&report)["leftovers"].to_string();
-    assert!(listed.contains("\"/job/2\"") && !listed.contains("\"/job/1\""), "{listed}");
+    assert!(listed.contains("\"/job/200\"") && !listed.contains("\"/job/100\""), "{listed}");
 }
 
 #[test]
@@ -225,6 +269,38 @@ fn each_successful_creation_is_counted() {
         count(&json!({ "post": post }), add, |count| json!({ "alertID": count })),
     ] {
         assert_eq!(listed, stored);
+    }
+}
+
+#[test]
+fn each_job_with_a_random_id_is_listed_if_nothing_shows_that_it_is_new() {
+    let count_only = object(&json!({ "count": { "type": "integer" } }), &["count"]);
+    for (path, status, schema) in [
+        ("/enqueue", 200, comment()),
+        ("/enqueue", 200, count_only.clone()),
+        ("/run", 202, count_only),
+    ] {
+        let jobs = Arc::new(Mutex::new(BTreeMap::<String, Value>::new()));
+        let shared = Arc::clone(&jobs);
+        let url = listen(move |request| {
+            let mut jobs = shared.lock().unwrap();
+            match (request.method.as_str(), &request.segments()[..]) {
+                ("POST", _) if request.target == path && request.json().is_object() => {
+                    let id = format!("3f2a9c1e-7b4d-4e8a-9c21-{:012x}", jobs.len());
+                    jobs.insert(id.clone(), request.json());
+                    Reply::json(status, &json!({ "jobId": id }))
+                }
+                ("GET", ["jobs", id]) if jobs.contains_key(*id) => Reply::json(200, &jobs[*id]),
+                _ => Reply::json(404, &json!({})),
+            }
+        });
+
+        let post = json!({ "post": writing_operation(status, &schema) });
+        let paths = json!({ path: post, "/jobs/{jobId}": item("jobId", "string") });
+        let report = run(&url, &document(&paths), &[], Plan::new(all()));
+        let stored = jobs.lock().unwrap().len();
+        assert!(stored > 5);
+        assert_eq!(leftovers(&report), stored, "{path} with {schema}");
     }
 }
 

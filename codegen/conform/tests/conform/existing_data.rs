@@ -7,7 +7,9 @@ use std::time::Instant;
 use counterpart_conform::http::{Options, Plan, Report};
 use serde_json::{Value, json};
 
-use crate::support::{Reply, all, listen, run};
+use crate::support::{
+    Reply, all, document, has_succeeded, item, listen, object, operation, run, writing_operation,
+};
 
 const DOCUMENT: &str = "
 openapi: 3.1.0
@@ -162,4 +164,43 @@ fn the_removal_of_test_data_is_no_change() {
     let expected =
         json!({ "resource": "/projects/1", "state": "changed", "properties": ["/task_ids"] });
     assert_eq!(changes, json!([expected]));
+}
+
+#[test]
+fn the_members_of_a_team_that_came_with_a_new_organisation_are_no_existing_data() {
+    // The team 1 belongs to the first organisation.
+    let mut orgs: Vec<Option<Value>> = Vec::new();
+    let url = listen(move |request| {
+        let team = orgs.first().cloned().flatten().map(|name| json!({ "id": 1, "org": name }));
+        let body = match (request.method.as_str(), &request.segments()[..]) {
+            ("POST", ["orgs"]) => {
+                orgs.push(Some(request.json()["name"].clone()));
+                return Reply::json(201, &json!({ "id": orgs.len() }));
+            }
+            ("DELETE", ["orgs", id]) => {
+                let index = id.parse::<usize>().ok().and_then(|id| id.checked_sub(1));
+                index.and_then(|index| orgs.get_mut(index)?.take())
+            }
+            ("GET", ["teams", "1"]) => team,
+            ("GET", ["teams", "1", "members"]) => team.map(|_| json!([{ "id": 7 }])),
+            _ => None,
+        };
+        body.map_or(Reply::json(404, &json!({})), |body| Reply::json(200, &body))
+    });
+
+    let name = object(&json!({ "name": { "type": "string" } }), &["name"]);
+    let id = &item("id", "integer")["parameters"];
+    let mut team = id[0].clone();
+    team["schema"] = json!({ "type": "integer", "minimum": 1, "maximum": 1 });
+    let member = &item("memberId", "integer")["parameters"][0];
+    let paths = json!({
+        "/orgs": { "post": writing_operation(201, &name) },
+        "/orgs/{id}": { "parameters": id, "delete": operation(200) },
+        "/teams/{id}": { "parameters": [team], "get": operation(200) },
+        "/teams/{id}/members": { "parameters": [team], "get": operation(200) },
+        "/teams/{id}/members/{memberId}": { "parameters": [team, member], "get": operation(200) },
+    });
+    let report = run(&url, &document(&paths), &[], Plan::new(Options { requests: 20, ..all() }));
+    assert!(has_succeeded(&report, "GET /teams/{id}/members"));
+    assert_eq!(changes(&report), json!([]));
 }

@@ -1,6 +1,7 @@
 //! Requests that could change existing data are not sent.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicU32, Ordering};
 
 use counterpart_conform::http::{Calls, Options};
 use serde_json::{Value, json};
@@ -33,8 +34,10 @@ fn respond(request: &Received) -> Reply {
         ("GET", ["pets", "50"]) => Reply::json(200, &json!({ "id": 50 })),
         ("GET", ["pets", _]) => Reply::empty(404),
         ("POST", ["pets", _, "notes"]) => Reply::json(200, &json!({ "id": 8 })),
+        ("POST", ["tags"]) if request.json() == "" => Reply::json(200, &json!({ "id": 1 })),
         ("POST", ["tags"]) => {
-            Reply::json(200, &json!({ "id": if request.json() == "" { 1 } else { 50 } }))
+            static NEXT: AtomicU32 = AtomicU32::new(50);
+            Reply::json(200, &json!({ "id": NEXT.fetch_add(1, Ordering::Relaxed) }))
         }
         ("POST", _) => Reply::json(201, &json!({ "id": 1 })),
         _ => Reply::empty(204),
@@ -103,7 +106,7 @@ fn an_older_resource_in_the_response_to_a_post_is_not_deleted() {
     let requests = requests(&format!("{}\n{removal}", post_with("/tags", "{ type: string }")));
     let sent = lines(&requests);
     assert!(requests.iter().any(|request| request.json() == ""));
-    assert!(sent.contains("DELETE /tags/50") && !sent.contains("DELETE /tags/1"), "{sent:?}");
+    assert!(sent.contains("DELETE /tags/51") && !sent.contains("DELETE /tags/1"), "{sent:?}");
 }
 
 #[test]

@@ -28,6 +28,8 @@ struct Model {
     statuses: [u16; 2],
     ids: Ids,
     has_list: bool,
+    /// Whether the first `POST` responds with the newest existing job, whatever name it has.
+    reuses: bool,
     /// The status of `DELETE`, if the document has it.
     removal: Option<u16>,
     /// The number of the properties `cron` and `zone` in which the server only accepts the example.
@@ -68,6 +70,7 @@ impl Model {
         statuses: [200, 200],
         ids: Ids::Serial,
         has_list: false,
+        reuses: false,
         removal: Some(204),
         hidden_rules: 1,
     };
@@ -77,6 +80,11 @@ impl Model {
         // A default is only recognised in a property at the top that looks like a name.
         let is_plain = source == Source::Default;
         let keys = ["name", "slug", "jobName", "ticker", "externalId"];
+        let statuses = *random.one(&[[200, 200], [201, 200], [201, 201]]);
+        let ids = *random.one(&[Ids::Serial, Ids::Hashed, Ids::Names]);
+        let has_list = random.percent(50);
+        // Without a list or a counter, nothing can refute status 201.
+        let is_noticeable = statuses[1] == 200 || has_list || ids == Ids::Serial;
         Self {
             key: random.one_of(&keys[..if is_plain { 3 } else { 5 }]),
             is_wrapped: !is_plain && random.percent(30),
@@ -87,9 +95,10 @@ impl Model {
                 Duplicate::IsReturned,
                 Duplicate::IsRefused,
             ]),
-            statuses: *random.one(&[[200, 200], [201, 200], [201, 201]]),
-            ids: *random.one(&[Ids::Serial, Ids::Hashed, Ids::Names]),
-            has_list: random.percent(50),
+            statuses,
+            ids,
+            has_list,
+            reuses: is_noticeable && random.percent(30),
             removal: *random.one(&[Some(204), Some(204), Some(409), None]),
             hidden_rules: random.below(3),
         }
@@ -240,6 +249,10 @@ impl Server {
 
     fn create(&mut self, name: String, request: &Received) -> Reply {
         let [new, existing] = self.model.statuses;
+        if std::mem::take(&mut self.model.reuses) {
+            return Reply::json(existing, &self.job(&self.id_of("z").unwrap()));
+        }
+
         let Some(id) = self.id_of(&name) else {
             let id = self.add(name);
             return Reply::json(new, &self.job(&id));
@@ -269,7 +282,8 @@ impl Server {
     }
 }
 
-fn check(model: Model, seed: u64) {
+/// Returns the number of jobs that the report lists as left behind.
+fn check(model: Model, seed: u64) -> usize {
     let server = Arc::new(Mutex::new(Server::new(model)));
     let shared = Arc::clone(&server);
     let url = listen(move |request| shared.lock().unwrap().respond(request));
@@ -282,16 +296,28 @@ fn check(model: Model, seed: u64) {
     let context = format!("{model:?}, seed {seed}");
     assert_eq!(server.harm, [""; 0], "{context}");
 
-    let new = server.jobs.keys().filter(|id| !server.old.contains(*id));
+    // The first job in a response may be new or old, and is listed if nothing shows which it is.
+    let is_unclear = model.statuses[1] == 200 && !model.has_list && model.ids != Ids::Serial;
+    let may_be_new = |id: &String| {
+        !server.old.contains(id) || (model.reuses && server.jobs[id] == "z" && is_unclear)
+    };
+    let new = server.jobs.keys().filter(|id| may_be_new(id));
     let left: BTreeSet<String> = new.map(|id| format!("/jobs/{id}")).collect();
     assert_eq!(leftovers(&report), left, "{context}");
-    assert_eq!(left.is_empty(), model.removal == Some(204), "{context}");
+    if model.removal == Some(204) {
+        let is_first_unproven = model.statuses[0] == 200 && model.ids == Ids::Hashed;
+        let stays = is_unclear && (model.reuses || is_first_unproven);
+        assert!(left.len() <= usize::from(stays), "{context}: {left:?}");
+    } else {
+        assert!(!left.is_empty(), "{context}");
+    }
 
     // A run that sends nothing harms nothing either.
     let operations = report["coverage"]["operations"].as_array().unwrap();
     let missed: Vec<_> =
         operations.iter().filter(|one| one["succeeded"] == false).map(|one| &one["id"]).collect();
     assert_eq!(missed.len(), usize::from(model.removal == Some(409)), "{context}: {missed:?}");
+    left.len()
 }
 
 fn leftovers(report: &Value) -> BTreeSet<String> {
@@ -307,6 +333,20 @@ fn leftovers(report: &Value) -> BTreeSet<String> {
 fn a_job_with_the_name_of_the_example_survives() {
     check(Model::PLAIN, 1);
     check(Model { has_list: true, statuses: [201, 200], ..Model::PLAIN }, 1);
+}
+
+#[test]
+fn a_job_survives_if_the_first_creation_responds_with_it() {
+    for ids in [Ids::Serial, Ids::Hashed] {
+        check(Model { reuses: true, ids, ..Model::PLAIN }, 1);
+    }
+}
+
+#[test]
+fn the_first_new_job_is_only_deleted_if_a_list_has_gained_it() {
+    let model = Model { ids: Ids::Hashed, duplicate: Duplicate::IsRefused, ..Model::PLAIN };
+    assert_eq!(check(model, 1), 1);
+    assert_eq!(check(Model { has_list: true, ..model }, 1), 0);
 }
 
 #[test]

@@ -29,6 +29,8 @@ struct Kind {
     status: u16,
     /// Whether its items are at `/book/{id}`, next to `/books`.
     is_singular: bool,
+    /// Whether the first creation responds with the last existing row, which no list shows.
+    reuses: bool,
     relation: Option<Relation>,
 }
 
@@ -62,6 +64,7 @@ fn random_kinds(random: &mut Random) -> Vec<Kind> {
             noun,
             status: *random.one(&[200, 201, 201]),
             is_singular: random.percent(25),
+            reuses: random.percent(30),
             relation: (index > 0).then_some(relation),
         });
     }
@@ -183,6 +186,10 @@ impl Server {
     fn write(&mut self, kind: usize, id: Option<i64>, body: &Value) -> (u16, Value) {
         let Some((row, adopted)) = self.read_request(kind, body) else { return (400, json!({})) };
         let status = if id.is_some() { 200 } else { self.kinds[kind].status };
+        if id.is_none() && std::mem::take(&mut self.kinds[kind].reuses) {
+            return (status, self.show(kind, OLD).unwrap());
+        }
+
         let id = id.unwrap_or(self.last_ids[kind] + 1);
         self.last_ids[kind] = self.last_ids[kind].max(id);
 
@@ -257,8 +264,16 @@ fn existing_rows_survive_every_set_of_relations() {
 
 #[test]
 fn a_new_book_may_have_the_same_number_as_its_author() {
-    let kind = |noun, relation| Kind { noun, status: 200, is_singular: true, relation };
+    let kind =
+        |noun, relation| Kind { noun, status: 200, is_singular: true, reuses: false, relation };
     let to_parent = "author_id".to_owned();
     let relation = Relation { parent: 0, is_required: true, to_parent, to_children: None };
     check(&[kind("author", None), kind("book", Some(relation))], 1);
+}
+
+#[test]
+fn the_last_row_survives_if_a_creation_responds_with_it() {
+    let kind =
+        |noun, status| Kind { noun, status, is_singular: false, reuses: true, relation: None };
+    check(&[kind("author", 200), kind("book", 201)], 1);
 }

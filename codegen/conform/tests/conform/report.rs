@@ -158,6 +158,22 @@ fn a_cause_has_one_entry_and_the_worst_comes_first() {
 }
 
 #[test]
+fn a_type_that_is_not_checked_is_one_cause_under_every_name() {
+    let integer = json!({ "type": "integer" });
+    let paths = json!({
+        "/a": get(&json!([in_query("limit", &integer)])),
+        "/b": get(&json!([in_query("since", &integer)])),
+    });
+    let report = check(&paths, Plan::new(all()), |_| 204);
+
+    let json: Value = report.json().parse().unwrap();
+    let causes = json["causes"].as_array().unwrap().iter();
+    let failures: Vec<_> = causes.filter(|cause| cause["result"] == "fail").collect();
+    assert_eq!(failures.len(), 1, "{json}");
+    assert_eq!(failures[0]["operations"].as_array().unwrap().len(), 2);
+}
+
+#[test]
 fn ids_do_not_depend_on_the_seed() {
     let first = ids(&versioned(Plan::new(all())));
     assert!(first.contains("response-status:3b3b1be013dc"), "users store this id: {first:?}");

@@ -7,7 +7,9 @@ use counterpart_conform::http::{Options, Outcome, Plan, Report};
 use counterpart_test_support::random::sample_or_all;
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, document, listen, reach, run};
+use crate::support::{
+    Received, Reply, all, complaints, document, item, listen, object, reach, run, writing_operation,
+};
 
 /// The operations `GET /r00`, `GET /r01` and so on, which take a `limit` of at most 50.
 fn lists(count: usize) -> Value {
@@ -126,6 +128,34 @@ fn missing_trials_only_fail_a_run_on_request() {
     assert_eq!(failures(short()), (2, 0));
     assert_eq!(failures(short().fail_on_untested()), (2, 1));
     assert_eq!(failures(Plan::new(all()).fail_on_untested()), (0, 0));
+}
+
+#[test]
+fn few_requests_suffice_to_notice_that_a_removal_does_nothing() {
+    let schema = object(&json!({ "text": { "type": "string", "maxLength": 20 } }), &["text"]);
+    let post = json!({ "post": writing_operation(201, &schema) });
+    let paths = json!({ "/notes": post, "/notes/{id}": item("id", "integer") });
+
+    for requests in [6, 8, 12] {
+        let mut count = 0;
+        let url = listen(move |request| {
+            let id = request.target.strip_prefix("/notes/").and_then(|id| id.parse().ok());
+            match (request.method.as_str(), id) {
+                ("POST", None) if request.json()["text"].is_string() => {
+                    count += 1;
+                    Reply::json(201, &json!({ "id": count }))
+                }
+                (_, Some(id)) if (1..=count).contains(&id) => {
+                    Reply::json(200, &json!({ "id": id }))
+                }
+                _ => Reply::json(404, &json!({})),
+            }
+        });
+
+        let report = run(&url, &document(&paths), &[], Plan::new(Options { requests, ..all() }));
+        let text = complaints(&report);
+        assert!(text.contains("still succeeds for a deleted resource"), "{requests}: {text}");
+    }
 }
 
 #[test]

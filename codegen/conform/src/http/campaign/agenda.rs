@@ -241,7 +241,7 @@ impl<'c> Campaign<'c> {
     fn select(&mut self, at: usize, trials: &mut Vec<Trial<'c>>, most: usize) {
         let rank = |trial: &Trial<'_>| {
             let is_open = trial.expectation == Expectation::Declared;
-            (!trial.is_addition, is_open, self.sampler.random().number())
+            (!trial.is_addition, is_open, self.builder.random().number())
         };
         let ranks: Vec<_> = trials.iter().map(rank).collect();
         let mut sorted = ranks.clone();

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::rc::Rc;
 
-use counterpart_model::{Method, Place};
+use counterpart_model::Method;
 use counterpart_values::names::stem;
 use counterpart_values::resources::{
     Address, ItemPath, is_reading, item_paths, key_names, template,
@@ -15,7 +15,7 @@ use super::exchange::{Exchange, Probe};
 use super::fields::WRAPPERS;
 use super::renewal::Renewal;
 use super::sender::is_postponement;
-use crate::http::draft::{Draft, Input, Layout, Spot};
+use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::resources::State;
 use crate::http::values::{Fill, Recipe};
 use crate::http::wire::{self, typed};
@@ -68,9 +68,11 @@ impl<'c> Campaign<'c> {
             }
             self.progress[at].attempts += 1;
 
-            let Some(mut draft) = self.draft(at, &layout, recipe) else { continue };
+            let Some(mut draft) = self.builder.draft(&self.known, at, &layout, recipe) else {
+                continue;
+            };
             self.aim(at, &mut draft, recipe.choice);
-            self.make_target_unique(&mut draft);
+            self.builder.make_target_unique(&mut self.known, &mut draft);
             self.align(at, &mut draft, None);
 
             // Several recipes yield the same request if the operation has few inputs.
@@ -111,10 +113,6 @@ impl<'c> Campaign<'c> {
         self.note_creator(at, exchange.created.as_ref());
         self.list_below_existing(at);
         self.learn_renewal(at, exchange.addressed.as_ref());
-
-        // The further requests may have proved that the first one has created a resource.
-        let is_own = |address: &&Address| self.known.resources.state(address) == Some(State::Own);
-        self.note_creator(at, exchange.addressed.as_ref().filter(is_own));
     }
 
     /// Calls a list such as `GET /pets/{id}/visits` for existing pets too. Those of the run have
@@ -134,9 +132,12 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn note_creator(&mut self, at: usize, created: Option<&Address>) {
-        if let Some(address) = created {
-            self.known.creators.entry(address.template.clone()).or_insert(at);
+    pub(super) fn note_creator(&mut self, at: usize, created: Option<&Address>) {
+        if let Some(Address { template, .. }) = created
+            && !self.known.creators.contains_key(template)
+        {
+            self.known.creators.insert(template.clone(), at);
+            self.keep_requests_for_life_cycle(at, template);
         }
     }
 
@@ -160,43 +161,6 @@ impl<'c> Campaign<'c> {
             .flat_map(|layout| recipes.clone().map(|recipe| (Rc::clone(layout), recipe)));
         main.chain(layouts.iter().skip(1).map(|layout| (Rc::clone(layout), Recipe::default())))
             .collect()
-    }
-
-    /// A valid request, whose path need not lead to a resource.
-    pub(super) fn draft(
-        &mut self,
-        at: usize,
-        layout: &Rc<Layout<'c>>,
-        recipe: Recipe,
-    ) -> Option<Draft<'c>> {
-        let supplied: Vec<&str> = layout
-            .inputs
-            .iter()
-            .filter(|input| self.is_supplied(input))
-            .map(|input| input.name)
-            .collect();
-        let mut draft = self
-            .builder(at, recipe)
-            .draft(layout, &|input| input.is_parameter() && supplied.contains(&input.name))?;
-        if wire::request(&draft).is_none() {
-            // Text has no `null`, and no nested objects.
-            let optional = layout.inputs.iter().enumerate().filter(|(_, input)| !input.is_required);
-            optional.for_each(|(input, _)| draft.set(input, None));
-        }
-        Some(draft)
-    }
-
-    /// Whether the client sends a parameter with each request.
-    pub(super) fn is_supplied(&self, input: &Input<'_>) -> bool {
-        let mut cookies = self
-            .sender
-            .client
-            .header("cookie")
-            .unwrap_or_default()
-            .split(';')
-            .filter_map(|pair| pair.split_once('='));
-        (input.is_in(Place::Header) && self.sender.client.header(input.name).is_some())
-            || (input.is_in(Place::Cookie) && cookies.any(|(name, _)| name.trim() == input.name))
     }
 
     /// Points the path at a resource. An operation that changes one gets a new one, so that it
@@ -286,24 +250,13 @@ impl<'c> Campaign<'c> {
         let exchange = self.usual(at).and_then(|mut draft| {
             // At the path of its baseline, a `PUT` would replace the resource before.
             if draft.layout.operation.method == Method::Put {
-                self.invent_target(at, &mut draft);
+                self.builder.invent_target(&self.known, at, &mut draft);
                 self.align(at, &mut draft, None);
             }
             self.send(at, &Probe::valid(draft, USUAL))
         });
         self.nesting -= 1;
         exchange?.created
-    }
-
-    /// Gives the last parameter of the path a value at which nothing exists.
-    pub(super) fn invent_target(&mut self, at: usize, draft: &mut Draft<'c>) {
-        let layout = Rc::clone(&draft.layout);
-        let Some(index) = layout.path.last() else { return };
-        let Some(input) = layout.inputs.get(*index) else { return };
-
-        // The first choice would be the number 1.
-        let recipe = Recipe { choice: 1, ..Recipe::default() };
-        draft.set(*index, self.builder(at, recipe).invented(input.name, &input.ty));
     }
 
     /// A valid request to a resource. There is none if the operation does not allow its id.
@@ -319,7 +272,7 @@ impl<'c> Campaign<'c> {
             baseline.draft.clone()
         } else {
             let layout = Rc::clone(self.progress[at].layouts.first()?);
-            self.draft(at, &layout, Recipe::default())?
+            self.builder.draft(&self.known, at, &layout, Recipe::default())?
         };
 
         draft.aim(&self.known.validator, &address.ids);

@@ -226,8 +226,8 @@ impl<'c> Campaign<'c> {
         for _ in 0..MOST.min(steps.len() / 2) {
             let mut combination = Combination::new(full.clone());
 
-            for _ in 0..self.sampler.random().within(2, 8) {
-                if let Some(step) = self.sampler.random().pick(steps) {
+            for _ in 0..self.builder.random().within(2, 8) {
+                if let Some(step) = self.builder.random().pick(steps) {
                     self.add_step(&mut combination, step);
                 }
             }

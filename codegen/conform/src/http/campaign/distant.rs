@@ -48,7 +48,11 @@ impl<'c> Campaign<'c> {
 
         for (kind, guess) in self.distant_candidates(at, success).into_iter().take(MAX_KINDS) {
             let has_created = self.known.creators.get(&kind.template) == Some(&at);
+            // Not every request has a made-up text, but all that succeed do the same.
+            let mut earlier = self.progress[at].creations.unconfirmed.iter();
+            let has_written = earlier.any(|one| one.address.template == kind.template);
             let is_meant = has_created
+                || has_written
                 || says_it_creates(operation, &kind)
                 || (!self.has_other_creator(&kind) && self.repeats_request(success, &kind, &guess));
             if !is_meant {
@@ -125,7 +129,7 @@ impl<'c> Campaign<'c> {
 }
 
 /// Whether a path ends like `/jobs/create` or `/addJob`, but not like `/jobs/add-note`.
-fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
+pub(super) fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
     let last = last_segment(operation);
     let mut object = words(last);
     object.retain(|word| !CREATIONS.contains(&word.as_str()));

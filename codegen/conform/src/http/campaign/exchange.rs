@@ -157,7 +157,8 @@ impl<'c> Campaign<'c> {
 
     /// The number of requests that an operation may still get.
     pub(super) fn requests_left(&self, at: usize) -> usize {
-        self.plan.options.requests.saturating_sub(self.progress[at].sent)
+        let progress = &self.progress[at];
+        self.plan.options.requests.saturating_sub(progress.sent + progress.kept)
     }
 
     /// Sends a request if the limits and the guard allow it. Returns `None` if it is not sent, or
@@ -181,6 +182,12 @@ impl<'c> Campaign<'c> {
             if risk != Risk::Reference || probe.purpose == Purpose::Valid {
                 self.progress[at].note_withheld(risk);
             }
+            return None;
+        }
+
+        // The survey may use up the time.
+        self.survey(at, &probe.draft);
+        if !self.may_send_uncounted(at) {
             return None;
         }
 
@@ -289,6 +296,11 @@ impl<'c> Campaign<'c> {
             self.survivors = Some(HashSet::new());
         }
 
+        // An operation may need several responses to show that it creates resources.
+        if probe.purpose == Purpose::Valid && self.progress[at].is_established() {
+            self.note_creator(at, written.created.as_ref());
+        }
+
         exchange.addressed = written.addressed;
         exchange.created = written.created;
         if let Some(baseline) = &mut self.progress[at].baseline {
@@ -391,7 +403,7 @@ impl<'c> Campaign<'c> {
     }
 }
 
-fn has_string(value: &Value, text: &str) -> bool {
+pub(super) fn has_string(value: &Value, text: &str) -> bool {
     match value {
         Value::Array(items) => items.iter().any(|item| has_string(item, text)),
         Value::Object(members) => members.values().any(|member| has_string(member, text)),

@@ -30,6 +30,9 @@ pub(super) struct ExistingData {
     /// The labels of the resources that a list has shown, and of those that were read singly.
     listed: HashSet<String>,
     read_singly: HashSet<String>,
+    /// Resources that the server has added to those of the run, such as the first team of a new
+    /// organisation.
+    side_effects: Vec<Address>,
     /// Whether the run has sent a request that may change data.
     pub(super) has_written: bool,
 }
@@ -73,6 +76,16 @@ impl ExistingData {
             self.reads.push(read);
         }
     }
+
+    /// The run may have read the lists below the resource already.
+    fn add_side_effect(&mut self, address: &Address) {
+        let is_below = |seen: &Seen| seen.address.as_ref().is_some_and(|one| address.contains(one));
+        for read in self.reads.iter_mut().filter(|read| read.follows_write) {
+            read.resources.retain(|seen| !is_below(seen));
+        }
+        self.reads.retain(|read| !read.resources.is_empty());
+        self.side_effects.push(address.clone());
+    }
 }
 
 impl<'c> Campaign<'c> {
@@ -114,10 +127,25 @@ impl<'c> Campaign<'c> {
 
         // What appears after the first write may be a result of it.
         let follows_write = self.existing.has_written;
-        resources.retain(|seen| {
-            self.is_existing(seen) && !(follows_write && self.has_made_up_text(&seen.value))
-        });
+        resources.retain(|seen| self.is_existing(seen));
+        if follows_write {
+            resources.retain(|seen| !self.note_side_effect(seen));
+        }
         self.existing.add(Read { at, request: request.clone(), length, follows_write, resources });
+    }
+
+    /// Returns true if a resource shows test data, or is below one that came with test data.
+    fn note_side_effect(&mut self, seen: &Seen) -> bool {
+        let has_test_data = self.has_made_up_text(&seen.value);
+        let Some(address) = &seen.address else { return has_test_data };
+
+        let ExistingData { listed, read_singly, side_effects, .. } = &self.existing;
+        let is_below = side_effects.iter().any(|other| other.contains(address));
+        let was_seen = listed.contains(&seen.label) || read_singly.contains(&seen.label);
+        if has_test_data && !is_below && !was_seen {
+            self.existing.add_side_effect(address);
+        }
+        has_test_data || is_below
     }
 
     fn listed(&self, request: &Request, success: &Success<'_, 'c>, item: &Value) -> Option<Seen> {

@@ -13,8 +13,8 @@ use counterpart_values::names::{is_id, is_name, stem};
 use counterpart_values::resources::{Address, ItemPath, item_paths, key_names, template};
 use serde_json::Value;
 
+use super::builder::free_part;
 use super::knowledge::Knowledge;
-use super::unique::free_part;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
 use crate::http::provenance::{default_text, is_varied};
 use crate::http::resources::Resources;

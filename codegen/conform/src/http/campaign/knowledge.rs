@@ -40,6 +40,8 @@ pub(super) struct Facts<'c> {
     pub(super) target: Target,
     /// By the place of a field.
     pub(super) roles: HashMap<String, Role>,
+    /// The places of the fields in which the server has refused unique values.
+    pub(super) verbatim: HashSet<String>,
     /// True if only a unique name shows that a resource is the one which the operation has written.
     pub(super) needs_unique_names: bool,
     /// Set if the operation takes another value in its path than the `GET` of the resource does.
@@ -81,6 +83,7 @@ impl<'c> Knowledge<'c> {
             skip: plan.reason_to_skip(operation),
             target: Target::new(&resources, operation),
             roles: HashMap::new(),
+            verbatim: HashSet::new(),
             needs_unique_names: false,
             path_key: None,
             takes_ids: false,

@@ -54,7 +54,7 @@ impl<'c> Campaign<'c> {
 
         // The reader needs the other half of its requests for itself.
         let Some(reader) = self.known.find(Method::Get, &address.template) else { return };
-        if self.requests_left(reader) * 2 < self.plan.options.requests {
+        if self.progress[reader].sent * 2 >= self.plan.options.requests {
             return;
         }
         let description = if probe.description == USUAL {
@@ -142,11 +142,36 @@ impl<'c> Campaign<'c> {
         }
     }
 
+    /// Keeps some of `--requests` for the shortest life cycle of a kind, which comes after all
+    /// trials. An operation keeps nothing if that would be more than half of its requests.
+    pub(super) fn keep_requests_for_life_cycle(&mut self, creator: usize, template: &str) {
+        if self.plan.checks(Topic::LifeCycle) {
+            for (at, count) in self.shortest_life_cycle(creator, template) {
+                if count * 2 <= self.plan.options.requests {
+                    self.progress[at].kept = count;
+                }
+            }
+        }
+    }
+
+    /// The operations that show whether a deleted resource is gone, with their numbers of requests.
+    fn shortest_life_cycle(&self, creator: usize, template: &str) -> Vec<(usize, usize)> {
+        let reader = self.known.find(Method::Get, template);
+        let remover = self.known.find(Method::Delete, template);
+        let Some((reader, remover)) = reader.zip(remover) else { return Vec::new() };
+
+        // The resource is read before its removal, after it, and again after a pause.
+        vec![(creator, 1), (remover, 1), (reader, 3)]
+    }
+
     /// Takes new resources through their operations in several orders, deletes them, and calls the
     /// operations again.
     pub(super) fn check_life_cycles(&mut self) {
         for path in self.known.resources.kinds.paths.clone() {
             let Some(creator) = self.known.creators.get(&path.template).copied() else { continue };
+            for (at, _) in self.shortest_life_cycle(creator, &path.template) {
+                self.progress[at].kept = 0;
+            }
             if !self.has_ended() {
                 self.check_life_cycle(&path);
             }

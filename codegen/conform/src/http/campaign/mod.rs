@@ -37,10 +37,12 @@
 //!   `pathless` counts what cannot be removed.
 //! - `findings` turns the differences into the report.
 //!
+//! They get the values of a request from the [`RequestBuilder`], which sends nothing.
 //! Each request to an operation, a [`Probe`](exchange::Probe), then takes the same way:
 //!
 //! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names.
 //! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
+//!    Before a creation, `survey` reads what is in its collection.
 //! 3. `exchange` passes it to the [`Sender`], and compares the response with the document. Only the
 //!    sender has a client and a clock, and it knows nothing about resources.
 //! 4. `ownership`, `addressing`, `distant`, `renaming` and `roles` learn from a success: whether it
@@ -58,6 +60,7 @@
 mod addressing;
 mod agenda;
 mod baseline;
+mod builder;
 mod cascades;
 mod clean_up;
 mod combination;
@@ -86,6 +89,7 @@ mod renewal;
 mod roles;
 mod security;
 mod sender;
+mod survey;
 mod trials;
 mod unique;
 mod verdict;
@@ -103,10 +107,10 @@ use super::document::Document;
 use super::draft::Layout;
 use super::report::{Outcome, Report};
 use super::symptom::Symptom;
-use super::values::{Builder, Recipe};
-use crate::{Sampler, Side, Validator};
+use crate::{Side, Validator};
 use agenda::Agenda;
 use baseline::Baseline;
+use builder::RequestBuilder;
 use cascades::Survivors;
 use existing_data::ExistingData;
 use findings::{Findings, check};
@@ -173,14 +177,11 @@ impl Plan {
 struct Campaign<'c> {
     plan: &'c Plan,
     sender: Sender,
+    builder: RequestBuilder<'c>,
     contract: &'c Contract,
     known: Knowledge<'c>,
     existing: ExistingData,
     survivors: Survivors,
-    sampler: Sampler<'c>,
-    /// Makes values unique. It has its own random numbers, so that the server's data does not
-    /// affect the other values.
-    unique_sampler: Sampler<'c>,
     responses: Validator<'c>,
     /// One for each operation of the contract.
     progress: Vec<Progress<'c>>,
@@ -200,6 +201,8 @@ struct Progress<'c> {
     /// The number of attempts to build a baseline.
     attempts: usize,
     sent: usize,
+    /// The part of `--requests` that only a life cycle may use.
+    kept: usize,
 
     /// Set if a request was not sent, because it could have changed the data of others.
     withheld: Option<Risk>,
@@ -217,8 +220,6 @@ struct Progress<'c> {
     last_posted: Option<Request>,
     /// The resource that was created for this operation to change.
     reserved: Option<Address>,
-    /// The places of the fields in which the server has refused unique values.
-    verbatim: HashSet<String>,
     whole_list: Option<WholeList>,
     creations: Creations,
     findings: Findings,
@@ -233,6 +234,7 @@ impl<'c> Progress<'c> {
             baseline: None,
             attempts: 0,
             sent: 0,
+            kept: 0,
 
             withheld: None,
             missing_reference: None,
@@ -243,7 +245,6 @@ impl<'c> Progress<'c> {
             misses: 0,
             last_posted: None,
             reserved: None,
-            verbatim: HashSet::new(),
             whole_list: None,
             creations: Creations::default(),
             findings: Findings::default(),
@@ -277,13 +278,12 @@ impl<'c> Campaign<'c> {
         let client = security::hiding_keys(client, contract, &plan.options.values);
         Self {
             plan,
+            builder: RequestBuilder::new(contract, plan.options.seed, &client),
             sender: Sender::new(client, &plan.options),
             contract,
             known: Knowledge::new(plan, contract),
             existing: ExistingData::default(),
             survivors: None,
-            sampler: Sampler::new(&contract.types, plan.options.seed),
-            unique_sampler: Sampler::new(&contract.types, !plan.options.seed),
             responses: Validator::new(&contract.types, Side::Response),
             progress,
             nesting: 0,
@@ -442,19 +442,6 @@ impl<'c> Campaign<'c> {
         let operations = selected.iter().map(|at| self.progress[*at].reach.clone()).collect();
         report.set_coverage(Coverage { operations });
         report.add_results(self.results(&selected));
-    }
-
-    fn builder(&mut self, at: usize, recipe: Recipe) -> Builder<'_, 'c> {
-        Builder {
-            sampler: &mut self.sampler,
-            resources: &self.known.resources,
-            hints: &self.plan.hints,
-            named: &self.plan.options.values,
-            operation: self.progress[at].operation,
-            recipe,
-            opaque: 0,
-            steps: 0,
-        }
     }
 }
 

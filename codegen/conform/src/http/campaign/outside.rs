@@ -56,8 +56,9 @@ impl Campaign<'_> {
 
         for at in order.into_iter().take(SAMPLES) {
             let layout = self.progress[at].layouts.first().map(Rc::clone);
-            let path = layout
-                .and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
+            let path = layout.and_then(|layout| {
+                wire::path(&self.builder.draft(&self.known, at, &layout, Recipe::default())?)
+            });
             samples.extend(path.map(|path| (at, Request::new("GET", path))));
         }
 
@@ -109,7 +110,7 @@ impl Campaign<'_> {
     /// declares a response.
     pub(super) fn undeclared_path(&mut self) -> Result<(), SendError> {
         let request =
-            Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
+            Request::new("GET", format!("/undeclared-{:x}", self.builder.random().number()));
         if self.unselected(&request).next().is_some() {
             return Ok(());
         }

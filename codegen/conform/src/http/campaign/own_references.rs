@@ -240,7 +240,8 @@ impl<'c> Campaign<'c> {
         let can_wait = reference.kinds().iter().any(|kind| self.known.can_create(kind));
         self.progress[at].lacks_own_reference |= can_wait && own.is_empty();
         if let Some(ty) = reference.ty.as_ref().filter(|_| !can_wait) {
-            let unknown = self.builder(at, Recipe::default()).invented("id", ty);
+            let unknown =
+                self.builder.values(&self.known, at, Recipe::default()).invented("id", ty);
             replacements.extend(unknown.map(Replacement::Value));
         }
 

@@ -1,8 +1,11 @@
 //! Decides whether a request has created a resource.
 //!
 //! Status 201 proves it, since the request had unique names. Status 200 does not: `POST /carts` may
-//! respond with the caller's existing cart. Such an operation must first respond with two different
-//! resources to requests that differ only in unique values.
+//! respond with the caller's existing cart. Such an operation must first respond with a number at
+//! which nothing was, or with two different resources to requests that differ only in unique
+//! values. The first of the two may still be an existing one, so it needs a proof of its own.
+//!
+//! The module `survey` finds out what was there before. Not even status 201 overrules it.
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::json::scalar;
@@ -17,6 +20,7 @@ use super::addressing::Unlocated;
 use super::distant::Distant;
 use super::fields::{Kind, Role};
 use super::pathless::Pathless;
+use super::survey::{Survey, precedes};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
 use crate::http::resources::State;
@@ -38,8 +42,7 @@ pub(super) struct Creations {
     pub(super) pathless: Vec<Pathless>,
     /// The number of responses in a row whose ids were tried at other paths in vain.
     pub(super) distant_misses: usize,
-    /// The address with the number after that of the last response, if nothing was there.
-    vacancy: Option<Address>,
+    pub(super) survey: Survey,
 }
 
 /// A resource in a response that may be new, or may have existed before.
@@ -118,6 +121,10 @@ impl<'c> Campaign<'c> {
     /// than the one whose id the response has.
     fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, distant: &Distant) -> bool {
         let address = &distant.address;
+        if self.has_existed(at, address) {
+            return false;
+        }
+
         let is_own = match self.known.resources.state(address) {
             Some(State::Own) => true,
             Some(State::Found) => false,
@@ -142,26 +149,38 @@ impl<'c> Campaign<'c> {
     /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
     /// each time, and writes the name of the worker into it.
     fn is_new_by_number(&mut self, at: usize, address: &Address) -> bool {
-        let creations = &mut self.progress[at].creations;
-        if creations.is_proven {
+        if self.progress[at].creations.is_proven {
             return !self.known.resources.precedes_run(address);
         }
 
-        if creations.vacancy.take().as_ref() == Some(address) {
-            creations.is_proven = true;
-            // After more responses, the operation may have used up the existing resources first.
-            if creations.unconfirmed.len() == 1
-                && let Some(first) = creations.unconfirmed.pop()
-            {
-                self.adopt(&first.address);
-            }
+        if self.fills_vacancy(at, address) {
+            self.progress[at].creations.is_proven = true;
             return true;
         }
-
-        creations.unconfirmed.push(Unconfirmed { address: address.clone(), request: Vec::new() });
-        let vacancy = successor(address).filter(|next| self.is_absent(next));
-        self.progress[at].creations.vacancy = vacancy;
+        self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request: Vec::new() });
         false
+    }
+
+    /// Returns true if a resource can be read where nothing was before the request.
+    fn fills_vacancy(&mut self, at: usize, address: &Address) -> bool {
+        self.progress[at].creations.survey.was_vacant(address)
+            && self.peek(address).is_some_and(|response| response.status < 300)
+    }
+
+    /// Returns true if the survey shows that the resource in a response is not new.
+    fn has_existed(&mut self, at: usize, address: &Address) -> bool {
+        let is_of_run =
+            matches!(self.known.resources.state(address), Some(State::Own | State::Gone));
+        let has_existed = !is_of_run && self.progress[at].creations.survey.recognise(address);
+        if has_existed {
+            self.known.resources.add_found(address.clone());
+        }
+        has_existed
+    }
+
+    fn leave_unconfirmed(&mut self, at: usize, resource: Unconfirmed) {
+        self.survey_after(at, &resource.address);
+        self.progress[at].creations.unconfirmed.push(resource);
     }
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
@@ -259,6 +278,10 @@ impl<'c> Campaign<'c> {
 
     /// Returns true if the resource in the response to a `POST` belongs to the run.
     fn claim(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+        if self.has_existed(at, address) {
+            return false;
+        }
+
         let draft = success.draft;
         let status = success.response.status;
         // If an operation has 201 for a new resource, another status means an existing one.
@@ -350,14 +373,12 @@ impl<'c> Campaign<'c> {
             || is_referred()
     }
 
-    fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
+    pub(super) fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
         parent(draft).is_some_and(|parent| self.known.resources.state(&parent) == Some(State::Own))
     }
 
-    /// Returns true if the resource in a response without status 201 is new. The first one stays
-    /// unconfirmed until a request that differs only in unique values gets another one.
+    /// Returns true if the resource in a response without status 201 is new.
     fn is_new_despite_status(&mut self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
-        let has_own_parent = self.has_own_parent(draft);
         // The guard has checked that nothing had this id.
         let has_chosen_id = self.known.fields(at, draft).iter().any(|field| {
             field.kind == Kind::Id
@@ -368,24 +389,46 @@ impl<'c> Campaign<'c> {
             return true;
         }
 
-        if !self.progress[at].creations.is_proven {
-            let request = self.selective_values(at, draft);
+        if self.progress[at].creations.is_proven {
+            return !self.known.resources.precedes_run(address);
+        }
+
+        let request = self.selective_values(at, draft);
+        if self.has_own_parent(draft) {
             let creations = &mut self.progress[at].creations;
-            if has_own_parent {
-                creations.is_proven = creations.below_own.contains(&request);
-                creations.below_own.push(request);
-            } else if let Some(same) =
-                creations.unconfirmed.iter().position(|one| one.request == request)
-            {
-                creations.is_proven = true;
-                let first = creations.unconfirmed.remove(same).address;
-                self.adopt(&first);
-            } else {
-                creations.unconfirmed.push(Unconfirmed { address: address.clone(), request });
-                return false;
-            }
+            creations.is_proven = creations.below_own.contains(&request);
+            creations.below_own.push(request);
+            return !self.known.resources.precedes_run(address);
+        }
+
+        // An operation that goes through the existing resources has different ones too, but their
+        // numbers are not above all others.
+        let creations = &self.progress[at].creations;
+        let earlier = creations.unconfirmed.iter().position(|one| one.request == request);
+        let is_low = creations.survey.is_below_vacancy(address)
+            || creations.unconfirmed.iter().any(|one| precedes(address, &one.address));
+        let is_second = earlier.is_some() && !is_low;
+        if !is_second && !self.fills_vacancy(at, address) {
+            self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request });
+            return false;
+        }
+
+        self.progress[at].creations.is_proven = true;
+        if let Some(index) = earlier {
+            self.confirm_if_new(at, index);
         }
         !self.known.resources.precedes_run(address)
+    }
+
+    /// Takes an unconfirmed resource for one of the run, if it cannot have existed before. That the
+    /// operation has created another one since does not show this.
+    fn confirm_if_new(&mut self, at: usize, index: usize) {
+        let address = self.progress[at].creations.unconfirmed[index].address.clone();
+        let has_made_up_name = address.ids.last().is_some_and(|id| self.known.is_made_up(id));
+        if has_made_up_name || self.has_list_gained(at, &address) {
+            self.progress[at].creations.unconfirmed.remove(index);
+            self.adopt(&address);
+        }
     }
 
     /// The values of a request, with `null` for those that cannot select an existing resource.
@@ -409,14 +452,6 @@ impl<'c> Campaign<'c> {
 /// The resource at or below which a request writes.
 pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
     item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
-}
-
-/// `/jobs/8` for `/jobs/7`
-fn successor(address: &Address) -> Option<Address> {
-    let mut next = address.clone();
-    let number = serial_number(&next.ids.pop()?)?;
-    next.ids.push((number + 1).to_string());
-    Some(next)
 }
 
 /// Whether two paths are equal, or differ as `/silence` and `/silences` do.

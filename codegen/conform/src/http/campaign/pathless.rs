@@ -66,7 +66,8 @@ impl<'c> Campaign<'c> {
             (true, None) if success.response.status != 201 => Evidence::Operation,
             (true, _) => Evidence::Strong,
             (false, Some((_, id)))
-                if may_be_collection(success.draft.layout.operation)
+                if (success.response.status == 202
+                    || may_be_collection(success.draft.layout.operation))
                     && scalar(id).is_some_and(is_unknown) =>
             {
                 Evidence::Id
@@ -162,7 +163,10 @@ impl<'c> Campaign<'c> {
 /// resource.
 fn may_be_collection(operation: &Operation) -> bool {
     let name = last_segment(operation);
-    !declares_created(operation) && (name.ends_with('s') || has_word(name, &CREATIONS))
+    !declares_created(operation)
+        && (name.ends_with('s')
+            || has_word(name, &CREATIONS)
+            || has_word(name, &["enqueue", "schedule"]))
 }
 
 impl Pathless {

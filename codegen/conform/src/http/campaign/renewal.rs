@@ -4,8 +4,8 @@
 //! a reason would blame its own value, so each gets new texts or resources if the baseline needs
 //! them.
 
-use counterpart_model::{Method, Type};
-use counterpart_values::names::{has_word, is_id, stem};
+use counterpart_model::Method;
+use counterpart_values::names::stem;
 use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
 use serde_json::Value;
 
@@ -17,6 +17,8 @@ use crate::http::draft::{Draft, Spot};
 use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::typed;
+
+pub(super) const TWICE: &str = "the same request is sent twice";
 
 /// The parts that have to be new for a request to succeed again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +40,7 @@ impl<'c> Campaign<'c> {
         }
 
         self.renew_texts(at, &mut draft, None);
-        let again = self.send(at, &Probe::valid(draft.clone(), "the same request is sent twice"));
+        let again = self.send(at, &Probe::valid(draft.clone(), TWICE));
         if let Some(again) = again.as_ref().filter(|again| again.rewritten.is_none())
             && draft.layout.operation.method == Method::Post
         {
@@ -115,7 +117,7 @@ impl<'c> Campaign<'c> {
         let creates_at_path = operation.method == Method::Post
             && self.known.creators.get(&self.known.operations[at].template) == Some(&at);
         if creates_at_path {
-            self.invent_target(at, &mut baseline.draft);
+            self.builder.invent_target(&self.known, at, &mut baseline.draft);
             baseline.was_used = false;
             self.progress[at].baseline = Some(baseline.clone());
         }
@@ -135,7 +137,7 @@ impl<'c> Campaign<'c> {
             None => self.aim_at_survivor(at, &mut baseline.draft),
         }
         if creates_at_path {
-            self.invent_target(at, &mut baseline.draft);
+            self.builder.invent_target(&self.known, at, &mut baseline.draft);
         }
 
         baseline.references =
@@ -149,7 +151,11 @@ impl<'c> Campaign<'c> {
         let mut references = Vec::new();
         for (spot, leaf) in self.known.leaves(draft) {
             if draft.layout.path.contains(&spot.input)
-                || self.builder(at, Recipe::default()).reference(leaf.name, leaf.ty).is_none()
+                || self
+                    .builder
+                    .values(&self.known, at, Recipe::default())
+                    .reference(leaf.name, leaf.ty)
+                    .is_none()
             {
                 continue;
             }
@@ -171,39 +177,9 @@ impl<'c> Campaign<'c> {
         references
     }
 
-    /// Invents new strings and ids for a request, except for the `changed` part and for references.
+    /// Gives a request the new texts that the baseline of its operation needs.
     pub(super) fn renew_texts(&mut self, at: usize, draft: &mut Draft<'c>, changed: Option<&Spot>) {
         let baseline = self.progress[at].baseline.as_ref();
-        let renews_all = baseline.is_some_and(|baseline| baseline.renewal >= Renewal::Texts);
-        let recipe = baseline.map(|baseline| baseline.recipe).unwrap_or_default();
-
-        let before = draft.clone();
-        for (spot, leaf) in self.known.leaves(&before) {
-            let may_be_unique = matches!(leaf.ty, Type::Text(_)) || is_id(leaf.name);
-            // With a known key, the server repeats its first response.
-            let is_wanted =
-                (renews_all && may_be_unique) || has_word(leaf.name, &["idempotency", "nonce"]);
-
-            // Items of a changed array may be equal on purpose.
-            let is_changed = changed.is_some_and(|changed| {
-                changed.contains(&spot) && before.at(changed).is_some_and(|part| !part.is_object())
-            });
-            let mut verbatim = self.progress[at].verbatim.iter();
-            let is_verbatim = verbatim.any(|place| place.rsplit('/').next() == Some(leaf.name));
-            if !is_wanted || is_changed || is_verbatim || before.layout.path.contains(&spot.input) {
-                continue;
-            }
-            if self.builder(at, recipe).reference(leaf.name, leaf.ty).is_some() {
-                continue;
-            }
-
-            // An invalid value is the point of its request.
-            let mut builder = self.builder(at, Recipe::default());
-            if let Some(old) = draft.at_mut(&spot).filter(|old| builder.is_valid(leaf.ty, old))
-                && let Some(new) = builder.invented(leaf.name, leaf.ty)
-            {
-                *old = new;
-            }
-        }
+        self.builder.renew_texts(&self.known, at, baseline, draft, changed);
     }
 }

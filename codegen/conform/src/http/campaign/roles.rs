@@ -10,7 +10,9 @@ use super::Campaign;
 use super::baseline::USUAL;
 use super::exchange::{Exchange, Probe};
 use super::fields::{Kind, Role};
+use super::renewal::TWICE;
 use crate::http::draft::Draft;
+use crate::http::resources::State;
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;
@@ -18,6 +20,27 @@ const MAX_TESTED: usize = 12;
 impl<'c> Campaign<'c> {
     /// `first` is the resource in the response to `draft`, and `again` the second exchange.
     pub(super) fn learn_roles(
+        &mut self,
+        at: usize,
+        draft: &Draft<'c>,
+        first: Option<&Address>,
+        again: &Exchange,
+    ) {
+        // The first response may have had an existing resource, whatever the request was.
+        let is_own = |address: &Address| self.known.resources.state(address) == Some(State::Own);
+        if let Some(second) = &again.created
+            && first.is_some_and(|first| !is_own(first))
+        {
+            let third = self.send(at, &Probe::valid(draft.clone(), TWICE));
+            if let Some(third) = third.filter(|third| third.rewritten.is_none()) {
+                self.compare_repetition(at, draft, Some(second), &third);
+            }
+        } else {
+            self.compare_repetition(at, draft, first, again);
+        }
+    }
+
+    fn compare_repetition(
         &mut self,
         at: usize,
         draft: &Draft<'c>,
@@ -39,7 +62,7 @@ impl<'c> Campaign<'c> {
         fields.sort_by_key(|field| field.kind == Kind::Other);
         for field in fields.into_iter().take(MAX_TESTED) {
             let mut other = draft.clone();
-            if !self.replace(&mut other, &field) {
+            if !self.builder.replace(&mut self.known, &mut other, &field) {
                 continue;
             }
 

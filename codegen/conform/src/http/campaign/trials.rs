@@ -76,7 +76,7 @@ impl<'c> Campaign<'c> {
     pub(super) fn trials(&mut self, at: usize, base: &Draft<'c>, first: usize) -> Vec<Trial<'c>> {
         let mut trials = Vec::new();
         for (index, input) in base.layout.inputs.iter().enumerate().skip(first) {
-            if !self.is_supplied(input) {
+            if !self.builder.is_supplied(input) {
                 trials.extend(self.input_trials(at, base, index, input));
             } else if input.is_required && input.is_in(Place::Header) {
                 let description = format!("{} is missing", input.subject(""));
@@ -106,7 +106,8 @@ impl<'c> Campaign<'c> {
             self.progress[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
         let examples =
             input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
-        let mut builder = self.builder(at, Recipe { fill: Fill::Least, ..recipe });
+        let mut builder =
+            self.builder.values(&self.known, at, Recipe { fill: Fill::Least, ..recipe });
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
             return Vec::new();
         };

@@ -6,21 +6,11 @@
 //! `{"name": "nightlyqhzvke", "cron": "0 0 * * *wbdmxa"}` and then
 //! `{"name": "nightlyuuprcf", "cron": "0 0 * * *"}`.
 
-use std::collections::HashSet;
-
-use counterpart_model::{Method, Type};
-use counterpart_values::json::scalar;
-use counterpart_values::resources::{Address, item_paths, template};
-use serde_json::Value;
-
 use super::Campaign;
+use super::builder::Rewritten;
 use super::exchange::{Exchange, Probe, Purpose};
-use super::fields::{Field, Kind};
-use super::guard::Risk;
-use super::guard::stores_values;
-use crate::http::draft::{Draft, Spot};
-use crate::http::provenance::{is_unguessable, is_varied};
-use crate::http::resources::State;
+use super::guard::{Risk, stores_values};
+use crate::http::draft::Draft;
 
 /// Maximum number of requests that keep one or two borrowed values, before a request keeps all of
 /// them.
@@ -28,17 +18,6 @@ const MAX_ATTEMPTS: usize = 32;
 /// Maximum number of names that are tried for one request. Earlier runs may have left a long row of
 /// them.
 const MAX_TAKEN: usize = 200;
-/// The number of random characters that make a text unique.
-const SUFFIX: usize = 6;
-/// The number of values that are drawn for a type that allows no suffix.
-const SAMPLES: usize = 12;
-
-/// A request after its values were made unique.
-struct Rewritten<'c> {
-    draft: Draft<'c>,
-    /// The places of the replaced values that the server may insist on.
-    places: Vec<String>,
-}
 
 impl<'c> Campaign<'c> {
     /// Sends a request, with unique values if it writes. Returns `None` if it is not sent, or gets
@@ -73,7 +52,7 @@ impl<'c> Campaign<'c> {
             let draft = self.with_free_names(at, &probe.draft, &kept)?.draft;
             let Some(exchange) = self.send_instead(at, probe, draft) else { continue };
             if exchange.is_success {
-                self.progress[at].verbatim.extend(kept);
+                self.known.operations[at].verbatim.extend(kept);
             }
             last = exchange;
         }
@@ -106,146 +85,13 @@ impl<'c> Campaign<'c> {
         kept: &[String],
     ) -> Option<Rewritten<'c>> {
         for _ in 0..MAX_TAKEN {
-            let rewritten = self.rewritten(at, original, kept);
+            let rewritten = self.builder.rewritten(&mut self.known, at, original, kept);
             if !self.has_taken_name(at, &rewritten.draft) {
                 return Some(rewritten);
             }
         }
         self.progress[at].note_withheld(Risk::Name);
         None
-    }
-
-    /// Replaces the values that may select an existing resource, except at the places in `kept`.
-    fn rewritten(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Rewritten<'c> {
-        let mut draft = original.clone();
-        let mut places = Vec::new();
-        let fields = self.known.fields(at, original);
-        let mut done = HashSet::new();
-
-        for field in &fields {
-            let text = field.text();
-            let is_borrowed = self.known.provenance.is_borrowed(&text)
-                && !self.known.is_intended(original, field);
-            let is_wanted = match field.kind {
-                // The guard does not look up the ids of an operation that may overwrite.
-                Kind::Id if self.plan.may_overwrite(original.layout.operation) => {
-                    self.known.is_risky_id(at, original, field)
-                        && !self.known.is_intended(original, field)
-                }
-                Kind::Id => is_borrowed,
-                Kind::Name => is_borrowed || self.known.is_risky_name(at, original, field),
-                Kind::Other => {
-                    is_borrowed
-                        && !kept.contains(&field.place)
-                        && !self.progress[at].verbatim.contains(&field.place)
-                }
-            };
-
-            if !is_wanted || !done.insert((&field.place, text)) {
-                continue;
-            }
-
-            // Items of an array may be equal on purpose.
-            let equal: Vec<&Field> = fields
-                .iter()
-                .filter(|other| other.place == field.place && other.value == field.value)
-                .collect();
-            if self.replace_all(&mut draft, &equal)
-                && field.kind == Kind::Other
-                && !places.contains(&field.place)
-            {
-                places.push(field.place.clone());
-            }
-        }
-        Rewritten { draft, places }
-    }
-
-    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run
-    /// encloses it.
-    pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
-        let operation = draft.layout.operation;
-        let ids = draft.ids();
-        let paths = item_paths(operation);
-        let (Some(path), Some(id), Some(input)) =
-            (paths.last(), ids.last(), draft.layout.path.last())
-        else {
-            return;
-        };
-
-        let creates_at_path =
-            operation.method == Method::Put && template(operation).ends_with("{}");
-        let is_own =
-            |path| self.known.resources.state(&Address::new(path, &ids)) == Some(State::Own);
-        let is_named = self.plan.value(&path.parameter) == Some(id);
-        if !creates_at_path
-            || is_named
-            || !self.known.provenance.is_supplied(id)
-            || paths.iter().any(is_own)
-        {
-            return;
-        }
-
-        let spot = Spot { input: *input, pointer: String::new() };
-        let Some(value) = draft.at(&spot).cloned() else { return };
-        let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
-        let place = path.parameter.clone();
-        let name = path.parameter.clone();
-        self.replace(draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
-    }
-
-    /// Gives a field a new value. Returns false if its schema allows none.
-    pub(super) fn replace(&mut self, draft: &mut Draft<'c>, field: &Field) -> bool {
-        self.replace_all(draft, &[field])
-    }
-
-    /// Gives equal fields one new value. A valid request stays valid, and a fault stays a fault.
-    fn replace_all(&mut self, draft: &mut Draft<'c>, equal: &[&Field]) -> bool {
-        let Some(field) = equal.first() else { return false };
-        let layout = std::rc::Rc::clone(&draft.layout);
-        let Some(input) = layout.inputs.get(field.spot.input) else { return false };
-        let validator = &self.known.validator;
-        let is_valid = |draft: &Draft<'c>| {
-            draft.value(field.spot.input).is_none_or(|all| validator.check(&input.ty, all).is_ok())
-        };
-        let was_valid = is_valid(draft);
-        let fits = |value: &Value| {
-            field.ty.as_ref().map_or(was_valid, |ty| validator.check(ty, value).is_ok())
-        };
-
-        if !fits(&field.value) {
-            return false;
-        }
-
-        let mut candidates = similar_values(&field.value, self.unique_sampler.random());
-        candidates.retain(fits);
-        // A value that is not unique is still better than one that existing data is known to have.
-        let mut is_unique = true;
-        if let Some(ty) = field.ty.as_ref().filter(|_| candidates.is_empty()) {
-            candidates = (0..SAMPLES).filter_map(|_| self.unique_sampler.value(ty)).collect();
-            candidates.sort_by_key(|value| !is_random(ty, value));
-            is_unique = candidates.first().is_some_and(|value| is_random(ty, value));
-            candidates.retain(|value| {
-                is_random(ty, value) == is_unique && (is_unique || field.kind != Kind::Name)
-            });
-        }
-
-        for value in candidates {
-            let Some(text) = scalar(&value).filter(|text| !self.known.provenance.is_borrowed(text))
-            else {
-                continue;
-            };
-            let mut changed = draft.clone();
-            if equal.iter().all(|field| changed.insert(&field.spot, value.clone()))
-                && is_valid(&changed) == was_valid
-            {
-                if is_unique {
-                    self.known.provenance.note_replacement(&text);
-                }
-                *draft = changed;
-                return true;
-            }
-        }
-        false
     }
 }
 
@@ -258,57 +104,4 @@ fn choices(places: &[String], most: usize) -> Vec<Vec<String>> {
     });
     let smaller = singles.chain(pairs).filter(|kept| kept.len() < places.len()).take(most);
     smaller.chain((!places.is_empty()).then(|| places.to_vec())).collect()
-}
-
-/// Unique values of the same form, since the server may have rules that the schema lacks.
-fn similar_values(value: &Value, random: &mut crate::Random) -> Vec<Value> {
-    let Value::String(text) = value else {
-        return Vec::from_iter(
-            value.is_number().then(|| (2_000_000_000 + random.below(100_000_000)).into()),
-        );
-    };
-    let alphabet: &[u8] = match text {
-        _ if !text.is_empty() && text.chars().all(|c| c.is_ascii_digit()) => b"0123456789",
-        _ if text.contains(char::is_uppercase) && !text.contains(char::is_lowercase) => {
-            b"ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-        }
-        _ => b"abcdefghijklmnopqrstuvwxyz",
-    };
-
-    let suffix: String =
-        (0..SUFFIX).filter_map(|_| random.pick(alphabet).copied().map(char::from)).collect();
-    // The server may contact an address, so it stays within its domain.
-    let texts = match text.split_once('@') {
-        _ if text.contains("://") => vec![format!("{}/{suffix}", text.trim_end_matches('/'))],
-        Some((user, domain)) => vec![format!("{user}{suffix}@{domain}")],
-        None if text.contains('.') && !text.contains(' ') => vec![format!("{suffix}.{text}")],
-        None => {
-            let start: String =
-                text.chars().take(text.chars().count().saturating_sub(SUFFIX)).collect();
-            vec![format!("{text}{suffix}"), format!("{start}{suffix}")]
-        }
-    };
-    texts.into_iter().map(Value::String).collect()
-}
-
-/// Whether a sampled value is plain enough to be accepted, and has enough characters that its
-/// schema does not dictate.
-fn is_random(ty: &Type, value: &Value) -> bool {
-    match value {
-        Value::String(text) => {
-            text.chars().all(|c| c.is_ascii_graphic()) && is_varied(&free_part(ty, text))
-        }
-        number => is_unguessable(&number.to_string()),
-    }
-}
-
-/// A text without the words of a pattern such as `^(nightly|weekly)-[0-9]$`, which come from the
-/// document.
-pub(super) fn free_part(ty: &Type, text: &str) -> String {
-    let Type::Text(limits) = ty else { return text.to_owned() };
-    let words = limits
-        .patterns
-        .iter()
-        .flat_map(|pattern| pattern.ecma.split(|c: char| !c.is_alphanumeric()));
-    words.filter(|word| word.len() > 2).fold(text.to_owned(), |rest, word| rest.replace(word, ""))
 }

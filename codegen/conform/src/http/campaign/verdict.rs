@@ -87,7 +87,7 @@ impl<'c> Campaign<'c> {
         layout: &Rc<Layout<'c>>,
     ) -> Option<(Control<'c>, Vec<Trial<'c>>)> {
         let recipe = self.progress[at].baseline.as_ref()?.recipe;
-        let mut draft = self.draft(at, layout, recipe)?;
+        let mut draft = self.builder.draft(&self.known, at, layout, recipe)?;
         let parameters = layout.operation.parameters.len();
         (0..parameters).for_each(|input| draft.set(input, baseline.draft.value(input).cloned()));
 
@@ -156,7 +156,12 @@ impl<'c> Campaign<'c> {
     /// The request with all optional parts.
     pub(super) fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
         let recipe = self.progress[at].baseline.as_ref()?.recipe;
-        let mut full = self.draft(at, &base.layout, Recipe { fill: Fill::Most, ..recipe })?;
+        let mut full = self.builder.draft(
+            &self.known,
+            at,
+            &base.layout,
+            Recipe { fill: Fill::Most, ..recipe },
+        )?;
         full.aim(&self.known.validator, &base.ids());
         Some(full)
     }

@@ -1,6 +1,7 @@
 //! Types of resources whose names and settings are only known at run time.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use counterpart::JsonObject;
 use counterpart_process::Failure;
@@ -9,8 +10,8 @@ use serde_json::{Map, Value};
 
 use crate::effect::Effect;
 use crate::resource_type::{
-    ResourceType, Step, Success, Work, applied, check_resolved, inspected, planned_removal,
-    planned_with_placeholders,
+    INSPECTION_LIMIT, ResourceType, Step, Success, Work, applied, check_resolved, inspected,
+    planned_removal, planned_with_placeholders,
 };
 use crate::settings::read_settings;
 use crate::target::Target;
@@ -78,6 +79,12 @@ pub trait DynamicResource: Send + Sync + 'static {
         &self,
         target: &Target,
     ) -> impl Future<Output = Result<Option<Inspected>, Failure>> + Send;
+
+    /// The time for all inspections of a request with this type. The default is 20 seconds; a
+    /// longer time needs a control plane that waits as long.
+    fn inspection_limit(&self) -> Duration {
+        INSPECTION_LIMIT
+    }
 
     /// Checks that the system behind the resources can be used. After an error, `/readyz` responds
     /// with status 503.
@@ -165,6 +172,10 @@ impl<D: DynamicResource> ResourceType for Dynamic<D> {
 
     fn name(&self) -> &str {
         self.0.name()
+    }
+
+    fn inspection_limit(&self) -> Duration {
+        self.0.inspection_limit()
     }
 
     fn run_change(

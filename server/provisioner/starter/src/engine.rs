@@ -20,7 +20,7 @@ use crate::operations::{OperationRecord, Operations};
 use crate::outcome::{
     change_result, inspect_result, operation_outcome, summarize, without_results,
 };
-use crate::resource_type::{ResourceType, Step, Work};
+use crate::resource_type::{INSPECTION_LIMIT, ResourceType, Step, Success, Work};
 use crate::target::{Progress, Target};
 use crate::text::shorten_name;
 use crate::turns::{Turn, Turns};
@@ -28,8 +28,6 @@ use crate::turns::{Turn, Turns};
 /// The control plane stops waiting for an operation after this time. Continuing later could undo
 /// newer changes.
 const OPERATION_LIMIT: Duration = Duration::from_mins(30);
-/// Inspections have no operations, so they must end before clients give up.
-const INSPECTION_LIMIT: Duration = Duration::from_secs(20);
 /// Pause before the database is tried again.
 const RETRY: Duration = Duration::from_secs(5);
 
@@ -237,7 +235,7 @@ impl Engine {
                     let done =
                         resource_type.run_change(step, change.clone(), target.clone()).await?;
                     match step {
-                        Step::Plan => fingerprint::add_reported(done, &target),
+                        Step::Plan => add_reported(done, &target, has_outputs),
                         Step::Apply => Ok(done),
                     }
                 };
@@ -283,9 +281,12 @@ impl Engine {
             }
         };
         // The state of resources without a result is unknown.
-        let _ = timeout(INSPECTION_LIMIT, all).await;
+        let limit = self.inspection_limit(&resources);
+        let _ = timeout(limit, all).await;
         let missing = |resource| {
-            inspect_result(resource, Err(Failure::new("the provisioner did not find out in time")))
+            let reason =
+                format!("the provisioner did not find out in time; its limit is {limit:?}");
+            inspect_result(resource, Err(Failure::new(reason)))
         };
         let results = resources.iter().zip(results);
         InspectOutcome {
@@ -293,6 +294,14 @@ impl Engine {
                 .map(|(resource, result)| result.unwrap_or_else(|| missing(resource)))
                 .collect(),
         }
+    }
+
+    /// The longest limit of the types in a request.
+    fn inspection_limit(&self, resources: &[InspectResource]) -> Duration {
+        let types = resources.iter().filter_map(|resource| {
+            self.find(resource.kind.as_str(), resource.resource_type.as_str()).ok()
+        });
+        types.map(|own| own.inspection_limit()).max().unwrap_or(INSPECTION_LIMIT)
     }
 
     fn inspection(&self, resource: InspectResource, target: Target) -> Work<InspectResult> {
@@ -336,5 +345,15 @@ impl Job {
             // The client may have closed its connection.
             let _ = sender.send(answer);
         }
+    }
+}
+
+/// Adds what a resource has reported to its plan.
+fn add_reported(planned: Success, target: &Target, has_outputs: bool) -> Result<Success, Failure> {
+    let planned = fingerprint::add_reported(planned, target)?;
+    match target.reported_details.get().cloned() {
+        Some(details) if has_outputs => details.add_to_outputs(planned),
+        Some(details) => Ok(details.add_to_description(planned)),
+        None => Ok(planned),
     }
 }

@@ -53,6 +53,7 @@
 
 mod authentication;
 mod batch;
+mod details;
 mod dynamic;
 mod effect;
 mod engine;
@@ -76,6 +77,7 @@ mod turns;
 pub use ::provisioner as api;
 pub use ::provisioner::types::Kind;
 pub use counterpart_process::Failure;
+pub use details::Details;
 pub use dynamic::{DynamicResource, Inspected, Planned};
 pub use effect::Effect;
 pub use operations::Operations;

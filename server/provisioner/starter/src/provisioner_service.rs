@@ -76,10 +76,15 @@ impl Provisioner {
         self,
         operations: Operations,
     ) -> Result<Service, counterpart_process::Failure> {
+        let inspections = self.types.iter().map(|own| own.inspection_limit());
+        let deadline = inspections
+            .map(|limit| limit.saturating_add(Duration::from_secs(5)))
+            .fold(self.patience + Duration::from_secs(25), Duration::max);
+
         let engine = Arc::new(Engine::new(self.types, self.patience, operations));
         engine.resume().await?;
         let mut options = Options::default();
-        options.deadline = Some(self.patience + Duration::from_secs(25));
+        options.deadline = Some(deadline);
         Ok(Router { provisioner: Handlers(engine) }.into_service().with_options(options))
     }
 }

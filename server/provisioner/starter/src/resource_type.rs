@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::pin::Pin;
 use std::sync::Arc;
+use std::time::Duration;
 
 use counterpart::JsonObject;
 use counterpart_process::Failure;
@@ -14,6 +15,9 @@ use crate::resource::{DAMAGE, Resource};
 use crate::settings::{read_settings, to_object, to_properties};
 use crate::target::Target;
 use crate::text::{self, clean, shorten_name};
+
+/// Inspections have no operations, so they must end before clients give up.
+pub(crate) const INSPECTION_LIMIT: Duration = Duration::from_secs(20);
 
 pub(crate) type Work<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 
@@ -52,6 +56,10 @@ pub(crate) trait ResourceType: Send + Sync {
     fn kind(&self) -> Kind;
 
     fn name(&self) -> &str;
+
+    fn inspection_limit(&self) -> Duration {
+        INSPECTION_LIMIT
+    }
 
     fn run_change(
         self: Arc<Self>,

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use counterpart::Uuid;
 use sha2::{Digest, Sha256};
 
+use crate::details::Details;
 use crate::text;
 
 /// The resource that a call is about.
@@ -20,6 +21,7 @@ pub struct Target {
     pub(crate) saved_fingerprint: Option<String>,
     /// Clones share it.
     pub(crate) reported_fingerprint: Arc<OnceLock<String>>,
+    pub(crate) reported_details: Arc<OnceLock<Details>>,
 }
 
 impl Target {
@@ -34,6 +36,7 @@ impl Target {
             progress: Progress::default(),
             saved_fingerprint: None,
             reported_fingerprint: Arc::default(),
+            reported_details: Arc::default(),
         }
     }
 
@@ -99,6 +102,11 @@ impl Target {
     /// key.
     pub fn report_fingerprint(&self, fingerprint: &str) {
         self.reported_fingerprint.get_or_init(|| fingerprint.to_owned());
+    }
+
+    /// Adds a longer text, warnings and the affected parts to a plan. Call it once while you plan.
+    pub fn report_details(&self, details: Details) {
+        self.reported_details.get_or_init(|| details);
     }
 
     /// While a saved plan is applied, the fingerprint that was reported for it. Fail without a

@@ -1,0 +1,63 @@
+//! What a reviewer needs besides the one line of a description.
+//!
+//! A control plane that asks for [effects](crate::effect) gets it in the output `x-details`. Any
+//! other gets the texts at the end of the description, as far as they fit.
+
+use counterpart_process::Failure;
+use serde::Serialize;
+
+use crate::resource_type::Success;
+
+const DETAILS: &str = "x-details";
+
+/// In bytes. The results of all changes in a request must fit into one response.
+const LONGEST_TEXT: usize = 256 << 10;
+
+/// The details of a plan, for [`Target::report_details`](crate::Target::report_details).
+///
+/// The lists have the addresses of a resource's parts, such as `postgresql_database.this`.
+#[derive(Debug, Clone, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Details {
+    /// Lines for a reviewer, without secrets.
+    pub text: String,
+    /// One line each, without secrets.
+    pub warnings: Vec<String>,
+    /// All parts that are deleted or replaced. An operator who names each of them can change a
+    /// protected resource, so leave it empty if anything else may lose data.
+    pub losses: Vec<String>,
+    /// All parts that have vanished. An operator can agree to them in the same way.
+    pub missing: Vec<String>,
+    /// The parts that continue to exist, and no longer belong to the resource.
+    pub forgotten: Vec<String>,
+    /// Set it if the address of a secret would be used as if it were the secret. It lists the
+    /// settings that are known to have such an address; the control plane adds those that refer to
+    /// a sensitive output, and warns.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret_addresses: Option<Vec<String>>,
+}
+
+impl Details {
+    pub(crate) fn add_to_outputs(mut self, planned: Success) -> Result<Success, Failure> {
+        let end = self.text.floor_char_boundary(LONGEST_TEXT);
+        let omitted = self.text.split_off(end).lines().count();
+        if omitted > 0 {
+            self.warnings.push(format!("the last {omitted} lines of the plan are not shown"));
+        }
+        planned.with_output(DETAILS, serde_json::to_value(self)?)
+    }
+
+    pub(crate) fn add_to_description(self, planned: Success) -> Success {
+        let addresses = self.secret_addresses.into_iter().flatten();
+        let addresses =
+            addresses.map(|name| format!("`{name}` gets the address of a secret, not its value"));
+        let warnings = addresses.chain(self.warnings).map(|text| format!("Warning: {text}"));
+        let words: Vec<&str> = self.text.split_whitespace().collect();
+
+        let mut parts = vec![planned.description];
+        parts.extend(warnings);
+        parts.extend((!words.is_empty()).then(|| words.join(" ")));
+        Success { description: parts.join(". "), ..planned }
+    }
+}

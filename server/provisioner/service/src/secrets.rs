@@ -39,6 +39,13 @@ impl Secrets {
         self.url.join(name)
     }
 
+    /// Whether a text contains the address of a module's sensitive output.
+    pub(crate) fn has_output_address(&self, text: &str) -> bool {
+        let sample = self.url("_");
+        let folder = sample.as_str().strip_suffix('_').unwrap_or_default();
+        text.split_once(folder).is_some_and(|(_, rest)| rest.contains(".output"))
+    }
+
     /// The file of a secret. The path is absolute, so that a message reveals a wrong working
     /// directory.
     pub(crate) fn path(&self, name: &str) -> PathBuf {

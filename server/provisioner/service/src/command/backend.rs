@@ -1,4 +1,4 @@
-//! The flags that `serve` and `adopt` share.
+//! The flags that `serve` shares with the commands for operators.
 
 use std::path::PathBuf;
 

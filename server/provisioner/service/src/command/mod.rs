@@ -4,6 +4,7 @@
 mod adopt;
 mod backend;
 mod check;
+mod maintenance;
 mod modules;
 mod serve;
 
@@ -31,6 +32,12 @@ enum Command {
     Serve(Box<serve::Flags>),
     /// Make an existing PostgreSQL database, such as a restored one, that of a resource
     Adopt(Box<adopt::Flags>),
+    /// Give a module's resource the state of plain OpenTofu, so that nothing is created anew
+    ImportState(Box<maintenance::ImportFlags>),
+    /// Write the OpenTofu state of a module's resource, for plain OpenTofu
+    ExportState(Box<maintenance::ExportFlags>),
+    /// Download the newest modules and providers that the modules allow, like `tofu init -upgrade`
+    UpgradeModules(Box<maintenance::UpgradeFlags>),
     /// Check whether a provisioner, in any language, keeps to the provisioner API
     Check(check::Flags),
     /// Print a rule that `check` checks, or all of them
@@ -51,6 +58,9 @@ fn run_command(CommandLine { config, command }: CommandLine) -> CommandResult {
     match command {
         Command::Serve(flags) => serve::run(&flags, config.config.as_deref()),
         Command::Adopt(flags) => adopt::run(&flags),
+        Command::ImportState(flags) => maintenance::import(&flags, config.config.as_deref()),
+        Command::ExportState(flags) => maintenance::export(&flags, config.config.as_deref()),
+        Command::UpgradeModules(flags) => maintenance::upgrade(&flags, config.config.as_deref()),
         Command::Check(flags) => check::run(flags),
         Command::Explain { rule } => {
             let line = |rule: &Rule| {

@@ -1,4 +1,4 @@
-//! The flags of `serve` for OpenTofu modules.
+//! The flags for OpenTofu modules.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -28,6 +28,11 @@ pub(super) struct ModuleFlags {
     #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "module-states")]
     module_states: PathBuf,
+    /// The time for inspecting all resources of modules in one request, eight at a time. The
+    /// control plane has to wait longer than this
+    #[arg(long, env = "COUNTERPART_MODULE_INSPECTION_LIMIT", hide_env_values = true)]
+    #[arg(value_name = "TIME", default_value = "5m", value_parser = parse_limit)]
+    module_inspection_limit: Duration,
 }
 
 /// A table as JSON. It is parsed later, since the reasons of clap's errors about the settings file
@@ -76,6 +81,7 @@ impl ModuleFlags {
                 tofu: tofu.clone().wait_for_lock(LOCK_LIMIT),
                 instances,
                 secrets: secrets.clone(),
+                inspection_limit: self.module_inspection_limit,
             })
         };
         let modules = declarations.into_iter().map(open).collect::<Result<Vec<_>, Failure>>()?;
@@ -108,4 +114,12 @@ impl ModuleFlags {
         };
         self.module.iter().filter_map(|table| check.take(parse(table))).collect()
     }
+}
+
+fn parse_limit(text: &str) -> Result<Duration, String> {
+    let limit = humantime::parse_duration(text).map_err(|error| error.to_string())?;
+    if limit.is_zero() || limit > Duration::from_hours(24) {
+        return Err("expected more than 0s, and at most 24h".to_owned());
+    }
+    Ok(limit)
 }

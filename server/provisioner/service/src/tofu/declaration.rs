@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use counterpart_provisioner_starter::{Failure, Kind, Target};
+use counterpart_provisioner_starter::{Failure, Kind};
 use counterpart_tofu::Variables;
 use serde::Deserialize;
 use serde_json::Value;
@@ -15,7 +15,7 @@ pub(crate) struct Declaration {
     pub(crate) name: String,
     pub(super) folder: PathBuf,
     /// The variable that gets a name which no other resource has.
-    name_variable: Option<String>,
+    pub(super) name_variable: Option<String>,
     /// The values that the operator fixes, such as credentials.
     variables: Variables,
 }
@@ -69,7 +69,7 @@ impl Declaration {
     /// Adds the operator's values to the settings of a user.
     pub(super) fn complete(
         &self,
-        target: &Target,
+        unique_name: &str,
         mut settings: Variables,
     ) -> Result<Variables, Failure> {
         let fixed: Vec<&str> =
@@ -80,7 +80,7 @@ impl Declaration {
                 "the provisioner sets `{fixed}` itself; remove that from the settings"
             )));
         }
-        settings.extend(self.fixed(&target.safe_name()));
+        settings.extend(self.fixed(unique_name));
         Ok(settings)
     }
 

@@ -4,6 +4,7 @@ use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{Fingerprint, Plan, Variables, Workspace};
 
 use super::Module;
+use super::instance::Instance;
 
 impl Module {
     pub(super) fn plan_fingerprint(
@@ -18,10 +19,10 @@ impl Module {
     pub(super) async fn module_fingerprint(
         &self,
         workspace: &mut Workspace,
-        target: &Target,
+        instance: &Instance,
         known: &Variables,
     ) -> Result<String, Failure> {
-        let fixed = self.declaration.fixed(&target.safe_name());
+        let fixed = self.declaration.fixed(&instance.name);
         Ok(workspace.module_fingerprint(known, &fixed).await?.with_key(self.instances.key()))
     }
 
@@ -29,13 +30,13 @@ impl Module {
     pub(super) async fn require_saved(
         &self,
         workspace: &mut Workspace,
+        instance: &Instance,
         target: &Target,
-        plan: &Plan,
-        variables: &Variables,
+        (plan, variables): (&Plan, &Variables),
     ) -> Result<(), Failure> {
         let Some(saved) = target.saved_fingerprint() else { return Ok(()) };
         let present = if Fingerprint::is_of_module(saved) {
-            self.module_fingerprint(workspace, target, variables).await?
+            self.module_fingerprint(workspace, instance, variables).await?
         } else {
             self.plan_fingerprint(workspace, plan)?
         };

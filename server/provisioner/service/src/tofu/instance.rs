@@ -16,6 +16,14 @@ use counterpart_tofu::State;
 use ring::rand::{SecureRandom, SystemRandom};
 use tokio::fs;
 
+use super::pins::PinFile;
+use super::record::Record;
+
+/// The folder for the plans of new resources. The name of a resource ends with a digest.
+const SCRATCH: &str = "plans";
+/// The folder of the workspace in that of a resource.
+const WORKSPACE: &str = "tofu";
+
 /// The file with the key of fingerprints. No resource has a dot in its name.
 const KEY: &str = "fingerprint.key";
 
@@ -23,6 +31,7 @@ pub(crate) struct Instances {
     states: PathBuf,
     register: PathBuf,
     key: [u8; 32],
+    pub(super) pins: PinFile,
 }
 
 /// The files of one resource.
@@ -32,6 +41,10 @@ pub(super) struct Instance {
     entry: PathBuf,
     /// As it was before the resource was locked.
     pub(super) state: Option<State>,
+    /// The value of `name_variable`.
+    pub(super) name: String,
+    /// Whether its state was imported, and no apply has succeeded since.
+    pub(super) is_imported: bool,
 }
 
 impl Instances {
@@ -43,7 +56,14 @@ impl Instances {
         }
         let path = states.join(KEY);
         let key = read_or_create_key(&path).map_err(|error| Failure::in_file(&path, &error))?;
-        Ok(Self { states, register, key })
+
+        let instances = Self { pins: PinFile::new(&states), states, register, key };
+        // Resources of an earlier release can have different downloads. To choose one of them could
+        // take the others back to an older commit, so that is left to `upgrade-modules`.
+        if instances.folders()?.is_empty() {
+            instances.pins.create()?;
+        }
+        Ok(instances)
     }
 
     /// Random bytes that keep the readers of a fingerprint from testing guesses of a secret.
@@ -63,7 +83,7 @@ impl Instances {
     /// The workspace for plans of new resources, so that those that are never applied leave nothing
     /// behind.
     pub(super) fn scratch(&self) -> PathBuf {
-        self.states.join("plans")
+        self.states.join(SCRATCH)
     }
 
     /// Fails if the state of the resource is lost.
@@ -74,6 +94,8 @@ impl Instances {
             folder: self.states.join(&name),
             entry: self.register.join(&name),
             state: None,
+            name,
+            is_imported: false,
         };
         // In this order, a first apply that ends in between does not look like a loss.
         let is_registered = exists(&instance.entry).await?;
@@ -86,6 +108,10 @@ impl Instances {
                  up what it has created"
             )));
         }
+
+        let record = Record::read(&instance).await?;
+        instance.name = record.name.unwrap_or(instance.name);
+        instance.is_imported = record.is_imported;
         Ok(instance)
     }
 
@@ -104,6 +130,22 @@ impl Instances {
         }
         Ok(instance)
     }
+
+    /// The folder of a resource that manages what a state of the same origin describes.
+    pub(super) fn find_lineage(&self, state: &State) -> Result<Option<PathBuf>, Failure> {
+        Ok(self.folders()?.into_iter().find(|folder| {
+            let other = State::read(&folder.join(WORKSPACE)).ok().flatten();
+            other.is_some_and(|it| it.lineage() == state.lineage() && !it.resources().is_empty())
+        }))
+    }
+
+    /// The folders of all resources.
+    fn folders(&self) -> Result<Vec<PathBuf>, Failure> {
+        let entries = std::fs::read_dir(&self.states)
+            .map_err(|error| Failure::in_file(&self.states, &error))?;
+        let paths = entries.flatten().map(|entry| entry.path());
+        Ok(paths.filter(|path| path.is_dir() && !path.ends_with(SCRATCH)).collect())
+    }
 }
 
 impl fmt::Debug for Instances {
@@ -114,7 +156,7 @@ impl fmt::Debug for Instances {
 
 impl Instance {
     pub(super) fn workspace(&self) -> PathBuf {
-        self.folder.join("tofu")
+        self.folder.join(WORKSPACE)
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -4,24 +4,36 @@
 //! The API has no id that leads from a plan to its apply. So a plan records which of its steps put
 //! data at risk, and an apply plans again, compares the risks with that record, and has OpenTofu
 //! apply exactly this second plan. The apply of a saved plan also compares its [`fingerprint`].
+//!
+//! Creations and updates use the module as it is now, with the [`pins`] of the type. Inspections
+//! and removals use it as it was [`applied`].
 
+mod applied;
 mod declaration;
+mod details;
 mod fingerprint;
 mod instance;
+mod maintenance;
+mod pins;
 mod record;
 mod review;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::time::Duration;
 
 use counterpart_provisioner_starter::api::types::Action;
-use counterpart_provisioner_starter::{DynamicResource, Failure, Inspected, Kind, Planned, Target};
-use counterpart_tofu::{Error, Event, Outputs, Tofu, Variables, Workspace};
+use counterpart_provisioner_starter::{
+    Details, DynamicResource, Failure, Inspected, Kind, Planned, Target,
+};
+use counterpart_tofu::{Error, Event, Outputs, Pins, Tofu, Variables, Workspace};
 use serde_json::{Map, Value};
 
+use self::applied::{Purpose, Replanned};
 pub(crate) use self::declaration::Declaration;
 use self::instance::Instance;
 pub(crate) use self::instance::Instances;
+pub(crate) use self::maintenance::Export;
 use self::record::Record;
 use self::review::Review;
 use crate::secrets::Secrets;
@@ -32,6 +44,7 @@ pub(crate) struct Module {
     pub(crate) tofu: Tofu,
     pub(crate) instances: Instances,
     pub(crate) secrets: Secrets,
+    pub(crate) inspection_limit: Duration,
 }
 
 impl DynamicResource for Module {
@@ -49,14 +62,20 @@ impl DynamicResource for Module {
         action: Action,
         settings: Variables,
     ) -> Result<Planned, Failure> {
-        let variables = self.declaration.complete(target, settings)?;
         let instance = self.instances.find_for(target, action).await?;
-        let mut workspace = self.open_for_plan(&instance, target).await?;
+        let variables = self.declaration.complete(&instance.name, settings)?;
+        let (mut workspace, pins) = self.open_for_plan(&instance, target).await?;
         let plan = workspace.plan(&variables).await?;
+        self.instances.pins.follow(pins.as_ref(), &workspace.pins(&plan)?)?;
         let fingerprint = workspace.fingerprint(&plan)?;
         target.report_fingerprint(&fingerprint.with_key(self.instances.key()));
 
-        let review = Review::new(&plan, action);
+        let review = Review::new(&plan, action, &instance);
+        let mut details = details::of_plan(&mut workspace, &plan).await?;
+        review.name_parts(&mut details);
+        self.warn_of_inputs(&mut details, &mut workspace, &instance, &variables).await?;
+        target.report_details(details);
+
         if instance.state.is_some() {
             let mut record = Record::read(&instance).await?;
             record.show(&variables, review.risks());
@@ -66,10 +85,15 @@ impl DynamicResource for Module {
     }
 
     async fn plan_unresolved(&self, target: &Target, known: Variables) -> Result<(), Failure> {
-        let known = self.declaration.complete(target, known)?;
         let instance = self.instances.find(target).await?;
-        let mut workspace = self.open_for_plan(&instance, target).await?;
-        target.report_fingerprint(&self.module_fingerprint(&mut workspace, target, &known).await?);
+        let known = self.declaration.complete(&instance.name, known)?;
+        let (mut workspace, _) = self.open_for_plan(&instance, target).await?;
+        let fingerprint = self.module_fingerprint(&mut workspace, &instance, &known).await?;
+        target.report_fingerprint(&fingerprint);
+
+        let mut details = Details::default();
+        self.warn_of_inputs(&mut details, &mut workspace, &instance, &known).await?;
+        target.report_details(details);
         Ok(())
     }
 
@@ -88,10 +112,10 @@ impl DynamicResource for Module {
         if instance.is_empty() {
             return Ok(None);
         }
-        let mut workspace = self.open(&instance, target).await?;
-        let variables = self.last_variables(&mut workspace, target).await?;
-        let plan = workspace.plan_destroy(&variables).await?;
+        let Replanned { mut workspace, plan, .. } =
+            self.plan_applied(&instance, target, Purpose::Removal).await?;
         target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
+        target.report_details(details::of_plan(&mut workspace, &plan).await?);
         Ok(Some(format!("{}; all their data is deleted", plan.summary())))
     }
 
@@ -101,20 +125,26 @@ impl DynamicResource for Module {
         action: Action,
         settings: Variables,
     ) -> Result<Map<String, Value>, Failure> {
-        let variables = self.declaration.complete(target, settings)?;
         let instance = self.instances.find_for(target, action).await?;
-        let mut workspace = self.open(&instance, target).await?;
+        let variables = self.declaration.complete(&instance.name, settings)?;
+        let (mut workspace, pins) = self.open(&instance.workspace(), target).await?;
         let plan = workspace.plan(&variables).await?;
-        self.require_saved(&mut workspace, target, &plan, &variables).await?;
+        self.require_saved(&mut workspace, &instance, target, (&plan, &variables)).await?;
+
         let mut record = Record::read(&instance).await?;
-        let admitted = record.admit(&variables, &Review::new(&plan, action).risks());
+        let admitted = record.admit(&variables, &Review::new(&plan, action, &instance).risks());
         record.write(&instance).await?;
         admitted?;
+
+        self.instances.pins.follow(pins.as_ref(), &workspace.pins(&plan)?)?;
+        workspace.keep_snapshot(&plan).await?;
         let applied = workspace.apply(&plan).await;
         // A failed apply may have created resources too.
         instance.register().await?;
+
         let outputs = self.publish(target, applied?, &mut record).await;
         record.forget_plans();
+        record.is_imported = false;
         record.write(&instance).await?;
         outputs
     }
@@ -124,22 +154,25 @@ impl DynamicResource for Module {
         if !instance.has_folder().await? {
             return Ok(());
         }
+
         // This waits for the OpenTofu of a killed provisioner, which may only now write the first
         // state.
-        let mut workspace = self.open(&instance, target).await?;
-        let variables = self.last_variables(&mut workspace, target).await?;
-        if target.saved_fingerprint().is_some() && !instance.is_empty() {
-            let plan = workspace.plan_destroy(&variables).await?;
-            self.require_saved(&mut workspace, target, &plan, &variables).await?;
+        let mut workspace = self.open_applied(&instance, target).await?;
+        let needs_plan = target.saved_fingerprint().is_some() || workspace.is_edited();
+        if needs_plan && !instance.is_empty() {
+            drop(workspace);
+            let Replanned { workspace: planned, variables, plan } =
+                self.plan_applied(&instance, target, Purpose::Removal).await?;
+            workspace = planned;
+            self.require_saved(&mut workspace, &instance, target, (&plan, &variables)).await?;
             workspace.apply(&plan).await?;
         }
+
         // Even without a state: it fails if a killed OpenTofu has left resources that it did not
         // record.
+        let variables = self.last_variables(&mut workspace, &instance).await?;
         workspace.destroy(&variables).await?;
-        for name in Record::read(&instance).await?.secrets {
-            self.secrets.remove(&name).await?;
-        }
-        instance.delete().await
+        self.delete_files(&instance).await
     }
 
     async fn inspect(&self, target: &Target) -> Result<Option<Inspected>, Failure> {
@@ -147,22 +180,11 @@ impl DynamicResource for Module {
         if instance.is_empty() {
             return Ok(None);
         }
-        let mut workspace = self.open(&instance, target).await?;
-        let mut variables = self.last_variables(&mut workspace, target).await?;
-        // Unlike a mere refresh, a plan tells the drift that matters from attributes that the
-        // module leaves open.
-        let plan = workspace.plan(&variables).await?;
-        if plan.changes().is_empty() {
-            let declared = workspace.variables().await?;
-            let is_public = |name: &str| {
-                declared.iter().any(|variable| variable.name == name && !variable.sensitive)
-            };
-            variables.retain(|name, _| is_public(name) && !self.declaration.fixes(name));
-            return Ok(Some(Inspected::new(variables, Vec::new())));
-        }
-        // No variable can be read from a resource, so it is unknown which of them still hold.
-        Ok((!plan.resources().is_empty())
-            .then(|| Inspected::new(Map::new(), review::damage(&plan))))
+        self.inspect_instance(&instance, target).await
+    }
+
+    fn inspection_limit(&self) -> Duration {
+        self.inspection_limit
     }
 
     async fn check_ready(&self) -> Result<(), Failure> {
@@ -199,16 +221,41 @@ impl Module {
         &self,
         instance: &Instance,
         target: &Target,
-    ) -> Result<Workspace, Failure> {
-        if instance.has_folder().await? {
-            return self.open(instance, target).await;
-        }
-        Ok(self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?)
+    ) -> Result<(Workspace, Option<Pins>), Failure> {
+        let has_folder = instance.has_folder().await?;
+        let folder = if has_folder { instance.workspace() } else { self.instances.scratch() };
+        self.open(&folder, target).await
     }
 
-    /// Locks the resource until the workspace is dropped, and reports the progress of OpenTofu.
-    async fn open(&self, instance: &Instance, target: &Target) -> Result<Workspace, Failure> {
-        let mut workspace = self.tofu.open(&self.declaration.folder, &instance.workspace()).await?;
+    /// Locks a folder until the workspace is dropped. It gets the module as it is now, and the pins
+    /// of the type, which are returned too.
+    async fn open(
+        &self,
+        folder: &Path,
+        target: &Target,
+    ) -> Result<(Workspace, Option<Pins>), Failure> {
+        let mut workspace = self.tofu.open(&self.declaration.folder, folder).await?;
+        let pins = self.instances.pins.read()?;
+        if let Some(pins) = &pins {
+            workspace.pin(pins.clone());
+        }
+        Ok((self.prepare(workspace, target), pins))
+    }
+
+    /// Like [`open`](Self::open), with the module and the pins of the resource's last apply.
+    async fn open_applied(
+        &self,
+        instance: &Instance,
+        target: &Target,
+    ) -> Result<Workspace, Failure> {
+        let folder = instance.workspace();
+        Ok(self.prepare(self.tofu.open_applied(&self.declaration.folder, &folder).await?, target))
+    }
+
+    /// Reports the progress of OpenTofu, and keeps the operator's ephemeral values off the disk.
+    fn prepare(&self, mut workspace: Workspace, target: &Target) -> Workspace {
+        workspace.supply_again(self.declaration.fixed("").into_iter().map(|(name, _)| name));
+
         let mut events = workspace.events();
         let target = target.clone();
         tokio::spawn(async move {
@@ -218,22 +265,15 @@ impl Module {
                 }
             }
         });
-        Ok(workspace)
+        workspace
     }
 
-    /// Removals have no settings, and inspections lack those with references. The module and the
-    /// operator's values, such as a password, may have changed since the last apply.
-    async fn last_variables(
-        &self,
-        workspace: &mut Workspace,
-        target: &Target,
-    ) -> Result<Variables, Failure> {
-        let declared = workspace.variables().await?;
-        let mut settings = workspace.applied_variables()?.unwrap_or_default();
-        settings.retain(|name, _| {
-            declared.iter().any(|variable| variable.name == *name) && !self.declaration.fixes(name)
-        });
-        self.declaration.complete(target, settings)
+    /// Deletes the state of a resource and its sensitive outputs. The caller holds its workspace.
+    async fn delete_files(&self, instance: &Instance) -> Result<(), Failure> {
+        for name in Record::read(instance).await?.secrets {
+            self.secrets.remove(&name).await?;
+        }
+        instance.delete().await
     }
 
     /// Replaces each sensitive output with the address of a file, and deletes the files of outputs

@@ -1,5 +1,5 @@
 //! What the provisioner remembers of a resource besides its state. Only the holder of the workspace
-//! reads and writes it.
+//! writes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
@@ -24,6 +24,12 @@ pub(super) struct Record {
     plans: BTreeMap<String, ShownPlan>,
     /// The files with its sensitive outputs.
     pub(super) secrets: BTreeSet<String>,
+    /// The value of `name_variable` with which an imported state was made.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) name: Option<String>,
+    /// Whether the state was imported, and no apply has succeeded since.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_imported: bool,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -1,11 +1,13 @@
-//! What a plan of OpenTofu means for the data of a resource. Texts name resources and attributes,
-//! and never values.
+//! What a plan of OpenTofu means for the data of a resource. Texts name resources and attributes;
+//! the values are in the [details](super::details).
 
 use std::collections::BTreeSet;
 
 use counterpart_provisioner_starter::api::types::Action;
-use counterpart_provisioner_starter::{Effect, Planned};
+use counterpart_provisioner_starter::{Details, Effect, Planned};
 use counterpart_tofu::{Action as Step, Change, Plan};
+
+use super::instance::Instance;
 
 pub(super) struct Review<'p> {
     plan: &'p Plan,
@@ -14,8 +16,17 @@ pub(super) struct Review<'p> {
 }
 
 impl<'p> Review<'p> {
-    pub(super) fn new(plan: &'p Plan, action: Action) -> Self {
-        Self { plan, is_creation: action == Action::Created && plan.resources().is_empty() }
+    pub(super) fn new(plan: &'p Plan, action: Action, instance: &Instance) -> Self {
+        let expects_data = action != Action::Created || instance.is_imported;
+        Self { plan, is_creation: !expects_data && plan.resources().is_empty() }
+    }
+
+    /// Names the parts to which an operator can agree one by one.
+    pub(super) fn name_parts(&self, details: &mut Details) {
+        let owned = |addresses: Vec<&str>| addresses.into_iter().map(str::to_owned).collect();
+        details.losses = owned(self.plan.losses());
+        details.missing = owned(self.vanished());
+        details.forgotten = owned(self.plan.forgotten());
     }
 
     /// The steps that an apply may only take if a plan has shown them.
@@ -101,9 +112,13 @@ pub(super) fn damage(plan: &Plan) -> Vec<String> {
         match drift_of(plan, change).map(|drift| drift.action) {
             Some(Step::Delete) => format!("{address} is missing"),
             Some(_) => format!("{address} was changed outside of OpenTofu{attributes}"),
-            None => format!("OpenTofu has yet to {} {address}{attributes}", change.action),
+            None => format!("OpenTofu has yet to {} {address}{attributes}", change.word()),
         }
     };
+    if plan.changes().is_empty() {
+        let outputs = plan.changed_outputs().into_iter();
+        return outputs.map(|name| format!("the output `{name}` is out of date")).collect();
+    }
     plan.changes().iter().map(describe).collect()
 }
 

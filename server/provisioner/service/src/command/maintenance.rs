@@ -1,0 +1,185 @@
+//! `counterpart-provisioner import-state`, `export-state` and `upgrade-modules`
+
+use std::path::{Path, PathBuf};
+
+use counterpart::Uuid;
+use counterpart_process::command::{CommandError, CommandResult, print};
+use counterpart_process::settings::SettingsCheck;
+use counterpart_provisioner_starter::{Failure, Kind, Target};
+use counterpart_tofu::State;
+use tokio::runtime::{Builder, Runtime};
+
+use super::backend::BackendFlags;
+use super::modules::{ModuleFlags, Surroundings};
+use crate::tofu::{Export, Module};
+
+const HELP: &str = "Use the same settings and the same working directory as for `serve`, which \
+                    can keep running.";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = HELP)]
+pub(super) struct ImportFlags {
+    /// A `terraform.tfstate`, or the output of `tofu state pull`
+    file: PathBuf,
+    #[command(flatten)]
+    resource: ResourceFlags,
+    /// The value that the module's `name_variable` has had; the resource keeps it
+    #[arg(long, value_name = "TEXT")]
+    name: Option<String>,
+    #[command(flatten)]
+    served: ServedFlags,
+}
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = HELP)]
+pub(super) struct ExportFlags {
+    /// A new file for the state, which contains secrets
+    file: PathBuf,
+    #[command(flatten)]
+    resource: ResourceFlags,
+    /// A new file for the variables of the last apply, such as `terraform.tfvars.json`
+    #[arg(long, value_name = "PATH")]
+    variables_file: Option<PathBuf>,
+    /// Then delete the provisioner's copy of the state, and the files of the sensitive outputs.
+    /// What the module has created stays
+    #[arg(long)]
+    release: bool,
+    #[command(flatten)]
+    served: ServedFlags,
+}
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = HELP)]
+pub(super) struct UpgradeFlags {
+    /// Only the module with this `type`
+    #[arg(long = "type", value_name = "TYPE")]
+    resource_type: Option<String>,
+    #[command(flatten)]
+    served: ServedFlags,
+}
+
+/// A resource, by the names that the provisioner gets from the control plane.
+#[derive(Debug, clap::Args)]
+struct ResourceFlags {
+    /// The `type` of the module
+    #[arg(long = "type", value_name = "TYPE")]
+    resource_type: String,
+    /// Id of the application
+    #[arg(long, value_name = "UUID")]
+    application: Uuid,
+    /// Environment of the resource, such as `prod`; a tool has none
+    #[arg(long, value_name = "NAME")]
+    environment: Option<String>,
+    /// Id of the resource, such as `shop-db`
+    #[arg(long, value_name = "ID")]
+    id: String,
+}
+
+/// The flags of `serve` that tell where the modules have their files.
+#[derive(Debug, clap::Args)]
+struct ServedFlags {
+    #[command(flatten)]
+    modules: ModuleFlags,
+    /// The database of `serve`; the list of resources with a state is next to it
+    #[arg(long, env = "COUNTERPART_DATABASE", hide_env_values = true, value_name = "FILE")]
+    #[arg(default_value = "provisioner.db")]
+    database: PathBuf,
+    #[command(flatten)]
+    backend: BackendFlags,
+}
+
+pub(super) fn import(flags: &ImportFlags, settings_file: Option<&Path>) -> CommandResult {
+    let (module, target) = flags.resource.find(&flags.served, settings_file)?;
+    let bytes =
+        std::fs::read(&flags.file).map_err(|error| Failure::in_file(&flags.file, &error))?;
+    let state =
+        State::from_foreign(&bytes).map_err(|error| Failure::in_file(&flags.file, &error))?;
+
+    runtime()?.block_on(module.import_state(&target, &state, flags.name.as_deref()))?;
+    print(&format!(
+        "imported {} resources of OpenTofu; stop using the old state, declare `{}`, and run \
+         `counterpart-control apply --take-over`\n",
+        state.resources().len(),
+        target.id()
+    ))
+}
+
+pub(super) fn export(flags: &ExportFlags, settings_file: Option<&Path>) -> CommandResult {
+    let (module, target) = flags.resource.find(&flags.served, settings_file)?;
+    let export = Export {
+        state_file: &flags.file,
+        variables_file: flags.variables_file.as_deref(),
+        releases: flags.release,
+    };
+
+    let count = runtime()?.block_on(module.export_state(&target, &export))?;
+    let owner = if flags.release { "no longer manages" } else { "still manages" };
+    print(&format!(
+        "exported {count} resources of OpenTofu to {}; the provisioner {owner} them\n",
+        flags.file.display()
+    ))
+}
+
+pub(super) fn upgrade(flags: &UpgradeFlags, settings_file: Option<&Path>) -> CommandResult {
+    let runtime = runtime()?;
+    for module in flags.served.open(flags.resource_type.as_deref(), settings_file)? {
+        let name = &module.declaration.name;
+        let upgraded = runtime.block_on(module.upgrade());
+        let changes = upgraded.map_err(|failure| Failure::new(format!("{name}: {failure}")))?;
+        print(&format!("{name}: its resources get the newest modules and providers\n"))?;
+        for change in changes {
+            print(&format!("    {change}\n"))?;
+        }
+    }
+    print("no resource was changed; `counterpart-control plan` shows what follows\n")
+}
+
+impl ResourceFlags {
+    fn find(
+        &self,
+        served: &ServedFlags,
+        settings_file: Option<&Path>,
+    ) -> Result<(Module, Target), CommandError> {
+        let module = served.open(Some(&self.resource_type), settings_file)?.pop();
+        let module = module.filter(|module| {
+            let is_tool = module.declaration.kind == Kind::Tool;
+            is_tool == self.environment.is_none()
+        });
+
+        let mut check = SettingsCheck::default();
+        let wrong = || "every resource needs `--environment`, except a tool".to_owned();
+        let module = check.take(module.ok_or_else(wrong));
+        let target = Target::new(self.application, self.environment.as_deref(), &self.id);
+        Ok((check.finish(module)?, target))
+    }
+}
+
+impl ServedFlags {
+    /// The module of a type, or all of them. There is at least one.
+    fn open(
+        &self,
+        resource_type: Option<&str>,
+        settings_file: Option<&Path>,
+    ) -> Result<Vec<Module>, CommandError> {
+        let secrets = self.backend.open()?.secrets;
+        let mut modules = self.modules.open(&Surroundings {
+            settings_file,
+            database: &self.database,
+            secrets: secrets.as_ref(),
+            built_in: &[],
+        })?;
+        modules.retain(|module| resource_type.is_none_or(|name| module.declaration.name == name));
+
+        let mut check = SettingsCheck::default();
+        if modules.is_empty() {
+            let named = resource_type.map(|name| format!(" of the type `{}`", name.escape_debug()));
+            let named = named.unwrap_or_default();
+            check.take::<()>(Err(format!("there is no `[[module]]`{named}; check `--config`")));
+        }
+        Ok(check.finish(Some(modules))?)
+    }
+}
+
+fn runtime() -> std::io::Result<Runtime> {
+    Builder::new_current_thread().enable_all().build()
+}

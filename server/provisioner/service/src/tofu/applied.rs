@@ -1,0 +1,130 @@
+//! Inspections and removals, which have no settings and so use the variables of the last apply.
+//!
+//! These variables fit the module as it was then, so that is used too. The edited module only tells
+//! what an apply would change, and helps out if the applied one no longer works.
+
+use counterpart_provisioner_starter::{Failure, Inspected, Target};
+use counterpart_tofu::{Plan, Variables, Workspace};
+use serde_json::Map;
+
+use super::instance::Instance;
+use super::{Module, review};
+
+/// What a plan with the variables of the last apply is for.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose {
+    Inspection,
+    Removal,
+}
+
+/// A plan, with the workspace that can apply it.
+pub(super) struct Replanned {
+    pub(super) workspace: Workspace,
+    pub(super) variables: Variables,
+    pub(super) plan: Plan,
+}
+
+impl Module {
+    pub(super) async fn inspect_instance(
+        &self,
+        instance: &Instance,
+        target: &Target,
+    ) -> Result<Option<Inspected>, Failure> {
+        if instance.is_imported {
+            let damage = "its state was imported, and has not been applied since".to_owned();
+            return Ok(Some(Inspected::new(Map::new(), vec![damage])));
+        }
+
+        // Unlike a mere refresh, a plan tells the drift that matters from attributes that the
+        // module leaves open.
+        let Replanned { mut workspace, mut variables, plan } =
+            self.plan_applied(instance, target, Purpose::Inspection).await?;
+        if plan.resources().is_empty() && !plan.changes().is_empty() {
+            return Ok(None);
+        }
+        let declared = workspace.variables().await?;
+        let is_outdated = workspace.is_edited() || self.has_other_pins(&workspace, &plan)?;
+        drop(workspace);
+
+        let mut damage = review::damage(&plan);
+        if is_outdated {
+            match self.plan_edited(instance, target, Purpose::Inspection).await {
+                Ok(edited) => damage = review::damage(&edited.plan),
+                Err(failure) => damage.push(format!(
+                    "the module has changed, and has no plan for the applied settings: {failure}"
+                )),
+            }
+        }
+        if !damage.is_empty() {
+            // No variable can be read from a resource, so it is unknown which of them still hold.
+            return Ok(Some(Inspected::new(Map::new(), damage)));
+        }
+
+        let is_public = |name: &str| {
+            declared.iter().any(|variable| variable.name == name && !variable.sensitive)
+        };
+        variables.retain(|name, _| is_public(name) && !self.declaration.fixes(name));
+        Ok(Some(Inspected::new(variables, Vec::new())))
+    }
+
+    pub(super) async fn plan_applied(
+        &self,
+        instance: &Instance,
+        target: &Target,
+        purpose: Purpose,
+    ) -> Result<Replanned, Failure> {
+        let workspace = self.open_applied(instance, target).await?;
+        let is_edited = workspace.is_edited();
+        match self.plan_again(workspace, instance, purpose).await {
+            // The edit may be the repair, as for a data source that cannot be read any more.
+            Err(failure) if is_edited => {
+                self.plan_edited(instance, target, purpose).await.map_err(|_| failure)
+            }
+            result => result,
+        }
+    }
+
+    /// The operator's values, such as a password, may have changed since the last apply. The module
+    /// need not know all of them, nor all earlier settings.
+    pub(super) async fn last_variables(
+        &self,
+        workspace: &mut Workspace,
+        instance: &Instance,
+    ) -> Result<Variables, Failure> {
+        let declared = workspace.variables().await?;
+        let mut variables = workspace.applied_variables()?.unwrap_or_default();
+        variables.extend(self.declaration.fixed(&instance.name));
+        variables.retain(|name, _| declared.iter().any(|variable| variable.name == *name));
+        Ok(variables)
+    }
+
+    async fn plan_edited(
+        &self,
+        instance: &Instance,
+        target: &Target,
+        purpose: Purpose,
+    ) -> Result<Replanned, Failure> {
+        let (workspace, _) = self.open(&instance.workspace(), target).await?;
+        self.plan_again(workspace, instance, purpose).await
+    }
+
+    async fn plan_again(
+        &self,
+        mut workspace: Workspace,
+        instance: &Instance,
+        purpose: Purpose,
+    ) -> Result<Replanned, Failure> {
+        let variables = self.last_variables(&mut workspace, instance).await?;
+        let plan = match purpose {
+            Purpose::Inspection => workspace.plan(&variables).await?,
+            Purpose::Removal => workspace.plan_destroy(&variables).await?,
+        };
+        Ok(Replanned { workspace, variables, plan })
+    }
+
+    /// Whether the type has gone on to other downloads than those of this plan.
+    fn has_other_pins(&self, workspace: &Workspace, plan: &Plan) -> Result<bool, Failure> {
+        let Some(shared) = self.instances.pins.read()? else { return Ok(false) };
+        Ok(!shared.is_empty() && shared != workspace.pins(plan)?)
+    }
+}

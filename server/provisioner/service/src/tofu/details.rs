@@ -1,0 +1,52 @@
+//! What a reviewer sees of a plan besides its description.
+
+use counterpart_provisioner_starter::{Details, Failure};
+use counterpart_tofu::{Plan, State, Variables, Workspace};
+
+use super::Module;
+use super::instance::Instance;
+
+/// OpenTofu's own text and warnings.
+pub(super) async fn of_plan(workspace: &mut Workspace, plan: &Plan) -> Result<Details, Failure> {
+    let mut details = Details::default();
+    details.text = workspace.describe(plan).await?;
+    details.warnings = plan.warnings().to_vec();
+    Ok(details)
+}
+
+impl Module {
+    /// Warns of inputs that do not reach the module as their author has probably meant them.
+    pub(super) async fn warn_of_inputs(
+        &self,
+        details: &mut Details,
+        workspace: &mut Workspace,
+        instance: &Instance,
+        variables: &Variables,
+    ) -> Result<(), Failure> {
+        let mut addresses = Vec::new();
+        for variable in workspace.variables().await? {
+            let Some(value) = variables.get(&variable.name) else { continue };
+            if !variable.numbers_for_strings(value).is_empty() {
+                details.warnings.push(format!(
+                    "`{}` has a number where the module expects a string, and 15.10 would arrive \
+                     as \"15.1\"; put it in quotes",
+                    variable.name
+                ));
+            }
+            if self.secrets.has_output_address(&value.to_string()) {
+                addresses.push(variable.name);
+            }
+        }
+        details.secret_addresses = Some(addresses);
+
+        let left = State::read(&self.declaration.folder).ok().flatten();
+        if instance.is_empty() && left.is_some_and(|state| !state.resources().is_empty()) {
+            details.warnings.push(
+                "the module's folder has a `terraform.tfstate`, which is ignored, so its resources \
+                 are created a second time; `counterpart-provisioner import-state` takes them over"
+                    .to_owned(),
+            );
+        }
+        Ok(())
+    }
+}

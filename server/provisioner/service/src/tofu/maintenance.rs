@@ -1,0 +1,126 @@
+//! The operator's commands for a type: states come in and go out, and downloads are renewed.
+//!
+//! They take the same locks as `serve`, so they can run next to it.
+
+use std::fs::File;
+use std::io::{self, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::Path;
+
+use counterpart_provisioner_starter::{Failure, Target};
+use counterpart_tofu::State;
+
+use super::Module;
+use super::record::Record;
+
+/// What `export-state` writes and does.
+pub(crate) struct Export<'e> {
+    pub(crate) state_file: &'e Path,
+    pub(crate) variables_file: Option<&'e Path>,
+    /// Whether the provisioner forgets the resource afterwards.
+    pub(crate) releases: bool,
+}
+
+impl Module {
+    /// Makes a state of plain OpenTofu that of a resource which has none. `name` is the value that
+    /// `name_variable` had.
+    pub(crate) async fn import_state(
+        &self,
+        target: &Target,
+        state: &State,
+        name: Option<&str>,
+    ) -> Result<(), Failure> {
+        match (&self.declaration.name_variable, name) {
+            (Some(variable), None) => {
+                return Err(Failure::new(format!(
+                    "pass the value that `{variable}` has had with `--name`; the generated one \
+                     would rename or replace what exists"
+                )));
+            }
+            (None, Some(_)) => return Err(Failure::new("`--name` needs a `name_variable`")),
+            _ => {}
+        }
+        if state.resources().is_empty() {
+            return Err(Failure::new("the state has no resources"));
+        }
+        // The removal of either resource would delete the data of both.
+        if let Some(folder) = self.instances.find_lineage(state)? {
+            return Err(Failure::new(format!(
+                "a version of this state is in use already, in `{}`; `export-state --release` \
+                 gives that up",
+                folder.display()
+            )));
+        }
+
+        let instance = self.instances.find(target).await?;
+        let (mut workspace, _) = self.open(&instance.workspace(), target).await?;
+        if workspace.state()?.is_some_and(|stored| !stored.resources().is_empty()) {
+            return Err(Failure::new(
+                "the resource has a state already; `export-state --release` gives that up",
+            ));
+        }
+
+        let mut record = Record::read(&instance).await?;
+        record.forget_plans();
+        record.name = name.map(str::to_owned);
+        record.is_imported = true;
+        record.write(&instance).await?;
+        workspace.replace_state(state)?;
+        instance.register().await
+    }
+
+    /// Returns the number of resources in the state.
+    pub(crate) async fn export_state(
+        &self,
+        target: &Target,
+        export: &Export<'_>,
+    ) -> Result<usize, Failure> {
+        let missing = || {
+            Failure::new(
+                "the resource has no state; use the names that `status` shows after \"known as\", \
+                 and the `--module-states` of `serve`",
+            )
+        };
+        let instance = self.instances.find(target).await?;
+        if !instance.has_folder().await? {
+            return Err(missing());
+        }
+        let mut workspace = self.open_applied(&instance, target).await?;
+        let state = workspace.state()?.ok_or_else(missing)?;
+
+        let mut files = vec![(export.state_file, state.as_bytes().to_vec())];
+        if let Some(path) = export.variables_file {
+            let variables = self.last_variables(&mut workspace, &instance).await?;
+            files.push((path, serde_json::to_vec_pretty(&variables)?));
+        }
+        if let Some((path, _)) = files.iter().find(|(path, _)| path.exists()) {
+            return Err(Failure::new(format!("`{}` exists already", path.display())));
+        }
+        for (path, content) in files {
+            write_private(path, &content).map_err(|error| Failure::in_file(path, &error))?;
+        }
+
+        if export.releases {
+            self.delete_files(&instance).await?;
+        }
+        Ok(state.resources().len())
+    }
+
+    /// Downloads the newest modules and providers that the module allows, and returns a line for
+    /// each that differs. The resources then have drift, until they are applied.
+    pub(crate) async fn upgrade(&self) -> Result<Vec<String>, Failure> {
+        let mut workspace =
+            self.tofu.open(&self.declaration.folder, &self.instances.scratch()).await?;
+        let earlier = self.instances.pins.read()?.unwrap_or_default();
+        let newest = workspace.upgrade(&self.declaration.fixed("name")).await?;
+        self.instances.pins.write(&newest)?;
+        Ok(newest.changes_since(&earlier))
+    }
+}
+
+/// The file may be the only copy afterwards, so it is on the disk when this returns.
+fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
+    let mut file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
+    file.write_all(content)?;
+    file.sync_all()
+}

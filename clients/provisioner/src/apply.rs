@@ -373,6 +373,7 @@ impl<'c> Run<'c> {
             settings: self.control.seal(&change.key, &change.settings),
             sent: self.control.seal(&change.key, &change.resolved),
             earlier: last.and_then(Record::applied),
+            sensitive: change.sensitive.clone(),
             operation: None,
             ..last
                 .cloned()

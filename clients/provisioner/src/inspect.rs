@@ -1,6 +1,7 @@
 //! Asks provisioners for the present state of resources.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
@@ -29,6 +30,10 @@ const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
 
 /// The contract's limit for resources in a request.
 const MOST_RESOURCES: usize = 1000;
+
+/// The default time for a response. An inspection cannot become an operation, and that of a module
+/// may take five minutes.
+pub(crate) const TIME_LIMIT: Duration = Duration::from_mins(6);
 
 /// The present state of a resource.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -77,16 +82,19 @@ impl Provisioner {
                 known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
             subject.settings = known.collect();
         }
+        let limit = self.inspection_limit;
         let mut inspections = Vec::new();
         for subjects in batches(&subjects, MOST_RESOURCES, |subject| json_bytes(&subject.settings))
         {
             match request(self.application, environment, subjects) {
-                Ok(body) => match self.client.inspect(&InspectRequest { body }).await {
-                    Ok(InspectResponse::Ok(outcome)) => {
-                        inspections.extend(assign(subjects, &outcome.results));
+                Ok(body) => {
+                    match self.client.inspect(&InspectRequest { body }).with_timeout(limit).await {
+                        Ok(InspectResponse::Ok(outcome)) => {
+                            inspections.extend(assign(subjects, &outcome.results));
+                        }
+                        Err(error) => inspections.extend(judge_error(subjects, &error)),
                     }
-                    Err(error) => inspections.extend(judge_error(subjects, &error)),
-                },
+                }
                 Err(reason) => {
                     inspections
                         .extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone())));

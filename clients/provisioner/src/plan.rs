@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::batch::json_bytes;
+use crate::details::Details;
 use crate::inspect::{DAMAGE, Inspection};
 use crate::loss::Effect;
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
@@ -43,6 +44,17 @@ pub struct PlannedChange {
     /// their data.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub creates_missing: bool,
+    #[serde(skip_serializing_if = "Details::is_empty")]
+    pub details: Details,
+    /// The settings that the provisioner calls sensitive, or has called so before.
+    #[serde(skip)]
+    pub(crate) sensitive: BTreeSet<String>,
+    /// Whether only the parts in the details can lose data.
+    #[serde(skip)]
+    pub(crate) lists_all_losses: bool,
+    /// The parts whose loss the operator has agreed to by their names.
+    #[serde(skip)]
+    pub(crate) allowed_losses: Vec<String>,
     /// The provisioner's fingerprint of its plan. Only a plan that was reviewed keeps it.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
@@ -229,6 +241,10 @@ impl PlannedChange {
             },
             deletes_data: action == Action::Removed,
             creates_missing: false,
+            details: Details::default(),
+            sensitive: BTreeSet::new(),
+            lists_all_losses: false,
+            allowed_losses: Vec::new(),
             fingerprint: None,
             agreement: Agreement::Needless,
             hindrance: None,
@@ -278,6 +294,7 @@ fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
         return true;
     };
     change.known_as = record.known_as.clone();
+    change.sensitive = record.sensitive.clone();
     let is_applied = record.progress == Progress::Applied;
     let is_absent = inspection == Some(&Inspection::Absent);
     change.reason = match (is_applied, is_absent) {
@@ -358,6 +375,7 @@ fn removal(record: &Record, inspection: Option<&Inspection>) -> PlannedChange {
         presence: Presence::new(Some(record), inspection),
         settings: record.settings.clone(),
         resolved: record.sent.clone(),
+        sensitive: record.sensitive.clone(),
         ..PlannedChange::new(&record.key, Action::Removed, Reason::Unwanted)
     }
 }

@@ -1,6 +1,6 @@
 //! Everything that `apply` would do, and what the operator has to agree to.
 
-use counterpart_clients::console::{Agreement, RiskFlags};
+use counterpart_clients::console::{Agreement, AllowedLosses, RiskFlags};
 use provisioner::types::Action;
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +24,8 @@ pub struct Scope {
     /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
     #[serde(skip)]
     pub(crate) flags: RiskFlags,
+    #[serde(skip)]
+    pub(crate) allowed_losses: AllowedLosses,
 }
 
 impl Scope {
@@ -42,6 +44,12 @@ impl Scope {
     #[must_use]
     pub fn with_risks(self, flags: RiskFlags) -> Self {
         Self { flags, ..self }
+    }
+
+    /// Accepts that these parts of resources lose their data, also under protection.
+    #[must_use]
+    pub fn with_allowed_losses(self, allowed_losses: AllowedLosses) -> Self {
+        Self { allowed_losses, ..self }
     }
 }
 
@@ -170,22 +178,28 @@ impl Proposal {
                 )
             }),
         ];
-        warnings.into_iter().flatten().collect()
+        let of_parts = self.sent().flat_map(|change| {
+            let key = &change.key;
+            let lost = list(&change.allowed_losses).map(|parts| {
+                format!("the data of {parts} in `{key}` is lost, as you have allowed")
+            });
+            let forgotten = list(&change.details.forgotten).map(|parts| {
+                format!("{parts} will continue to exist, but no longer belong to `{key}`")
+            });
+            [lost, forgotten]
+        });
+        warnings.into_iter().chain(of_parts).flatten().collect()
+    }
+
+    fn sent(&self) -> impl Iterator<Item = &PlannedChange> {
+        let changes = self.plan.changes.iter();
+        changes.filter(|change| change.objection.is_none() && change.hindrance.is_none())
     }
 
     /// Lists some of the changes that will be sent.
     fn names(&self, is_meant: impl Fn(&PlannedChange) -> bool) -> Option<String> {
-        let sent = self
-            .plan
-            .changes
-            .iter()
-            .filter(|change| change.objection.is_none() && change.hindrance.is_none());
-        list(
-            &sent
-                .filter(|change| is_meant(change))
-                .map(|change| change.key.to_string())
-                .collect::<Vec<_>>(),
-        )
+        let meant = self.sent().filter(|change| is_meant(change));
+        list(&meant.map(|change| change.key.to_string()).collect::<Vec<_>>())
     }
 }
 

@@ -62,7 +62,10 @@ impl ControlPlane {
             is_refresh: scope.refresh,
         };
         let mut changes = self.consult(compare(&resources, &knowledge)).await;
-        changes.iter_mut().for_each(|change| self.lifecycle.guard(change, &knowledge, scope.flags));
+        for change in &mut changes {
+            self.warn_of_secret_addresses(change);
+            self.lifecycle.guard(change, &knowledge, scope);
+        }
 
         let basis = Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
             .bound_to(&self.state_name, &resources)

@@ -172,7 +172,7 @@ impl SavedPlan {
         let plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
         // Provisioners can word the same plan differently each time. Words that suggest a loss
         // still change the effect.
-        let mut ignored = vec!["description", "summary"];
+        let mut ignored = vec!["description", "summary", "details"];
         // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
         ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
         let causes = [

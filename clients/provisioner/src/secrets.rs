@@ -19,7 +19,10 @@ use crate::state::Record;
 const SEAL: &str = "sensitive:sha256:";
 
 /// Shown instead of a secret.
-const MASK: &str = "(sensitive)";
+pub(crate) const MASK: &str = "(sensitive)";
+
+/// Takes the place of a value of which it is unknown whether it is a secret.
+const WITHHELD: &str = "sensitive:sha256:unknown";
 
 /// Shorter secrets are only hidden where they are whole words. Within words they would match
 /// everywhere.
@@ -83,6 +86,17 @@ impl Secrets {
 
     /// Hides the secrets that a provisioner repeats in a text.
     pub(crate) fn redact(&self, text: &str) -> String {
+        let text = self.redact_known(text);
+        if self.known().values().any(Option::is_none) {
+            // Only the digest of a replaced secret is left, and the provisioner may quote its
+            // value.
+            return replace_quotations(&text, MASK);
+        }
+        text
+    }
+
+    /// Like [`redact`](Self::redact), for a text that cannot quote a replaced secret.
+    pub(crate) fn redact_known(&self, text: &str) -> String {
         let known = self.known();
         if known.is_empty() {
             return text.to_owned();
@@ -90,21 +104,13 @@ impl Secrets {
         let mut parts = Vec::new();
         for value in known.values().flatten() {
             parts.push(value.to_string());
-            visit_texts(value, "", &mut |_, text| {
-                parts.extend([text.to_owned(), Value::from(text).to_string()]);
-            });
+            visit_texts(value, "", &mut |_, text| add_printed_forms(text, &mut parts));
         }
         parts.retain(|part| part.len() >= SHORTEST_PART && !part.contains("${{"));
 
         let mut ranges = find_secrets(text, parts);
         ranges.extend(self.find_secret_words(text, &known));
-        let text = replace_ranges(text, ranges, MASK);
-        if known.values().any(Option::is_none) {
-            // Only the digest of a replaced secret is left, and the provisioner may quote its
-            // value.
-            return replace_quotations(&text, MASK);
-        }
-        text
+        replace_ranges(text, ranges, MASK)
     }
 
     /// Whole words are compared by their digests, which also finds short and replaced secrets.
@@ -156,10 +162,30 @@ impl Secrets {
     }
 }
 
+/// A provisioner may escape a text, indent each of its lines, or print the JSON in it as a
+/// structure.
+fn add_printed_forms(text: &str, forms: &mut Vec<String>) {
+    for part in text.lines().map(str::trim).chain([text]) {
+        let quoted = Value::from(part).to_string();
+        forms.extend([part.to_owned(), quoted[1..quoted.len() - 1].to_owned(), quoted]);
+    }
+    if let Ok(structure @ (Value::Array(_) | Value::Object(_))) = serde_json::from_str(text) {
+        visit_texts(&structure, "", &mut |_, inner| add_printed_forms(inner, forms));
+    }
+}
+
+/// Has [`mask_secrets`] hide a value that may be a secret.
+pub(crate) fn withhold(value: &mut Value) {
+    if !is_sealed(value) {
+        *value = WITHHELD.into();
+    }
+}
+
 /// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed
 /// from its digest.
 pub fn mask_secrets(value: &mut Value) {
     match value {
+        Value::String(text) if text == WITHHELD => "(not shown)".clone_into(text),
         Value::String(text) if text.starts_with(SEAL) => MASK.clone_into(text),
         Value::Array(items) => items.iter_mut().for_each(mask_secrets),
         Value::Object(members) => members.values_mut().for_each(mask_secrets),

@@ -40,7 +40,7 @@ pub(super) async fn apply(
 ) -> Result<(), Failure> {
     let saved = flags.saved.as_deref().map(SavedPlan::read).transpose().map_err(failure)?;
     let scope = match &saved {
-        Some(saved) => saved.scope().clone().with_risks(flags.planning.risks),
+        Some(saved) => flags.planning.accept_risks(saved.scope().clone()),
         None => flags.planning.scope(),
     };
     note_new_state(control).await?;

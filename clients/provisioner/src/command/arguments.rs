@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use control_plane::{Files, OnFailure, Polling, Scope};
-use counterpart_clients::console::{Failure, ImportFlags, JsonFlag, LockFlag, RiskFlags, YesFlag};
+use counterpart_clients::console::{
+    AllowedLosses, Failure, ImportFlags, JsonFlag, LockFlag, RiskFlags, YesFlag,
+};
 use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
@@ -137,7 +139,9 @@ pub(super) struct PlanningFlags {
     #[arg(long)]
     refresh: bool,
     #[command(flatten)]
-    pub(super) risks: RiskFlags,
+    risks: RiskFlags,
+    #[command(flatten)]
+    losses: AllowedLosses,
 }
 
 #[derive(Debug, Args)]
@@ -199,6 +203,15 @@ pub(super) struct PollingFlags {
         value_name = "TIME"
     )]
     operation_limit: humantime::Duration,
+    /// The longest time that a provisioner may take to inspect the resources of a type
+    #[arg(
+        long,
+        global = true,
+        env = "COUNTERPART_INSPECTION_LIMIT",
+        default_value = "6m",
+        value_name = "TIME"
+    )]
+    pub(super) inspection_limit: humantime::Duration,
     /// Keep polling if a provisioner does not respond properly, instead of giving up its operation
     #[arg(long, global = true)]
     keep_polling: bool,
@@ -224,8 +237,12 @@ impl EnvironmentFlag {
 
 impl PlanningFlags {
     pub(super) fn scope(&self) -> Scope {
-        let scope = self.environment.scope().with_risks(self.risks);
+        let scope = self.accept_risks(self.environment.scope());
         if self.refresh { scope.with_refresh() } else { scope }
+    }
+
+    pub(super) fn accept_risks(&self, scope: Scope) -> Scope {
+        scope.with_risks(self.risks).with_allowed_losses(self.losses.clone())
     }
 }
 

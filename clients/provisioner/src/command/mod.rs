@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use control_plane::{
-    ControlError, ControlPlane, Files, Inspected, Inspection, Options, Scope, mask_secrets,
+    ControlError, ControlPlane, Files, Inspected, Inspection, Options, Record, Scope, mask_secrets,
 };
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use counterpart_clients::journal::LockWait;
@@ -61,10 +61,12 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
         .map_err(|error| Failure::usage(error.to_string()))?;
     read.warnings().iter().for_each(|warning| inform(warning));
     let location = files.state(&read)?;
+    let inspection_limit = polling.inspection_limit.into();
     let options =
         Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
     let unknown_effects = read.unknown_effects();
     let control = ControlPlane::new(read, &location, options).await?;
+    let control = control.with_inspection_limit(inspection_limit);
     control.set_lock_wait(LockWait::new(lock, inform)).await;
     let output = Output(json);
     let result = match command {
@@ -81,9 +83,9 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
         }
         Command::Status(flag) => {
             control.require_state().await.map_err(failure)?;
-            output.show(&control.records_in(&flag.scope()).await.map_err(failure)?, |records| {
-                text::status(records)
-            })
+            let mut records = control.records_in(&flag.scope()).await.map_err(failure)?;
+            records.iter_mut().for_each(Record::conceal);
+            output.show(&records, |records| text::status(records))
         }
         Command::History { limit } => {
             control.require_state().await.map_err(failure)?;
@@ -108,7 +110,8 @@ async fn drift(
     output: Output,
 ) -> Result<Vec<Inspected>, Failure> {
     control.require_state().await.map_err(failure)?;
-    let inspected = control.inspect_in(scope).await.map_err(failure)?;
+    let mut inspected = control.inspect_in(scope).await.map_err(failure)?;
+    inspected.iter_mut().for_each(|found| found.record.conceal());
     let records = control.records_in(scope).await.map_err(failure)?;
     let tools = records.iter().filter(|record| record.key.environment.is_none()).count();
     output.show(&inspected, |inspected| text::drift(inspected, tools))?;

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use control_plane::{ControlPlane, Protection};
+use control_plane::{ControlPlane, Protection, Record};
 use counterpart_clients::console::{Failure, ImportFlags, UnknownEffects, YesFlag};
 use counterpart_clients::journal::{Existing, Export};
 use serde_json::json;
@@ -37,7 +37,7 @@ pub(super) async fn forget(
 ) -> Result<(), Failure> {
     control.require_state().await.map_err(failure)?;
     let _lock = control.lock().await?;
-    let records = control.records_named(name).await.map_err(failure)?;
+    let mut records = control.records_named(name).await.map_err(failure)?;
     let is_protected = records.iter().any(|record| record.protection == Protection::Protected);
     let lost = if is_protected { "its record and its protection are" } else { "its record is" };
     if !yes
@@ -46,6 +46,7 @@ pub(super) async fn forget(
         return Err(Failure::work("nothing was changed"));
     }
     control.forget(&records).await.map_err(failure)?;
+    records.iter_mut().for_each(Record::conceal);
     output.show(&records, |records| {
         let lines = records
             .iter()

@@ -144,6 +144,10 @@ impl ResourceType {
         self.output_names.contains_key(name)
     }
 
+    pub(crate) fn has_sensitive_output(&self, name: &str) -> bool {
+        self.output_names.get(name) == Some(&Sensitivity::Sensitive)
+    }
+
     /// Checks the outputs of a provisioner. The error contains no values, since they may be
     /// secrets.
     pub(crate) fn check_outputs(&self, outputs: &Settings) -> Result<(), String> {

@@ -261,7 +261,7 @@ impl Writer<'_> {
 
     async fn write(&mut self, record: &Record) -> Result<(), JournalError> {
         const SQL: &str = "INSERT INTO resource VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, \
-                           $11, $12, $13, $14, $15, $16, $17)";
+                           $11, $12, $13, $14, $15, $16, $17, $18)";
         self.delete(&record.key).await?;
         let values: Vec<Value> =
             self.primary_key(&record.key).into_iter().chain(record.values()).collect();

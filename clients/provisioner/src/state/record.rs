@@ -11,6 +11,7 @@ use serde_json::json;
 
 use crate::protection::Protection;
 use crate::resource::{Pair, ResourceKey, Settings};
+use crate::secrets::MASK;
 
 /// The stored progress of a resource that was imported, and not applied since.
 const IMPORTED: &str = "imported";
@@ -40,6 +41,9 @@ pub struct Record {
     /// The last successful change, if a later one is running or has failed.
     #[serde(skip)]
     pub(crate) earlier: Option<Applied>,
+    /// The settings that the provisioner has called sensitive. Their values are stored.
+    #[serde(skip)]
+    pub(crate) sensitive: BTreeSet<String>,
     /// The entries of `moved` that it has followed, or that are older than it.
     #[serde(skip)]
     pub(crate) past_moves: BTreeSet<String>,
@@ -84,6 +88,16 @@ impl Record {
         self.earlier.as_ref().map(|earlier| &earlier.settings)
     }
 
+    /// Hides the settings that only the provisioner has called sensitive, before the record is
+    /// printed.
+    pub fn conceal(&mut self) {
+        for (name, value) in &mut self.settings {
+            if self.sensitive.contains(name) {
+                *value = MASK.into();
+            }
+        }
+    }
+
     /// Whether the resource has existed, and nobody has asked for its removal.
     pub fn should_exist(&self) -> bool {
         match self.action {
@@ -101,7 +115,7 @@ impl Record {
     }
 
     /// The values of all columns after the primary key.
-    pub(super) fn values(&self) -> [Value; 12] {
+    pub(super) fn values(&self) -> [Value; 13] {
         [
             self.action.as_str().into(),
             if self.imported { IMPORTED } else { self.progress.as_str() }.into(),
@@ -115,6 +129,7 @@ impl Record {
             json!(self.protection).to_string().into(),
             json!(self.past_moves).to_string().into(),
             self.earlier.as_ref().map(|earlier| json!(earlier).to_string()).into(),
+            (!self.sensitive.is_empty()).then(|| json!(self.sensitive).to_string()).into(),
         ]
     }
 
@@ -136,6 +151,8 @@ impl Record {
         let progress = if imported { Progress::Applied.as_str() } else { row.text("progress")? };
         let progress = Progress::ALL.iter().find(|(_, name)| *name == progress);
         let operation = row.optional_text("operation")?.map(|id| serde_json::from_value(id.into()));
+        // Exports and kept states of earlier releases lack the column.
+        let has_sensitive = row.optional_text("sensitive").is_ok();
         Ok(Self {
             key,
             known_as,
@@ -147,6 +164,7 @@ impl Record {
             sent: parse(row, "sent")?,
             outputs: parse(row, "outputs")?,
             earlier: parse(row, "earlier")?,
+            sensitive: if has_sensitive { parse(row, "sensitive")? } else { BTreeSet::new() },
             past_moves: parse(row, "past_moves")?,
             entry: EntryId(row.integer("entry")?),
             operation: operation.transpose().map_err(damaged("operation"))?,

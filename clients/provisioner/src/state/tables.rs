@@ -23,7 +23,10 @@ const MIGRATIONS: &[Migration] = &[
     Migration { sqlite: MOVES_AND_PROTECTION, postgres: MOVES_AND_PROTECTION },
     Version::MIGRATION,
     Author::MIGRATION,
+    Migration { sqlite: SENSITIVE_SETTINGS, postgres: SENSITIVE_SETTINGS },
 ];
+
+const SENSITIVE_SETTINGS: &str = "ALTER TABLE resource ADD COLUMN sensitive TEXT";
 
 const MOVES_AND_PROTECTION: &str = "
 ALTER TABLE resource ADD COLUMN known_environment TEXT;
@@ -53,6 +56,7 @@ pub(super) const RESOURCE: Table = Table {
         "protection",
         "past_moves",
         "earlier",
+        "sensitive",
     ],
     entry_column: Some("entry"),
 };

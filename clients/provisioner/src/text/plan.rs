@@ -119,6 +119,9 @@ fn planned_change(change: &PlannedChange, sharers: usize) -> String {
         .flatten();
     let texts = texts.filter(|text| !text.is_empty() && change.objection.as_ref() != Some(text));
     lines.extend(texts.map(|text| format!("provisioner: {text}")));
+    let details = &change.details;
+    lines.extend(details.text.lines().map(|line| format!("| {line}").trim_end().to_owned()));
+    lines.extend(details.warnings.iter().map(|warning| format!("warning: {warning}")));
     lines.extend(change.objection.iter().map(|objection| format!("not possible: {objection}")));
     lines.join("\n    ") + "\n"
 }

@@ -1,8 +1,12 @@
 //! OpenTofu modules as types of resources, with the real OpenTofu.
 
 mod database;
+mod model;
+mod reviews;
 mod saved_plans;
 mod scene;
+mod transfer;
+mod versions;
 
 use counterpart_provisioner_tests::Report;
 use counterpart_test_support::random::sample_or_all;

@@ -27,33 +27,27 @@ fn declare_output_name(scene: &Scene) {
     scene.world.write("catalogue.yaml", &with_name);
 }
 
-#[track_caller]
-fn expect(scene: &Scene, arguments: &[&str], code: i32, part: &str) {
-    let (actual, text) = scene.control(arguments);
-    assert!(actual == code && text.contains(part), "{arguments:?} ended with {actual}: {text}");
-}
-
 #[test]
 fn a_plan_holds_until_the_module_is_edited() {
     let Some(scene) = Scene::with_note() else { return };
     scene.declare(&[note("one", "a")]);
     for (size, change) in [("10", "create"), ("20", "update")] {
         edit(&scene, size);
-        expect(&scene, SAVE, 0, change);
+        scene.expect(SAVE, 0, change);
         edit(&scene, "0");
-        expect(&scene, APPLY_SAVED, 2, "module)`, its inputs have changed (configuration, values)");
+        scene.expect(APPLY_SAVED, 2, "module)`, its inputs have changed (configuration, values)");
         edit(&scene, size);
-        expect(&scene, APPLY_SAVED, 0, change);
+        scene.expect(APPLY_SAVED, 0, change);
     }
 
     // Earlier releases wrote the same file without these two properties.
     edit(&scene, "30");
-    expect(&scene, SAVE, 0, "update");
+    scene.expect(SAVE, 0, "update");
     let mut plan: Value = serde_json::from_str(&scene.world.read("next.plan")).unwrap();
     plan["basis"].as_object_mut().unwrap().remove("fingerprints").unwrap();
     plan["scope"].as_object_mut().unwrap().remove("is_saved").unwrap();
     scene.world.write("next.plan", &plan.to_string());
-    expect(&scene, APPLY_SAVED, 0, "update");
+    scene.expect(APPLY_SAVED, 0, "update");
 }
 
 #[test]
@@ -67,14 +61,14 @@ fn an_edit_while_the_plan_is_applied_stops_the_changes_that_wait() {
     );
     scene.world.write("module/editor.tf", &editor);
     scene.declare(&[note("one", "a"), note("two", "${{ one.name }}")]);
-    expect(&scene, SAVE, 0, "not known yet");
-    expect(&scene, APPLY_SAVED, 1, "stale: its inputs have changed (configuration)");
+    scene.expect(SAVE, 0, "not known yet");
+    scene.expect(APPLY_SAVED, 1, "stale: its inputs have changed (configuration)");
 
     // Without an edit, a change that waits is made.
     scene.world.write("module/editor.tf", "");
     scene.declare(&[note("one", "b"), note("two", "${{ one.name }}")]);
-    expect(&scene, SAVE, 0, "not known yet");
-    expect(&scene, APPLY_SAVED, 0, "");
+    scene.expect(SAVE, 0, "not known yet");
+    scene.expect(APPLY_SAVED, 0, "");
 }
 
 #[test]
@@ -94,8 +88,8 @@ fn a_plan_does_not_become_stale_by_its_own_changes() {
     declare_output_name(&scene);
 
     scene.declare(&[note("one", "a"), note("two", "${{ one.name }}")]);
-    expect(&scene, SAVE, 0, "2 to create");
-    expect(&scene, APPLY_SAVED, 0, "");
+    scene.expect(SAVE, 0, "2 to create");
+    scene.expect(APPLY_SAVED, 0, "");
     let built = std::fs::read_to_string(outside.path().join("built.txt")).unwrap();
     assert_eq!(built, "built\nbuilt\n");
 }
@@ -110,7 +104,7 @@ fn an_edit_while_the_question_waits_is_refused() {
     };
     edit(&scene, "10");
     declare("small");
-    expect(&scene, &["apply"], 0, "");
+    scene.expect(&["apply"], 0, "");
     declare("large");
 
     let refusal = "its inputs have changed (configuration, values); nothing was changed";
@@ -144,20 +138,26 @@ fn an_edit_while_the_question_waits_is_refused() {
 fn each_action_is_bound_to_its_fingerprint() {
     let Some(mut scene) = Scene::with_note() else { return };
     let settings = json!({ "note": "a" });
-    for (action, settings) in
-        [("created", &settings), ("updated", &settings), ("removed", &Value::Null)]
-    {
+    for action in ["created", "updated"] {
         edit(&scene, action);
-        let planned = scene.change("/plan", action, settings).unwrap();
+        let planned = scene.change("/plan", action, &settings).unwrap();
         scene.fingerprint = planned["outputs"]["x-fingerprint"].as_str().map(str::to_owned);
         edit(&scene, "unreviewed");
-        let refusal = scene.change("/apply", action, settings).unwrap_err();
+        let refusal = scene.change("/apply", action, &settings).unwrap_err();
         assert_contains(&refusal, "stale: its inputs have changed (configuration");
 
         edit(&scene, action);
         scene.restart();
-        scene.change("/apply", action, settings).unwrap();
+        scene.change("/apply", action, &settings).unwrap();
     }
+
+    // A removal uses the module as it was applied, so only another apply makes its plan stale.
+    let refusal = scene.change("/apply", "removed", &Value::Null).unwrap_err();
+    assert_contains(&refusal, "stale: its inputs have changed");
+    let planned = scene.change("/plan", "removed", &Value::Null).unwrap();
+    scene.fingerprint = planned["outputs"]["x-fingerprint"].as_str().map(str::to_owned);
+    edit(&scene, "unreviewed");
+    scene.change("/apply", "removed", &Value::Null).unwrap();
     assert_eq!(scene.inspect(&settings)["state"], "absent");
 }
 
@@ -171,7 +171,7 @@ fn the_limits_of_a_saved_plan_are_explained() {
     "#;
     scene.world.write("module/more.tf", module);
     scene.declare(&[note("one", "a")]);
-    expect(&scene, SAVE, 0, "warning: a saved plan cannot compare terraform_data.b.input");
-    expect(&scene, APPLY_SAVED, 2, "`apply --yes` without a saved plan");
-    expect(&scene, &["apply", "--yes"], 0, "");
+    scene.expect(SAVE, 0, "warning: a saved plan cannot compare terraform_data.b.input");
+    scene.expect(APPLY_SAVED, 2, "`apply --yes` without a saved plan");
+    scene.expect(&["apply", "--yes"], 0, "");
 }

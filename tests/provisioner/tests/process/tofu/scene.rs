@@ -1,6 +1,6 @@
 //! A provisioner that serves one module as the type `module`.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_conform::http::{Client, Request};
@@ -9,7 +9,7 @@ use counterpart_test_support::tofu::{OfflineTofu, offline};
 use counterpart_test_support::wait::{PATIENCE, eventually_blocking};
 use serde_json::{Map, Value, json};
 
-const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
+pub(super) const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
 
 /// It needs no provider, which makes a run of OpenTofu cheap. `note` is updated in place, and
 /// `disk` forces a replacement.
@@ -37,7 +37,10 @@ pub(super) struct Scene {
     pub(super) world: World,
     /// The header `x-fingerprint` of the following requests.
     pub(super) fingerprint: Option<String>,
-    tofu: OfflineTofu,
+    /// Whether the following requests have the header `Prefer: x-effect`.
+    pub(super) asks_for_effects: bool,
+    /// The environment of the programs that run OpenTofu.
+    pub(super) tofu: OfflineTofu,
 }
 
 impl Scene {
@@ -57,6 +60,7 @@ impl Scene {
         Some(Self {
             provisioner: None,
             fingerprint: None,
+            asks_for_effects: true,
             tofu: offline(&world.file("mirror"))?,
             world,
         })
@@ -99,6 +103,13 @@ impl Scene {
         command
     }
 
+    /// The folder of the only resource.
+    pub(super) fn instance(&self) -> PathBuf {
+        let mut register =
+            std::fs::read_dir(self.world.file("provisioner.db.modules/module")).unwrap();
+        self.world.file("module-states/module").join(register.next().unwrap().unwrap().file_name())
+    }
+
     pub(super) fn address(&self) -> String {
         self.provisioner.as_ref().unwrap().address().to_string()
     }
@@ -113,6 +124,38 @@ impl Scene {
         let (code, output, errors) =
             self.world.run(&[arguments, &["--poll-interval=20ms"]].concat());
         (code, output + &errors)
+    }
+
+    /// Runs `counterpart-control`, which must end with this code and print this part.
+    #[track_caller]
+    pub(super) fn expect(&self, arguments: &[&str], code: i32, part: &str) -> String {
+        let (actual, text) = self.control(arguments);
+        assert!(actual == code && text.contains(part), "{arguments:?} ended with {actual}: {text}");
+        text
+    }
+
+    /// Runs another command of the provisioner, and returns its success and all that it prints.
+    pub(super) fn operate(&self, arguments: &[&str]) -> (bool, String) {
+        let mut command = Command::new(provisioner());
+        command.args(arguments).arg("--config=provisioner.toml");
+        command.envs(self.tofu.environment.clone()).current_dir(self.world.file(""));
+        let output = command.output().unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        (output.status.success(), text)
+    }
+
+    /// Commits `main.tf` to the repository `called`. Returns a block that calls it.
+    pub(super) fn commit(&self, text: &str) -> String {
+        let folder = self.world.file("called");
+        std::fs::create_dir_all(&folder).unwrap();
+        self.world.write("called/main.tf", text);
+        for arguments in [&["init", "-qb", "main"][..], &["add", "."], &["commit", "-qm", "next"]] {
+            let mut git = Command::new("git");
+            git.args(["-c", "user.name=test", "-c", "user.email=test@example.com"]);
+            git.env("GIT_CONFIG_GLOBAL", "/dev/null").args(arguments).current_dir(&folder);
+            assert!(git.output().unwrap().status.success(), "git {arguments:?}");
+        }
+        format!("module \"called\" {{ source = \"git::file://{}?ref=main\" }}\n", folder.display())
     }
 
     /// Sends a change of the resource `one`, and returns its result or the reason of its failure.
@@ -151,7 +194,8 @@ impl Scene {
     }
 
     fn send(&self, request: &Request) -> Value {
-        let mut headers = vec![("Prefer".to_owned(), "x-effect".to_owned())];
+        let mut headers = Vec::new();
+        headers.extend(self.asks_for_effects.then(|| ("Prefer".to_owned(), "x-effect".to_owned())));
         headers.extend(self.fingerprint.clone().map(|value| ("x-fingerprint".to_owned(), value)));
         let client = Client::new(&format!("http://{}", self.address()), headers, PATIENCE).unwrap();
         client.send(request).unwrap().json().unwrap_or_default()
@@ -161,4 +205,15 @@ impl Scene {
 #[track_caller]
 pub(super) fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "`{part}` is not in: {text}");
+}
+
+/// An entry of the application file.
+pub(super) fn resource(id: &str, settings: &Value) -> Value {
+    json!({ "id": id, "kind": "managed-resource", "type": "module", "settings": settings })
+}
+
+pub(super) fn protected(id: &str, settings: &Value) -> Value {
+    let mut entry = resource(id, settings);
+    entry["protected"] = true.into();
+    entry
 }

@@ -1,0 +1,146 @@
+//! What a plan shows, what it hides, and what an operator can agree to.
+
+use std::path::Path;
+
+use serde_json::{Map, json};
+
+use super::scene::{NOTE, Scene, assert_contains, protected, resource};
+
+#[test]
+fn a_plan_shows_values_warnings_and_what_is_abandoned() {
+    let Some(mut scene) = Scene::with_note() else { return };
+    scene.world.write("module/more.tf", r#"resource "terraform_data" "old" {}"#);
+    scene.declare(&[protected("one", &json!({ "note": "ten" }))]);
+    scene.expect(&["apply"], 0, r#"+ input            = "ten""#);
+
+    let more = r#"
+        removed { from = terraform_data.old }
+        check "note" {
+          assert {
+            condition     = var.note == "ten"
+            error_message = "It is not ten."
+          }
+        }
+    "#;
+    scene.world.write("module/more.tf", more);
+    let settings = json!({ "note": 15.10 });
+    scene.asks_for_effects = false;
+    let planned = scene.change("/plan", "updated", &settings).unwrap();
+    assert_contains(planned["description"].as_str().unwrap(), r#"input = "ten" -> "15.1""#);
+    assert!(planned["outputs"].is_null());
+
+    scene.declare(&[protected("one", &settings)]);
+    let text = scene.expect(&["apply"], 0, r#""ten" -> "15.1""#);
+    for part in [
+        "forget terraform_data.old",
+        "It is not ten.",
+        "warning: `note` has a number where the module expects a string",
+        "warning: `terraform_data.old` will continue to exist, but no longer belong to `test/one`",
+    ] {
+        assert_contains(&text, part);
+    }
+}
+
+#[test]
+fn what_the_module_calls_sensitive_is_hidden_after_any_failure() {
+    let Some(scene) = Scene::with_note() else { return };
+    let hides = |arguments: &[&str], code: i32, part: &str| {
+        let text = scene.expect(arguments, code, part);
+        assert!(!text.contains("hunter"), "{arguments:?}: {text}");
+    };
+    scene.declare(&[resource("one", &json!({ "note": ["visible"], "key": "hunter3" }))]);
+    hides(&["plan"], 1, "visible");
+
+    // Nothing tells which settings are sensitive if the module is broken.
+    scene.declare(&[resource("one", &json!({ "note": "visible", "key": "hunter3" }))]);
+    scene.world.write("module/main.tf", "{");
+    hides(&["plan", "--json"], 1, "(not shown)");
+
+    scene.world.write("module/main.tf", NOTE);
+    hides(&["apply"], 0, "visible");
+    hides(&["status", "--json"], 0, "visible");
+    hides(&["drift", "--json"], 0, "visible");
+    scene.expect(&["state", "export"], 0, "hunter3");
+
+    // The module no longer knows the name under which the secret is recorded.
+    scene.world.write("module/main.tf", &NOTE.replace("key", "token"));
+    scene.declare(&[resource("one", &json!({ "note": "visible", "token": "hunter3" }))]);
+    hides(&["plan"], 0, "key: (sensitive) → (not set)");
+}
+
+#[test]
+fn what_only_the_catalogue_calls_sensitive_is_hidden_in_the_text_of_a_plan() {
+    let Some(scene) = Scene::with_note() else { return };
+    let marked = r#""settings":{"properties":{"note":{"x-sensitive":true}},"#;
+    let catalogue = scene.world.read("catalogue.yaml").replace(r#""settings":{"#, marked);
+    scene.world.write("catalogue.yaml", &catalogue);
+
+    for (note, part) in [
+        ("hunter-one\n  hunter-two\n", "+ input            = <<-EOT"),
+        ("hunter-three", "is not shown, since it can have the earlier value of `note`"),
+    ] {
+        scene.declare(&[resource("one", &json!({ "note": note }))]);
+        let text = scene.expect(&["apply"], 0, part);
+        assert!(!text.contains("hunter"), "{text}");
+    }
+}
+
+#[test]
+fn the_address_of_a_secret_causes_a_warning() {
+    const WARNING: &str = "warning: `note` gets the address of a secret, not its value";
+    let Some(scene) = Scene::with_note() else { return };
+    scene.world.write("module/main.tf", &NOTE.replace(r#"output "key""#, r#"output "password""#));
+    let one = resource("one", &json!({ "note": "a" }));
+    scene.declare(&[one, resource("two", &json!({ "note": "${{ one.password }}" }))]);
+    assert_eq!(scene.expect(&["plan"], 0, WARNING).matches(WARNING).count(), 1);
+
+    // The provisioner knows its own addresses, whatever the catalogue has.
+    let address = "https://vault.example.com/module.one.password.output";
+    scene.declare(&[resource("two", &json!({ "note": address }))]);
+    scene.expect(&["plan"], 0, WARNING);
+}
+
+#[test]
+fn named_parts_of_a_protected_resource_may_lose_their_data() {
+    let Some(mut scene) = Scene::new() else { return };
+    let module = r#"
+        variable "release" {}
+        variable "file" {}
+        resource "terraform_data" "database" {}
+        resource "terraform_data" "migrate" {
+          count            = 2
+          triggers_replace = var.release
+        }
+        resource "local_file" "page" {
+          filename = var.file
+          content  = "a"
+        }
+    "#;
+    scene.world.write("module/main.tf", module);
+    scene.configure(Path::new("module"), "", &Map::new());
+    let page = scene.world.file("page");
+    scene.declare(&[protected("one", &json!({ "release": 1, "file": page }))]);
+    scene.expect(&["apply"], 0, "");
+
+    scene.declare(&[protected("one", &json!({ "release": 2, "file": page }))]);
+    std::fs::remove_file(&page).unwrap();
+    let others = [
+        "apply",
+        "--yes",
+        "--allow-missing",
+        "--allow-loss=terraform_data.migrate[0]",
+        "--allow-loss=test/two:terraform_data.migrate[1]",
+    ];
+    scene.expect(&others, 1, "pass `--allow-loss 'test/one:terraform_data.migrate[1]'");
+
+    let migrate = "--allow-loss=terraform_data.migrate";
+    scene.expect(&["apply", "--yes", migrate], 1, "pass `--allow-loss test/one:local_file.page`");
+    let all = ["apply", migrate, "--allow-loss=test/one:local_file.page"];
+    scene.expect(&all, 0, "in `test/one` is lost, as you have allowed");
+    assert!(page.exists());
+
+    scene.declare(&[]);
+    let removal = [&all[..], &["--yes", "--allow-loss=terraform_data.database"]].concat();
+    scene.expect(&removal, 1, "it is protected");
+    assert!(page.exists());
+}

@@ -1,7 +1,7 @@
 //! The operator's agreement that named parts of something protected lose their data.
 
-/// The flag `--allow-loss`. A script that passes it has agreed to the loss of these parts, and of no
-/// others. It never covers the removal of a whole resource or stack.
+/// The flag `--allow-loss`. A script that passes it has agreed to the loss of these parts, and of
+/// no others. It never covers the removal of a whole resource or stack.
 #[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
 pub struct AllowedLosses {
     /// Accept that this part, such as `terraform_data.migrate`, is replaced, deleted, or missing,

@@ -3,12 +3,14 @@
 use std::path::Path;
 
 use counterpart_clients::console::Failure;
+use counterpart_plugin_launcher::extensions::{AS_APPLIED, NATIVE_STATE};
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{
-    Envelope, PlanRequest, PlanResponse, PreviewOwnership, StateSupport, StoredPlan, Tier,
-    ValidateConfigRequest,
+    Envelope, PlanRequest, PlanResponse, PreviewOwnership, ProviderState, StateSupport, StoredPlan,
+    Tier, ValidateConfigRequest,
 };
 use serde_json::Value as Json;
+use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::config::Environment;
@@ -16,6 +18,14 @@ use crate::host::Project;
 use crate::session::Session;
 use crate::stack::{call_context, is_intact};
 use crate::store::record::Record;
+
+/// What a plan begins with.
+#[derive(Clone, Copy)]
+pub(crate) struct Prior<'p> {
+    pub(crate) record: Option<&'p Record>,
+    /// A state file of the provider's tool, in place of the state in the record.
+    pub(crate) native_state: Option<&'p [u8]>,
+}
 
 impl Project {
     pub(crate) fn collect_secrets(&self, provider: &str, schema: &Json) {
@@ -40,7 +50,7 @@ impl Project {
         let mut problems =
             environment.target.resolve(self.folder(), &mut self.host.reporter.secrets());
         if problems.is_empty() {
-            problems = Self::ask_provider(session, environment).await?;
+            problems = Self::ask_provider(session, environment, &[]).await?;
         } else {
             problems.extend(check_schema(session, environment)?);
         }
@@ -50,8 +60,8 @@ impl Project {
         Ok(problems)
     }
 
-    /// Returns the problems that can be found without the variables and files that the settings
-    /// refer to.
+    /// Returns the problems for a stack as it was applied. It needs none of the variables and files
+    /// that the settings refer to.
     pub(crate) async fn validate_without_secrets(
         &self,
         session: &Session<'_>,
@@ -60,13 +70,14 @@ impl Project {
         if environment.target.has_references() {
             return check_schema(session, environment);
         }
-        Self::ask_provider(session, environment).await
+        Self::ask_provider(session, environment, &[AS_APPLIED]).await
     }
 
     /// Returns the problems that the schema and the provider find.
     async fn ask_provider(
         session: &Session<'_>,
         environment: &Environment,
+        extensions: &[&'static str],
     ) -> Result<Vec<Problem>, Failure> {
         let Environment { target, .. } = environment;
         let mut problems = check_schema(session, environment)?;
@@ -75,7 +86,8 @@ impl Project {
             String::new()
         });
         let request = ValidateConfigRequest { target: Some(target.to_target()), runtime };
-        let response = session.read(|| session.provider.validate_config(request.clone())).await?;
+        let client = session.client_for(extensions, session.read_timeout());
+        let response = session.read(|| client.validate_config(request.clone())).await?;
         for problem in response.problems.iter().map(|problem| target.problem(problem)) {
             // The schema often finds the same.
             if !problems
@@ -97,10 +109,27 @@ impl Project {
         environment: &Environment,
         record: Option<&Record>,
     ) -> Result<(StoredPlan, PlanResponse), Failure> {
+        self.plan_from(session, environment, Prior { record, native_state: None }).await
+    }
+
+    pub(crate) async fn plan_from(
+        &self,
+        session: &Session<'_>,
+        environment: &Environment,
+        Prior { record, native_state }: Prior<'_>,
+    ) -> Result<(StoredPlan, PlanResponse), Failure> {
         let present = record.map(|record| &record.plan);
         require_readable_state(session, present)?;
         let problems = self.validate(session, environment).await?;
         self.host.check(&problems)?;
+        self.supply_values(session, &environment.envelope.stack).await?;
+
+        let native = native_state.map(|file| ProviderState {
+            content: file.to_vec(),
+            format: 0,
+            sha256: Sha256::digest(file).to_vec(),
+        });
+        let client = session.client_for(native_state.map(|_| NATIVE_STATE).as_slice(), None);
         let request = PlanRequest {
             context: Some(call_context(Uuid::now_v7())),
             envelope: Some(planned_envelope(session, environment, record)),
@@ -109,9 +138,9 @@ impl Project {
             runtime: runtime(session, environment).unwrap_or_default(),
             allow_unsupported: environment.allow_uncertified_runtime,
             allow_expired_preview: environment.allow_expired_preview,
-            prior_state: present.and_then(|plan| plan.state.clone()),
+            prior_state: native.or_else(|| present.and_then(|plan| plan.state.clone())),
         };
-        let mut response = session.read(|| session.provider.plan(request.clone())).await?;
+        let mut response = session.read(|| client.plan(request.clone())).await?;
         let warnings: Vec<Problem> =
             response.warnings.iter().map(|warning| environment.target.problem(warning)).collect();
         let new = warnings.into_iter().filter(|warning| !problems.contains(warning));

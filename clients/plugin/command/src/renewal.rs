@@ -10,6 +10,7 @@
 //! may differ.
 
 use counterpart_clients::console::Failure;
+use counterpart_plugin_launcher::extensions::{AS_APPLIED, SUPPLIED_VALUES};
 use counterpart_secret_names::is_secret_name;
 use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
 use plugin::types::{
@@ -20,7 +21,7 @@ use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use crate::config::{Environment, target_block};
+use crate::config::{Block, Environment, target_block};
 use crate::host::Project;
 use crate::planning::checked_plan;
 use crate::session::Session;
@@ -34,6 +35,7 @@ impl Project {
         session: &Session<'_>,
         record: &Record,
     ) -> Result<Record, Failure> {
+        self.supply_values(session, &envelope(&record.plan).stack).await?;
         let mut record = record.clone();
         Box::pin(self.renew_plan(
             session,
@@ -65,6 +67,26 @@ impl Project {
         Ok(record)
     }
 
+    /// Sends the values of `!env` and `!file` to a provider that may keep them out of its state.
+    pub(crate) async fn supply_values(
+        &self,
+        session: &Session<'_>,
+        stack: &str,
+    ) -> Result<(), Failure> {
+        let Some(target) = self
+            .target_with_references(session, stack)
+            .filter(|_| session.has_capability(SUPPLIED_VALUES))
+        else {
+            return Ok(());
+        };
+        let request = ValidateConfigRequest {
+            target: Some(target_block(&target.reference_values(self.folder()))),
+            runtime: String::new(),
+        };
+        let client = session.client_for(&[SUPPLIED_VALUES], None);
+        Box::pin(session.read(|| client.validate_config(request.clone()))).await.map(drop)
+    }
+
     /// `Teardown` has neither settings nor a plan, so a provider can only remember them from this
     /// earlier call.
     pub(crate) async fn offer_settings(&self, session: &Session<'_>, stack: &str) {
@@ -79,10 +101,10 @@ impl Project {
             target: Some(target_block(&settings)),
             runtime: runtime.unwrap_or_default(),
         };
+        let client = session.client_for(&[AS_APPLIED], None);
         // A deletion does not depend on the values of references, and the rest of the block is
         // checked separately.
-        let _ =
-            Box::pin(session.try_read(|| session.provider.validate_config(request.clone()))).await;
+        let _ = Box::pin(session.try_read(|| client.validate_config(request.clone()))).await;
     }
 
     async fn renew_plan(
@@ -121,12 +143,16 @@ impl Project {
         Ok(())
     }
 
+    fn present_settings(&self, session: &Session<'_>, stack: &str) -> Option<Json> {
+        self.target_with_references(session, stack)?.peek(self.folder())
+    }
+
     /// Settings are secrets, so they never reach another provider than the one that they were
     /// written for.
-    fn present_settings(&self, session: &Session<'_>, stack: &str) -> Option<Json> {
+    fn target_with_references(&self, session: &Session<'_>, stack: &str) -> Option<&Block> {
         let target = &self.environment(stack).ok()?.target;
         let is_meant = target.provider == session.provider.description().provider_id;
-        if is_meant && target.has_references() { target.peek(self.folder()) } else { None }
+        (is_meant && target.has_references()).then_some(target)
     }
 }
 
@@ -175,7 +201,8 @@ async fn is_usable(
 ) -> bool {
     if session.offers(&STATUS) {
         let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
-        let status = session.try_read(|| session.provider.status(request.clone())).await;
+        let client = session.client_for(&[], session.read_timeout());
+        let status = session.try_read(|| client.status(request.clone())).await;
         if status.map_or(Health::Unspecified, |status| status.overall()) == Health::Unspecified {
             return false;
         }
@@ -207,7 +234,8 @@ async fn plan_again(
         allow_expired_preview: true,
         prior_state: stored.state.clone(),
     };
-    let response = session.read(|| session.provider.plan(request.clone())).await?;
+    let client = session.client_for(&[AS_APPLIED], None);
+    let response = session.read(|| client.plan(request.clone())).await?;
     let mut plan = checked_plan(response.plan, &request, &stored.provider_id)?;
     plan.state = plan.state.or(request.prior_state);
     Ok(plan)

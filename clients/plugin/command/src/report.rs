@@ -34,16 +34,22 @@ impl Report {
         Self { summary: summary.into(), ..Self::default() }
     }
 
-    /// The number of resources for each action.
-    pub(crate) fn counts(summary: &str, counts: Option<ChangeCounts>) -> Self {
+    /// The number of resources for each action. People read of some updates with other words, such
+    /// as `2 moved`.
+    pub(crate) fn counts(
+        summary: &str,
+        counts: Option<ChangeCounts>,
+        updates: &[(u32, &str)],
+    ) -> Self {
         let ChangeCounts { create, update, delete, replace, same } = counts.unwrap_or_default();
+        let other_updates =
+            updates.iter().fold(update, |rest, (count, _)| rest.saturating_sub(*count));
         let words = [
-            (create, "created"),
-            (update, "updated"),
-            (delete, "deleted"),
-            (replace, "replaced"),
-            (same, "unchanged"),
-        ];
+            &[(create, "created"), (other_updates, "updated")][..],
+            updates,
+            &[(delete, "deleted"), (replace, "replaced"), (same, "unchanged")][..],
+        ]
+        .concat();
         let words = words
             .iter()
             .filter(|(count, _)| *count > 0)

@@ -9,6 +9,7 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart_clients::console::{Failure, JsonFlag, Line, Progress, printable};
 use counterpart_grpc::EventHead;
+use counterpart_plugin_launcher::preview::DESCRIPTION;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::log_line::Level;
 use serde_json::{Value as Json, json};
@@ -69,6 +70,7 @@ impl Reporter {
             return self.write_json(event.to_json(head));
         }
         match event {
+            Event::Log(log) if log.source == DESCRIPTION => self.note(&log.message),
             Event::Log(log) if !matches!(log.level(), Level::Trace | Level::Debug) => {
                 self.progress.print(
                     &self

@@ -38,6 +38,7 @@ pub(crate) struct Proposal<'p> {
     pub(crate) risks: &'p [Risk],
     /// What stacks that are no longer in the configuration demand.
     pub(crate) for_names: Agreement,
+    pub(crate) upgrades_modules: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -49,6 +50,9 @@ pub(crate) struct SavedPlan {
     basis: Basis,
     preview: Json,
     effects: Vec<String>,
+    /// Whether it was made with `--upgrade-modules`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) upgrades_modules: bool,
 }
 
 /// Digests of what a proposal was computed from.
@@ -85,6 +89,7 @@ impl SavedPlan {
                 .changes
                 .map_or(Json::Null, |changes| preview(changes, &session.reporter.secrets())),
             effects: effects(proposal),
+            upgrades_modules: proposal.upgrades_modules,
         })
     }
 

@@ -2,6 +2,7 @@
 
 mod checkpoints;
 mod cleanup;
+mod extensions;
 mod log;
 
 use std::cell::Cell;
@@ -122,10 +123,21 @@ impl<'h> Session<'h> {
         V: EventMessage<Kind: Into<Event>>,
         E: MethodError,
     {
-        self.follow_with_checkpoints(call, async |_| {
-            Err("this operation has no state to store".to_owned())
-        })
-        .await
+        self.follow_and_inspect(call, |_| {}).await
+    }
+
+    /// Like [`Self::follow`], and passes each event to `inspect` too.
+    pub(crate) async fn follow_and_inspect<V, E>(
+        &self,
+        call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
+        inspect: impl FnMut(&Event),
+    ) -> Result<V::Done, CallFailure>
+    where
+        V: EventMessage<Kind: Into<Event>>,
+        E: MethodError,
+    {
+        let store = async |_| Err("this operation has no state to store".to_owned());
+        self.follow_events(call, store, inspect).await
     }
 
     /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it
@@ -141,6 +153,19 @@ impl<'h> Session<'h> {
         V: EventMessage<Kind: Into<Event>>,
         E: MethodError,
     {
+        self.follow_events(call, store, |_| {}).await
+    }
+
+    async fn follow_events<V, E>(
+        &self,
+        call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
+        store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
+        mut inspect: impl FnMut(&Event),
+    ) -> Result<V::Done, CallFailure>
+    where
+        V: EventMessage<Kind: Into<Event>>,
+        E: MethodError,
+    {
         let has_changes = Cell::new(false);
         let mut observer = Observer {
             session: self,
@@ -149,7 +174,13 @@ impl<'h> Session<'h> {
             has_changes: &has_changes,
         };
         let events = async {
-            call.await?.done_after(|next| observer.see(next.head, &next.event.into())).await
+            let stream = call.await?;
+            let done = stream.done_after(|next| {
+                let event: Event = next.event.into();
+                inspect(&event);
+                observer.see(next.head, &event);
+            });
+            done.await
         };
         let run = Box::pin(self.run(events, &has_changes));
         let result = if E::METHOD.effect == Effect::Mutate {

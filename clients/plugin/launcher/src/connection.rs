@@ -3,7 +3,7 @@
 mod checkpoints;
 mod cleanup;
 mod deploy;
-mod fingerprint;
+mod metadata;
 
 use std::ops::Deref;
 use std::process::ExitStatus;

@@ -60,7 +60,9 @@ mod temporary;
 mod trust;
 
 pub use connection::{Checkpoints, Connection, PendingCheckpoint};
-pub use counterpart_plugin_protocol::{LogLevel, TEARDOWN_NEEDS_DESTROY, preview, transcode};
+pub use counterpart_plugin_protocol::{
+    LogLevel, TEARDOWN_NEEDS_DESTROY, extensions, preview, transcode,
+};
 pub use error::{ProviderError, Reason};
 pub use install::{Comparison, InstallError, InstallRequest, Installation, Reproduction};
 pub use launcher::Launcher;

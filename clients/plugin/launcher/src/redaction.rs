@@ -14,6 +14,10 @@ const REPLACEMENT: &str = "[redacted]";
 const ACTIONS: [&str; 9] =
     ["*", "admin", "create", "delete", "get", "list", "read", "update", "write"];
 
+/// The first words of what OpenTofu prints in place of a value.
+const PLACEHOLDERS: [&str; 5] =
+    ["(ephemeral", "(known", "(sensitive", "(sensitive)", "(write-only"];
+
 /// A name with a word such as `password`, and the sign that assigns its value.
 ///
 /// The word must end where a word of the name ends: `clientSecretId` has one, but `secretsmanager`
@@ -84,6 +88,9 @@ struct Guess<'t> {
 impl Guess<'_> {
     fn is_secret(&self) -> bool {
         if self.value.is_empty() || self.value.trim_start_matches(['"', '\'']).starts_with("arn:") {
+            return false;
+        }
+        if PLACEHOLDERS.contains(&self.value) {
             return false;
         }
         // `=` and the keys of JSON always assign. A colon also joins the parts of names, and ends

@@ -22,6 +22,7 @@
 #![warn(missing_docs)]
 
 pub mod environment;
+pub mod extensions;
 mod generated;
 mod handshake;
 mod log_entry;

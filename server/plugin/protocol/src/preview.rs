@@ -20,3 +20,14 @@ pub const FINGERPRINT: &str = "x-fingerprint";
 
 /// Asks for the fingerprint of a plan that is about to be saved.
 pub const NEW_FINGERPRINT: &str = "new";
+
+/// The metadata with which a host asks for the changes as a text for people, and the source of its
+/// lines. It also asks for the lines of [`ACTION`].
+pub const DESCRIPTION: &str = "x-description";
+
+/// The source of a line `WORD: RESOURCE`, with a more exact word than the contract has for the
+/// action on that resource. Hosts count the words [`FORGET`], `import` and `move` by themselves.
+pub const ACTION: &str = "x-action";
+
+/// The word for a resource that leaves the state and continues to exist.
+pub const FORGET: &str = "forget";

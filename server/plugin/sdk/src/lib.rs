@@ -29,6 +29,7 @@
 //! | [`settings`] | reads the provider's block of the user's configuration |
 //! | [`event`] | reports the steps of an operation |
 //! | [`preview`] | names vanished resources, and binds a saved plan to further inputs |
+//! | [`extensions`] | tells what a host asks for beyond the contract |
 //! | [`output`] | builds the outputs of a stack |
 //! | [`deploy`] | runs the phases of a deployment, if the provider has any |
 //!
@@ -60,6 +61,7 @@ mod checkpoint;
 mod connection;
 pub mod deploy;
 pub mod event;
+pub mod extensions;
 mod legacy;
 mod listener;
 mod log;

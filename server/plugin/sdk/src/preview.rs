@@ -1,10 +1,11 @@
-//! Optional additions to a preview: vanished resources, and a fingerprint for saved plans.
+//! Optional additions to a preview: vanished resources, a text for people, and a fingerprint for
+//! saved plans.
 //!
 //! Send the lines with [`Steps::log`](crate::event::Steps::log).
 
 use counterpart_grpc::Call;
-pub use counterpart_plugin_protocol::preview::NAMES_MISSING;
-use counterpart_plugin_protocol::preview::{FINGERPRINT, MISSING, NEW_FINGERPRINT};
+use counterpart_plugin_protocol::preview::{ACTION, FINGERPRINT, MISSING, NEW_FINGERPRINT};
+pub use counterpart_plugin_protocol::preview::{DESCRIPTION, NAMES_MISSING};
 use plugin::types::LogLine;
 use plugin::types::log_line::Level;
 
@@ -43,6 +44,17 @@ pub fn fingerprint(text: &str) -> LogLine {
         message: text.to_owned(),
         truncated: false,
     }
+}
+
+/// A line of the text that describes the changes. Send it only if the host has
+/// [requested](crate::extensions::is_requested) a [`DESCRIPTION`].
+pub fn description(line: &str) -> LogLine {
+    log(Level::Info, DESCRIPTION, line)
+}
+
+/// The line with a more exact word for the action on a resource, such as `forget` for an update.
+pub fn action(word: &str, resource: &str) -> LogLine {
+    log(Level::Debug, ACTION, &format!("{word}: {resource}"))
 }
 
 /// The line for a resource that the state has, and that is not found. Hosts rely on these lines if

@@ -5,9 +5,11 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use counterpart_plugin_sdk::Outcome;
+use counterpart_plugin_sdk::event::log;
 use counterpart_plugin_sdk::operations::BackupError;
 use counterpart_plugin_sdk::problem::{Integrity, NotFound};
-use counterpart_plugin_sdk::types::{BackupItem, DataClass};
+use counterpart_plugin_sdk::types::log_line::Level;
+use counterpart_plugin_sdk::types::{BackupItem, DataClass, LogLine};
 use counterpart_tofu::{BACKUP_FILE, Error};
 use sha2::{Digest, Sha256};
 use tokio::task::block_in_place;
@@ -35,6 +37,13 @@ pub(crate) async fn create(
         let _ = fs::remove_file(&file);
     }
     created
+}
+
+/// A warning for a team, if its other machines cannot restore the backups of this one.
+pub(crate) fn local_warning(stack: &Stack) -> Option<LogLine> {
+    let text = "this backup is only on this machine, although all that share the state will list \
+                it; set `backup_folder` to a folder that they share, and run `apply`";
+    stack.state.settings.backup_folder.is_none().then(|| log(Level::Warn, "tofu", text))
 }
 
 /// Returns a backup if it matches its digest.

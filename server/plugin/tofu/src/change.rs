@@ -4,7 +4,7 @@ use counterpart_plugin_sdk::event::{StepSender, Steps, log};
 use counterpart_plugin_sdk::operations::ApplyError;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, checkpoint};
-use counterpart_tofu::{Event, Plan};
+use counterpart_tofu::{Event, Plan, Variables};
 
 use crate::failure::failure;
 use crate::reports::action;
@@ -13,7 +13,7 @@ use crate::stack::{Stack, StackState};
 #[derive(Clone, Copy)]
 pub(crate) enum Change<'p> {
     Apply(&'p Plan),
-    Destroy,
+    Destroy(&'p Variables),
 }
 
 impl Change<'_> {
@@ -28,12 +28,11 @@ impl Change<'_> {
         stack.folder.mark()?;
         let mut events = stack.workspace.events();
         let canceller = stack.workspace.canceller();
-        let variables = stack.state.settings.variables.clone();
         let Stack { workspace, state, .. } = &mut *stack;
         let work = async {
             let result = match self {
                 Self::Apply(plan) => workspace.apply(plan).await.map(drop),
-                Self::Destroy => workspace.destroy(&variables).await,
+                Self::Destroy(variables) => workspace.destroy(variables).await,
             };
             // Closes the channel of `relay`.
             drop(workspace.events());

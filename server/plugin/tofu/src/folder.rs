@@ -20,7 +20,7 @@ pub(crate) const BACKUPS: &str = "backups";
 const MARK: &str = "ahead-of-host";
 const KEY: &str = "fingerprint.key";
 
-/// Leaves time for the work itself within the 60 seconds of `Status`.
+/// Leaves time for the work itself within the 60 seconds that the contract gives to `Status`.
 pub(crate) const LOCK_WAIT: Duration = Duration::from_secs(40);
 const POLL: Duration = Duration::from_millis(50);
 

@@ -1,6 +1,6 @@
 //! A provider that runs a Terraform module with OpenTofu.
 //!
-//! The host's state has everything about a stack: its settings, the files of its module, and
+//! The host's state has everything about a stack: its settings, a snapshot of its module, and
 //! OpenTofu's state. So any member of a team can change it. The folder on this machine matters only
 //! after a kill; see [`stack`].
 
@@ -8,12 +8,13 @@
 
 mod backups;
 mod change;
+mod ephemeral;
 mod exec;
 mod failure;
 mod folder;
 mod logs;
-mod module;
 mod outputs;
+mod planning;
 mod previews;
 mod provider;
 mod reports;

@@ -18,6 +18,12 @@ pub(crate) fn convert(output: &counterpart_tofu::Output) -> Output {
     Output { value: Some(value) }
 }
 
+/// OpenTofu's state file as an output.
+pub(crate) fn state_file(text: String) -> Output {
+    let value = Value { kind: Some(Kind::Text(text)) };
+    Output { value: Some(output::Value::Secret(SecretOutput { value: Some(value) })) }
+}
+
 /// Removes the texts in a value from all later logs, events and errors.
 pub(crate) fn keep_secret(json: &Json) {
     match json {

@@ -15,7 +15,7 @@ use counterpart_plugin_sdk::preview::{self, FingerprintRequest};
 use counterpart_plugin_sdk::problem::Conflict;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::{LogLine, StackRequest};
-use counterpart_tofu::{Effect, Fingerprint, Plan};
+use counterpart_tofu::{Effect, Fingerprint, Pins, Plan};
 
 use crate::failure::{machine, unchanged};
 use crate::stack::Stack;
@@ -27,6 +27,7 @@ pub(crate) struct Previews(Mutex<HashMap<String, Preview>>);
 #[derive(Clone)]
 struct Preview {
     digest: String,
+    pins: Pins,
     /// Only for a saved plan. Other applies work even if the module reads data that always differs.
     fingerprint: Option<Fingerprint>,
 }
@@ -40,7 +41,8 @@ impl Previews {
         stack: &Stack,
         plan: &Plan,
     ) -> Result<Vec<LogLine>, PreviewError> {
-        let mut preview = Preview { digest: plan.digest().to_owned(), fingerprint: None };
+        let pins = stack.workspace.pins(plan).map_err(unchanged::<PreviewError>)?;
+        let mut preview = Preview { digest: plan.digest().to_owned(), pins, fingerprint: None };
         let mut lines = Vec::new();
         if let Some(asked) = asked {
             let fingerprint =
@@ -60,6 +62,11 @@ impl Previews {
 
         self.lock().insert(plan_id(request).to_owned(), preview);
         Ok(lines)
+    }
+
+    /// The revisions that the preview has used. They can be newer than those in the state.
+    pub(crate) fn pins(&self, request: &StackRequest) -> Option<Pins> {
+        self.lock().get(plan_id(request)).map(|preview| preview.pins.clone())
     }
 
     /// A host that has not asked for a preview gets only changes that keep all data.

@@ -1,19 +1,24 @@
 //! The operations of the contract.
 
-use counterpart_plugin_sdk::event::Steps;
+use counterpart_plugin_sdk::event::{Steps, log};
 use counterpart_plugin_sdk::events::{
     ApplyEventSender, BackupEventSender, DestroyEventSender, ExecEventSender, LogsEventSender,
     PreviewEventSender, RefreshEventSender, RestoreEventSender, TeardownEventSender,
+};
+use counterpart_plugin_sdk::extensions::{
+    AS_APPLIED, NATIVE_STATE, NO_REFRESH, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES,
+    UPGRADE_MODULES, is_requested,
 };
 use counterpart_plugin_sdk::operations::{
     ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError,
     PlanError, PreviewError, RedactedOutputsError, RefreshCredentialsError, RefreshError,
     RestoreError, StatusError, TeardownError, ValidateConfigError,
 };
-use counterpart_plugin_sdk::preview::{self, FingerprintRequest, NAMES_MISSING};
+use counterpart_plugin_sdk::preview::{self, DESCRIPTION, FingerprintRequest, NAMES_MISSING};
 use counterpart_plugin_sdk::problem::{Conflict, Invalid};
-use counterpart_plugin_sdk::settings::invalid;
+use counterpart_plugin_sdk::settings::read;
 use counterpart_plugin_sdk::types::exec_input::Input;
+use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, DataClass, Tier};
 use counterpart_plugin_sdk::{
@@ -22,11 +27,12 @@ use counterpart_plugin_sdk::{
 };
 
 use crate::change::Change;
+use crate::ephemeral::Supplied;
 use crate::failure::{unchanged, unsupported};
 use crate::folder::Folder;
 use crate::previews::Previews;
 use crate::stack::{Stack, StackState};
-use crate::{backups, exec, logs, outputs, reports, settings, teardown};
+use crate::{backups, exec, logs, outputs, planning, reports, settings, teardown};
 
 pub(crate) const PROFILE: Profile = Profile {
     id: "tofu",
@@ -35,13 +41,23 @@ pub(crate) const PROFILE: Profile = Profile {
     settings_schema: settings::SCHEMA,
     // They depend on the module.
     outputs: &[],
-    capabilities: &["logs.follow", NAMES_MISSING, TEARDOWN_NEEDS_DESTROY],
+    capabilities: &[
+        "logs.follow",
+        NAMES_MISSING,
+        NATIVE_STATE,
+        NO_REFRESH,
+        SLOW_READS,
+        SUPPLIED_VALUES,
+        TEARDOWN_NEEDS_DESTROY,
+        UPGRADE_MODULES,
+    ],
     unsupported: &[&method::REFRESH_CREDENTIALS],
 };
 
 #[derive(Default)]
 pub(crate) struct TofuProvider {
     previews: Previews,
+    supplied: Supplied,
 }
 
 impl Provider for TofuProvider {
@@ -57,24 +73,30 @@ impl Provider for TofuProvider {
 
     async fn validate_config(
         &self,
-        _: Call,
+        call: Call,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, ValidateConfigError> {
-        let problems = settings::check(request.target.as_ref()).await.err().unwrap_or_default();
+        let block = request.target.as_ref();
+        let problems = if is_requested(&call, SUPPLIED_VALUES) {
+            read(block).map(|values| self.supplied.replace(values)).err().into_iter().collect()
+        } else if is_requested(&call, AS_APPLIED) {
+            settings::check_for_applied_stack(block).await
+        } else {
+            settings::check(block).await.map_or_else(|errors| errors, |checked| checked.warnings)
+        };
         Ok(types::ValidateConfigResponse { problems })
     }
 
     async fn plan(
         &self,
-        _: Call,
+        call: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
-        let prior =
-            request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
-        let mut state = settings::check(request.target.as_ref()).await.map_err(invalid)?;
-        state.tofu = prior.and_then(|prior| prior.tofu);
+        let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
+        let warnings = planning::ignored(&request).into_iter().collect();
         Ok(types::PlanResponse {
             plan: Some(PROFILE.plan(request, &state)?),
+            warnings,
             ..types::PlanResponse::default()
         })
     }
@@ -90,12 +112,26 @@ impl Provider for TofuProvider {
                 .await?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "compare them with the module").await?;
-        let plan = stack
-            .workspace
-            .plan(&stack.state.settings.variables)
-            .await
-            .map_err(unchanged::<PreviewError>)?;
+        let failed = unchanged::<PreviewError>;
+        if is_requested(&call, UPGRADE_MODULES) {
+            let variables = stack.variables(&self.supplied).map_err(failed)?;
+            Box::pin(stack.workspace.upgrade(&variables)).await.map_err(failed)?;
+        }
+        let plan = Box::pin(stack.plan(&self.supplied)).await.map_err(failed)?;
 
+        if is_requested(&call, DESCRIPTION) {
+            let pins = stack.workspace.pins(&plan).map_err(failed)?;
+            for change in pins.changes_since(&stack.state.module.pins) {
+                steps.log(preview::description(&change)).await?;
+            }
+            let text = stack.workspace.describe(&plan).await.map_err(failed)?;
+            for line in reports::description(&plan, &text) {
+                steps.log(line).await?;
+            }
+        }
+        for warning in plan.warnings() {
+            steps.log(log(Level::Warn, "tofu", warning)).await?;
+        }
         for address in plan.vanished() {
             steps.log(preview::missing(address)).await?;
         }
@@ -115,13 +151,14 @@ impl Provider for TofuProvider {
         let mut stack =
             Stack::open::<ApplyError>(&call, request.envelope.as_ref(), request.plan.as_ref())
                 .await?;
+        if let Some(previewed) = self.previews.pins(&request) {
+            stack.workspace.pin(previewed);
+        }
         // Planning again also finds what has changed while the user was reading the preview.
-        let plan = stack
-            .workspace
-            .plan(&stack.state.settings.variables)
-            .await
-            .map_err(unchanged::<ApplyError>)?;
+        let plan = stack.plan(&self.supplied).await.map_err(unchanged::<ApplyError>)?;
         self.previews.require(&request, &stack, &plan)?;
+        stack.state.module.pins = stack.workspace.pins(&plan).map_err(unchanged::<ApplyError>)?;
+
         let counts = reports::counts(&plan, plan.changes());
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
@@ -145,9 +182,13 @@ impl Provider for TofuProvider {
         if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
+        if is_requested(&call, NO_REFRESH) {
+            stack.workspace.skip_refresh();
+        }
+        let variables = stack.variables(&self.supplied).map_err(unchanged::<DestroyError>)?;
         let delete = reports::count(stack.collect_state().map_err(unchanged::<DestroyError>)?);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), delete).await?;
-        Box::pin(Change::Destroy.run(&call, &mut stack, steps)).await?;
+        Box::pin(Change::Destroy(&variables).run(&call, &mut stack, steps)).await?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
         Ok(types::StackResult {
             counts: Some(counts),
@@ -171,8 +212,8 @@ impl Provider for TofuProvider {
         let Some(before) = stack.workspace.state().map_err(failed)? else {
             return Ok(types::StackResult::default());
         };
-        let plan =
-            stack.workspace.refresh(&stack.state.settings.variables).await.map_err(failed)?;
+        let variables = stack.variables(&self.supplied).map_err(failed)?;
+        let plan = stack.workspace.refresh(&variables).await.map_err(failed)?;
         let applied = stack.workspace.apply(&plan).await;
         let refreshed = applied.and_then(|_| stack.collect_state());
         // The host may refuse to forget missing resources, so neither a checkpoint nor the folder
@@ -184,10 +225,16 @@ impl Provider for TofuProvider {
 
     async fn outputs(
         &self,
-        _: Call,
+        call: Call,
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, OutputsError> {
-        let all = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?.outputs()?;
+        let state = StackState::open(request.envelope.as_ref(), request.plan.as_ref())?;
+        if is_requested(&call, NATIVE_STATE) {
+            let file = state.tofu.map(|text| (NATIVE_STATE, outputs::state_file(text)));
+            return Ok(output::select(&request, file)?);
+        }
+
+        let all = state.outputs()?;
         Ok(output::select(
             &request,
             all.iter().map(|(name, value)| (name.as_str(), outputs::convert(value))),
@@ -210,11 +257,7 @@ impl Provider for TofuProvider {
         let mut stack =
             Stack::open::<StatusError>(&call, request.envelope.as_ref(), request.plan.as_ref())
                 .await?;
-        let plan = stack
-            .workspace
-            .plan(&stack.state.settings.variables)
-            .await
-            .map_err(unchanged::<StatusError>)?;
+        let plan = stack.plan(&self.supplied).await.map_err(unchanged::<StatusError>)?;
         Ok(reports::status(&plan))
     }
 
@@ -282,6 +325,11 @@ impl Provider for TofuProvider {
             stack.state.settings.commands.backup.clone().ok_or_else(|| unsupported("backup"))?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "database", "").await?;
+        if is_requested(&call, SHARED_STATE)
+            && let Some(warning) = backups::local_warning(&stack)
+        {
+            steps.log(warning).await?;
+        }
         Ok(types::BackupResult { items: vec![backups::create(&mut stack, &command).await?] })
     }
 

@@ -1,9 +1,10 @@
 //! OpenTofu's plans in the terms of the contract.
 
 use counterpart_plugin_sdk::event::now;
+use counterpart_plugin_sdk::preview;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{
-    ChangeCounts, ChangeReport, Check, Health, ResourceChange, StatusResponse,
+    ChangeCounts, ChangeReport, Check, Health, LogLine, ResourceChange, StatusResponse,
 };
 use counterpart_tofu::{Action as TofuAction, Change, Plan};
 
@@ -30,6 +31,17 @@ pub(crate) fn preview(plan: &Plan) -> ChangeReport {
         changes: changes.collect(),
         truncated: false,
     }
+}
+
+/// The lines that describe a plan for people.
+pub(crate) fn description(plan: &Plan, text: &str) -> Vec<LogLine> {
+    let mut lines: Vec<LogLine> = text.lines().map(preview::description).collect();
+    for change in plan.changes() {
+        if change.action == TofuAction::Forget || change.word() != change.action.to_string() {
+            lines.push(preview::action(change.word(), &change.address));
+        }
+    }
+    lines
 }
 
 /// Counts the changes or the drift of a plan, and the other resources that exist.
@@ -76,7 +88,7 @@ fn differing(change: &Change) -> Check {
     if change.action == TofuAction::Create {
         return check(&change.address, Health::Unavailable, "not found".to_owned());
     }
-    let mut detail = format!("`apply` would {} it", change.action);
+    let mut detail = format!("`apply` would {} it", change.word());
     if !change.attributes.is_empty() {
         detail += &format!(", because of {}", change.attributes.join(", "));
     }

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_formats::json_pointer;
-use counterpart_plugin_sdk::settings::{error, read};
+use counterpart_plugin_sdk::settings::{error, read, warning};
 use counterpart_plugin_sdk::types::{Problem, TargetBlock};
-use counterpart_tofu::{Commands, Error, Tofu, Variables};
+use counterpart_tofu::{Commands, Error, Snapshot, Tofu, Variable, Variables};
 use serde::{Deserialize, Serialize};
 
-use crate::module::Module;
+use crate::ephemeral::Withheld;
 use crate::stack::StackState;
 
 #[derive(Serialize, Deserialize)]
@@ -49,30 +49,99 @@ pub(crate) const SCHEMA: &str = r##"{
   }
 }"##;
 
-/// Reads a block and its module, and checks the variables against it. Returns the state of a new
-/// stack.
-pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<StackState, Vec<Problem>> {
-    let settings: Settings = read(block).map_err(|problem| vec![problem])?;
-    let module = Module::read(&settings.module)
-        .map_err(|cause| problems(&Error::Module(cause.to_string())))?;
-    let checked = check_variables(&settings.module, &settings.variables).await;
-    let sensitive = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
-    Ok(StackState { settings, module, sensitive, tofu: None })
+/// A block that fits its module.
+pub(crate) struct Checked {
+    /// The state of a new stack.
+    pub(crate) state: StackState,
+    /// The names of the ephemeral variables.
+    pub(crate) ephemeral: Vec<String>,
+    pub(crate) warnings: Vec<Problem>,
 }
 
-/// Returns the names of the sensitive variables.
-async fn check_variables(module: &Path, variables: &Variables) -> Result<Vec<String>, Error> {
+/// Reads a block and its module, and checks the variables against it.
+pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<Checked, Vec<Problem>> {
+    let settings: Settings = read(block).map_err(|problem| vec![problem])?;
+    let module = read_module(&settings.module).map_err(|cause| problems(&cause))?;
+    let checked = check_variables(&settings.module, &settings.variables).await;
+    let declared = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
+
+    let mut warnings = changed_numbers(&declared, &settings.variables);
+    warnings.extend(left_out(&module));
+    let names = |is_wanted: fn(&Variable) -> bool| -> Vec<String> {
+        declared.iter().filter(|it| is_wanted(it)).map(|it| it.name.clone()).collect()
+    };
+    let state = StackState {
+        settings,
+        module,
+        sensitive: names(|variable| variable.sensitive),
+        withheld: Withheld::default(),
+        tofu: None,
+    };
+    Ok(Checked { state, ephemeral: names(|variable| variable.ephemeral), warnings })
+}
+
+/// The problems that stop a deletion, which does not use the user's present module. That module
+/// only tells whether `protected` is a variable, or has the wrong indentation.
+pub(crate) async fn check_for_applied_stack(block: Option<&TargetBlock>) -> Vec<Problem> {
+    match read::<Settings>(block) {
+        Ok(settings) if settings.variables.contains_key("protected") => {
+            check(block).await.err().unwrap_or_default()
+        }
+        Ok(_) => Vec::new(),
+        Err(problem) => vec![problem],
+    }
+}
+
+fn read_module(folder: &Path) -> Result<Snapshot, Error> {
+    if folder.join("terraform.tfstate").exists() {
+        return Err(Error::Module(format!(
+            "cannot use the module `{}`: the resources in its `terraform.tfstate` would be created \
+             a second time; move the file out of the module, and take it in with `import-state`",
+            folder.display()
+        )));
+    }
+    Snapshot::read(folder)
+}
+
+/// An integer becomes the text that was written.
+fn changed_numbers(declared: &[Variable], variables: &Variables) -> Vec<Problem> {
+    let mut warnings = Vec::new();
+    for variable in declared {
+        let Some(value) = variables.get(&variable.name) else { continue };
+        let message = format!(
+            "variable `{}`: the module expects a string, and gets this number without trailing \
+             zeros, as \"15.1\" for 15.10; put it in quotes",
+            variable.name
+        );
+        for inner in variable.numbers_for_strings(value) {
+            if value.pointer(&inner).is_some_and(serde_json::Value::is_f64) {
+                warnings.push(warning(&(pointer(&variable.name) + &inner), "number", &message));
+            }
+        }
+    }
+    warnings
+}
+
+/// To store these files would change what the stacks of earlier releases receive.
+fn left_out(module: &Snapshot) -> Option<Problem> {
+    let names: Vec<String> =
+        module.left_out().iter().map(|path| format!("`{}`", path.display())).collect();
+    let message = format!(
+        "OpenTofu will not find {}, since only the module and those that it calls are stored; \
+         move these files into the module's folder, or put a link to them there",
+        names.join(", ")
+    );
+    (!names.is_empty()).then(|| warning("/module", "outside", &message))
+}
+
+/// Returns the variables that the module declares.
+async fn check_variables(module: &Path, variables: &Variables) -> Result<Vec<Variable>, Error> {
     // `ValidateConfig` names no stack whose folder could be used.
     let folder = tempfile::tempdir()
         .map_err(|cause| Error::Io(format!("cannot create a temporary folder: {cause}")))?;
     let mut workspace = Tofu::find()?.open(module, folder.path()).await?;
     workspace.check(variables).await?;
-    let declared = workspace.variables().await?;
-    Ok(declared
-        .into_iter()
-        .filter(|variable| variable.sensitive)
-        .map(|variable| variable.name)
-        .collect())
+    workspace.variables().await
 }
 
 /// The problems in the block that an error stands for.

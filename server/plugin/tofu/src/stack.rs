@@ -8,13 +8,15 @@
 use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_plugin_sdk::{Call, Outcome, State};
-use counterpart_tofu::{Error, Import, Outputs, State as TofuState, Tofu, Workspace};
+use counterpart_tofu::{
+    Error, Import, Outputs, Plan, Snapshot, State as TofuState, Tofu, Variables, Workspace,
+};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
-use crate::failure::{StackError, machine, unchanged};
+use crate::ephemeral::{Supplied, Withheld};
+use crate::failure::{StackError, unchanged};
 use crate::folder::{Folder, LOCK_WAIT, MODULE, WORK};
-use crate::module::Module;
 use crate::outputs::keep_secret;
 use crate::provider::PROFILE;
 use crate::settings::Settings;
@@ -23,9 +25,11 @@ use crate::settings::Settings;
 #[derive(Serialize, Deserialize)]
 pub(crate) struct StackState {
     pub(crate) settings: Settings,
-    pub(crate) module: Module,
+    pub(crate) module: Snapshot,
     /// The names of the sensitive variables.
     pub(crate) sensitive: Vec<String>,
+    #[serde(default, skip_serializing_if = "Withheld::is_empty")]
+    pub(crate) withheld: Withheld,
     /// OpenTofu's state file.
     pub(crate) tofu: Option<String>,
 }
@@ -85,16 +89,15 @@ impl Stack {
         let state = StackState::open(envelope, plan)?;
         let folder = Folder::lock::<E>(envelope.map_or("", |envelope| &envelope.stack)).await?;
         let tofu = Tofu::find().map_err(unchanged::<E>)?.wait_for_lock(LOCK_WAIT);
-        let module = state
-            .module
-            .unpack(&folder.path.join(MODULE))
-            .map_err(machine("write a copy of the module"))?;
+        let place = folder.path.join(MODULE);
         let work = folder.path.join(WORK);
         let opened = tokio::select! {
-            opened = tofu.open(&module, &work) => opened,
+            opened = tofu.open_snapshot(&state.module, &place, &work) => opened,
             () = call.cancelled() => Err(Error::Cancelled),
         };
-        let workspace = opened.map_err(unchanged::<E>)?;
+        let mut workspace = opened.map_err(unchanged::<E>)?;
+        // The variables always come from the host.
+        workspace.supply_again(state.settings.variables.keys().cloned());
         let call = call.clone();
         let canceller = workspace.canceller();
         let cancellation = Task(tokio::spawn(async move {
@@ -104,6 +107,16 @@ impl Stack {
         let mut stack = Self { state, workspace, folder, _cancellation: cancellation };
         stack.take_state_of_host().map_err(unchanged::<E>)?;
         Ok(stack)
+    }
+
+    /// The stored variables with those that the host supplies.
+    pub(crate) fn variables(&self, supplied: &Supplied) -> Result<Variables, Error> {
+        self.state.withheld.complete(&self.state.settings.variables, supplied)
+    }
+
+    pub(crate) async fn plan(&mut self, supplied: &Supplied) -> Result<Plan, Error> {
+        let variables = self.variables(supplied)?;
+        self.workspace.plan(&variables).await
     }
 
     /// Copies OpenTofu's present state into the one for the host, and returns the number of its

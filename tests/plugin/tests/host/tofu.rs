@@ -1,6 +1,10 @@
 //! The provider for OpenTofu modules, with the real `tofu`.
 
+mod inputs;
+mod migration;
 mod missing;
+mod model;
+mod reviews;
 mod saved_plans;
 
 use std::fs::{self, Permissions};

@@ -7,11 +7,11 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
-use counterpart_clients::console::{LockFlag, RiskFlags, YesFlag};
+use counterpart_clients::console::{AllowedLosses, LockFlag, RiskFlags, YesFlag};
 use plugin::types::DataClass;
 
 use self::providers::ProviderCommand;
-use self::state::StateCommand;
+use self::state::{ExportState, ImportState, StateCommand};
 
 /// Installs provider plugins, and manages stacks with them.
 #[derive(Parser)]
@@ -99,6 +99,10 @@ pub(crate) enum Command {
     /// Export, import or edit the state
     #[command(subcommand)]
     State(StateCommand),
+    /// Manage the resources in a state file of OpenTofu as a new stack
+    ImportState(ImportState),
+    /// Write the state file of OpenTofu for a stack
+    ExportState(ExportState),
 }
 
 #[derive(Debug, Args)]
@@ -123,6 +127,11 @@ pub(crate) struct Plan {
     /// Show the changes, and save them for `apply ENVIRONMENT FILE`
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
+    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    #[arg(long, requires = "out")]
+    pub(crate) upgrade_modules: bool,
+    #[command(flatten)]
+    pub(crate) allowed_losses: AllowedLosses,
     #[command(flatten)]
     pub(crate) limit: Limit,
 }
@@ -134,6 +143,9 @@ pub(crate) struct Preview {
     /// Exit with 3 if the stack differs from the configuration
     #[arg(long)]
     pub(crate) exit_code: bool,
+    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    #[arg(long)]
+    pub(crate) upgrade_modules: bool,
     #[command(flatten)]
     pub(crate) limit: Limit,
 }
@@ -149,8 +161,13 @@ pub(crate) struct Apply {
     /// Manage resources that exist already, although the state does not know the stack
     #[arg(long)]
     pub(crate) take_over: bool,
+    /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
+    #[arg(long, conflicts_with = "saved")]
+    pub(crate) upgrade_modules: bool,
     #[command(flatten)]
     pub(crate) risks: RiskFlags,
+    #[command(flatten)]
+    pub(crate) allowed_losses: AllowedLosses,
     #[command(flatten)]
     pub(crate) limit: Limit,
     #[command(flatten)]
@@ -165,6 +182,8 @@ pub(crate) struct Refresh {
     #[arg(long)]
     pub(crate) allow_missing: bool,
     #[command(flatten)]
+    pub(crate) allowed_losses: AllowedLosses,
+    #[command(flatten)]
     pub(crate) limit: Limit,
     #[command(flatten)]
     pub(crate) yes: YesFlag,
@@ -177,12 +196,18 @@ pub(crate) struct Status {
     /// Exit with 1 unless the stack is healthy
     #[arg(long)]
     pub(crate) check: bool,
+    /// Limit for the provider, such as `30m` [default: 1 minute, or 10 for an OpenTofu module]
+    #[arg(long, value_name = "DURATION", value_parser = timeout)]
+    pub(crate) timeout: Option<Duration>,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Destroy {
     #[command(flatten)]
     pub(crate) stack: Stack,
+    /// Delete what the state has without reading it first, as when a data source is gone
+    #[arg(long)]
+    pub(crate) no_refresh: bool,
     #[command(flatten)]
     pub(crate) limit: Limit,
     #[command(flatten)]
@@ -361,7 +386,7 @@ const GROUPS: &[(&str, &[&str])] = &[
         "Running stacks",
         &["status", "logs", "exec", "outputs", "credentials", "backup", "backups", "restore"],
     ),
-    ("State", &["stacks", "history", "state"]),
+    ("State", &["stacks", "history", "state", "import-state", "export-state"]),
 ];
 
 impl Arguments {

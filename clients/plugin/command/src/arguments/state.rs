@@ -1,4 +1,4 @@
-//! The commands that work on the state without a provider.
+//! The commands that work on the state.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -49,6 +49,24 @@ pub(crate) struct Edit {
     pub(crate) stack: Stack,
     #[command(flatten)]
     pub(crate) yes: YesFlag,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ImportState {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// A `terraform.tfstate`, or the output of `tofu state pull`
+    #[arg(value_name = "FILE")]
+    pub(crate) path: PathBuf,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ExportState {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// A new file, which only you can read
+    #[arg(value_name = "FILE")]
+    pub(crate) path: PathBuf,
 }
 
 /// Whether a URL with credentials is in a place where an error would repeat it, as that of a file

@@ -5,8 +5,9 @@ use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
 use plugin::types::StackResult;
 
 use super::consent::{self, Subject};
+use super::preview::Preview;
 use super::review::{Purpose, Review, announced_losses, is_conclusive, losses};
-use super::{client, renames, report};
+use super::{client, renames, report_with};
 use crate::arguments::Apply;
 use crate::host::Project;
 use crate::planning::{planned_ownership, require_same_provider};
@@ -38,8 +39,12 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
             limit: arguments.limit,
             stack: subject,
             planned: &planned,
+            upgrades_modules: saved
+                .as_ref()
+                .map_or(arguments.upgrade_modules, |saved| saved.upgrades_modules),
+            allowed_losses: &arguments.allowed_losses,
         };
-        let announced =
+        let preview =
             Box::pin(approve(review, &mut stack.store, arguments, saved.as_ref())).await?;
 
         let mut change = stack.begin(session, &APPLY, Some(attempt)).await?;
@@ -52,6 +57,8 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
         };
         let done = change.end(result, complete).await?;
 
+        let changes = preview.as_ref().map(|preview| &preview.changes);
+        let announced = changes.filter(|changes| is_conclusive(changes)).map(announced_losses);
         if announced.is_some_and(|announced| losses(done.counts) > announced) {
             session.reporter.note(
                 "warning: the provider has deleted or replaced more than its preview announced",
@@ -64,21 +71,21 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
                  there too"
             ));
         }
-        report(session, &format!("applied `{}`", stack.name), &done)
+        let words = preview.map(|preview| preview.words).unwrap_or_default();
+        report_with(session, &format!("applied `{}`", stack.name), &done, &words)
     };
     project
         .with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work)
         .await
 }
 
-/// Fails unless the plan may be applied. Returns the number of resources that the provider will
-/// delete or replace, if it tells.
+/// Fails unless the plan may be applied. Returns its preview, if the provider has one.
 async fn approve(
     review: Review<'_>,
     store: &mut Store,
     arguments: &Apply,
     saved: Option<&SavedPlan>,
-) -> Result<Option<usize>, Failure> {
+) -> Result<Option<Preview>, Failure> {
     let Review { project, session, stack: Subject { name, record }, planned, .. } = review;
     let preview = review.preview(saved.map_or(Purpose::Apply, Purpose::ApplySaved)).await?;
     let changes = preview.as_ref().map(|preview| &preview.changes);
@@ -89,15 +96,22 @@ async fn approve(
     let risks = review.risks(preview.as_ref()).await;
     if let Some(saved) = saved {
         let fingerprint = preview.as_ref().and_then(|preview| preview.fingerprint.as_deref());
-        let proposal =
-            Proposal { stack: name, record, changes, fingerprint, risks: &risks, for_names };
+        let proposal = Proposal {
+            stack: name,
+            record,
+            changes,
+            fingerprint,
+            risks: &risks,
+            for_names,
+            upgrades_modules: review.upgrades_modules,
+        };
         saved.check(project, session, &proposal)?;
     }
-    let agreement = review.judge(&risks, arguments.risks)?.max(for_names);
+    let agreement = review.judge(preview.as_ref(), &risks, arguments.risks)?.max(for_names);
     // To apply a saved plan is to agree to it.
     if saved.is_none() && agreement.needs_question() {
         consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?"))
             .await?;
     }
-    Ok(changes.filter(|changes| is_conclusive(changes)).map(announced_losses))
+    Ok(preview)
 }

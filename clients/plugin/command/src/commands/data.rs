@@ -3,6 +3,7 @@
 use std::time::SystemTime;
 
 use counterpart_clients::console::Failure;
+use counterpart_plugin_launcher::extensions::SHARED_STATE;
 use plugin::method::{BACKUP, RESTORE};
 use plugin::types::{
     BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult,
@@ -28,6 +29,8 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
     let expires_at = SystemTime::now().checked_add(*arguments.keep).map(Timestamp::from);
     let work = async |session: &Session<'_>| {
         let record = project.renew(session, &record).await?;
+        let shared = stack.store.is_shared().then_some(SHARED_STATE);
+        let client = session.client_for(shared.as_slice(), arguments.limit.timeout);
         let mut change = stack.begin(session, &BACKUP, Some(record.clone())).await?;
         let request = BackupRequest {
             context: Some(change.context()),
@@ -36,8 +39,7 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
             classes: arguments.classes.iter().map(|class| DataClass::from(*class).into()).collect(),
             expires_at,
         };
-        let result =
-            change.call(0, client(session, arguments.limit).backup(request), |_| None).await;
+        let result = change.call(0, client.backup(request), |_| None).await;
         let ids =
             result.iter().flat_map(|done: &BackupResult| &done.items).map(|item| item.id.as_str());
         change.summary = ids.collect::<Vec<_>>().join(" ");

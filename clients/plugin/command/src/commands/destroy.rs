@@ -1,6 +1,8 @@
 //! `destroy`.
 
 use counterpart_clients::console::Failure;
+use counterpart_grpc::standard::Transport;
+use counterpart_plugin_launcher::extensions::NO_REFRESH;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};
@@ -20,10 +22,14 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     consent::require_unprotected(project, &name, Some(&record))?;
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
+        let no_refresh = arguments.no_refresh.then_some(NO_REFRESH);
+        if let Some(capability) = no_refresh {
+            session.require_capability(capability, "`--no-refresh`")?;
+        }
         consent::require_valid(project, session, &name).await?;
         let record = project.renew_everywhere(session, &record).await?;
         project.offer_settings(session, &name).await;
-        show_losses(session, &client, &record).await?;
+        show_losses(session, &client, &record, arguments).await?;
         consent::require_agreement(
             session,
             arguments.yes,
@@ -32,6 +38,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         .await?;
 
         let mut change = stack.begin(session, &DESTROY, Some(record.clone())).await?;
+        let client = session.client_for(no_refresh.as_slice(), arguments.limit.timeout);
         let result = destroy_everywhere(&mut change, &client, &record).await;
         let complete = |mut record: Record, _: &StackResult| {
             record.facts.is_destroyed = true;
@@ -48,11 +55,15 @@ async fn show_losses(
     session: &Session<'_>,
     client: &Client,
     record: &Record,
+    arguments: &Destroy,
 ) -> Result<(), Failure> {
     let ours = envelope(&record.plan);
     let mut lines = Vec::new();
-    if session.offers(&PREVIEW) {
-        let preview = Preview::read(session, client, record).await?;
+    if arguments.no_refresh {
+        lines.push("  with `--no-refresh`, it is unknown which of them still exist".to_owned());
+    } else if session.offers(&PREVIEW) {
+        let preview = Preview::read(session, client, record).await;
+        let preview = preview.map_err(|failure| with_way_on(session, failure))?;
         let count = renames::existing_resources(&preview.changes);
         lines.push(format!("  number of resources that the provider finds: {count}"));
         if count == 0 && record.has_resources() {
@@ -84,10 +95,20 @@ async fn show_losses(
     Ok(())
 }
 
+fn with_way_on(session: &Session<'_>, failure: Failure) -> Failure {
+    if !session.has_capability(NO_REFRESH) {
+        return failure;
+    }
+    Failure::work(format!(
+        "{failure}\nif something that the stack reads is gone, `--no-refresh` deletes without \
+         reading it"
+    ))
+}
+
 /// Destroys the stack in each place where it may have resources, and adds up the results.
 async fn destroy_everywhere(
     change: &mut Change<'_>,
-    client: &Client,
+    client: &Client<impl Transport>,
     record: &Record,
 ) -> Result<StackResult, CallFailure> {
     let mut total = StackResult::default();

@@ -8,6 +8,7 @@ mod destroy;
 mod exec;
 mod lists;
 mod missing;
+mod native_state;
 mod plans;
 mod preview;
 mod providers;
@@ -17,6 +18,7 @@ mod review;
 mod state;
 mod teardown;
 mod views;
+mod words;
 
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -25,9 +27,9 @@ use counterpart_clients::console::{Failure, JsonFlag, exit_code};
 use plugin::client::Client;
 use plugin::types::StackResult;
 
+use self::words::Words;
 use crate::arguments::{Arguments, Command, Limit};
 use crate::host::Host;
-use crate::report::Report;
 use crate::reporter::Reporter;
 use crate::session::Session;
 
@@ -79,6 +81,8 @@ async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
         Command::History(arguments) => lists::history(&host.project()?, &arguments).await,
         Command::Stacks => lists::stacks(&host.project()?).await,
         Command::State(command) => state::run(&host.project()?, command).await,
+        Command::ImportState(arguments) => native_state::import(&host.project()?, &arguments).await,
+        Command::ExportState(arguments) => native_state::export(&host.project()?, &arguments).await,
     }?)
 }
 
@@ -92,8 +96,17 @@ fn client(session: &Session<'_>, limit: Limit) -> Client {
 
 /// Prints the result of an operation and its warnings.
 fn report(session: &Session<'_>, summary: &str, done: &StackResult) -> Result<(), Failure> {
+    report_with(session, summary, done, &Words::default())
+}
+
+fn report_with(
+    session: &Session<'_>,
+    summary: &str,
+    done: &StackResult,
+    words: &Words,
+) -> Result<(), Failure> {
     for warning in &done.warnings {
         session.reporter.note(&format!("warning: {}", warning.message));
     }
-    session.reporter.done(&Report::counts(summary, done.counts))
+    session.reporter.done(&words.counts(summary, done.counts))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use counterpart_clients::console::{Agreement, Failure, RiskFlags};
+use counterpart_clients::console::{Agreement, AllowedLosses, Failure, RiskFlags};
 use counterpart_grpc::Method;
 use plugin::method::{PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
@@ -12,11 +12,12 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::consent::Subject;
-use super::review::{Purpose, Review, is_complete};
+use super::review::{Purpose, Review, is_complete, preview_metadata};
+use super::words::Words;
 use super::{Exit, client, renames};
 use crate::arguments::{Plan, Preview, Stack};
 use crate::config::Environment;
-use crate::event::{action, label};
+use crate::event::{Event, action, label};
 use crate::host::Project;
 use crate::planning::{planned_ownership, require_same_provider};
 use crate::report::Report;
@@ -115,9 +116,11 @@ pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Fail
                 limit: arguments.limit,
                 stack,
                 planned: &draft.planned,
+                upgrades_modules: arguments.upgrade_modules,
+                allowed_losses: &arguments.allowed_losses,
             };
-            if let Some(changes) = Box::pin(save(review, draft.for_names, path)).await? {
-                report = with_changes(report, &changes);
+            if let Some(preview) = Box::pin(save(review, draft.for_names, path)).await? {
+                report = with_changes(session, report, &preview.changes, &preview.words);
             }
         }
         session.reporter.done(&report)
@@ -130,19 +133,24 @@ async fn save(
     review: Review<'_>,
     for_names: Agreement,
     path: &Path,
-) -> Result<Option<ChangeReport>, Failure> {
+) -> Result<Option<super::preview::Preview>, Failure> {
     let Review { project, session, stack: Subject { name, record }, .. } = review;
     let preview = review.preview(Purpose::Save).await?;
-    for warning in preview.iter().flat_map(|preview| &preview.warnings) {
-        session.reporter.note(&format!("warning: {warning}"));
-    }
     let risks = review.risks(preview.as_ref()).await;
-    // A plan that no flag of `apply` can make possible is not saved.
+    // A plan is not saved if protection refuses its losses.
     let all = RiskFlags { allow_unknown_effect: true, allow_missing: true };
-    review.judge(&risks, all)?;
+    review.judge(preview.as_ref(), &risks, all)?;
     let changes = preview.as_ref().map(|preview| &preview.changes);
     let fingerprint = preview.as_ref().and_then(|preview| preview.fingerprint.as_deref());
-    let proposal = Proposal { stack: name, record, changes, fingerprint, risks: &risks, for_names };
+    let proposal = Proposal {
+        stack: name,
+        record,
+        changes,
+        fingerprint,
+        risks: &risks,
+        for_names,
+        upgrades_modules: review.upgrades_modules,
+    };
     SavedPlan::new(project, session, &proposal)?.save(path)?;
 
     let mut flags = String::new();
@@ -150,15 +158,19 @@ async fn save(
         (" --allow-unknown-effect", RiskFlags { allow_unknown_effect: false, ..all }),
         (" --allow-missing", RiskFlags { allow_missing: false, ..all }),
     ] {
-        if review.judge(&risks, without).is_err() {
+        if review.judge(preview.as_ref(), &risks, without).is_err() {
             flags += flag;
         }
+    }
+    let allowed = review.allowed_losses.addresses();
+    if !allowed.is_empty() {
+        flags = format!("{flags} {}", AllowedLosses::flags_for(allowed));
     }
     session.reporter.note(&format!(
         "note: `apply {name} {}{flags}` applies this plan without a question",
         path.display()
     ));
-    Ok(preview.map(|preview| preview.changes))
+    Ok(preview)
 }
 
 pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure> {
@@ -183,18 +195,25 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
 
 pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<(), Exit> {
     let show = async |session: &Session<'_>, draft: Draft| -> Result<ChangeReport, Failure> {
-        let client = client(session, arguments.limit);
+        let metadata = preview_metadata(session, arguments.upgrade_modules)?;
+        let client = session.client_with(&metadata, arguments.limit.timeout);
         let planned = &draft.planned;
         let call = client.preview(stack_request(
             call_context(Uuid::now_v7()),
             planned.plan.clone(),
             planned.ownership(),
         ));
+
+        let mut words = Words::default();
+        let changes = session.follow_and_inspect(call, |event| {
+            if let Event::Log(line) = event {
+                words.add(line);
+            }
+        });
         let changes =
-            session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?;
-        session
-            .reporter
-            .done(&with_changes(Report::counts("preview of `apply`", changes.counts), &changes))?;
+            Box::pin(changes).await.map_err(|failure| session.reporter.failed(&failure))?;
+        let report = words.counts("preview of `apply`", changes.counts);
+        session.reporter.done(&with_changes(session, report, &changes, &words))?;
         Ok(changes)
     };
     let changes =
@@ -222,10 +241,16 @@ fn require_no_drift(changes: &ChangeReport) -> Result<(), Exit> {
     Ok(())
 }
 
-fn with_changes(report: Report, changes: &ChangeReport) -> Report {
+fn with_changes(
+    session: &Session<'_>,
+    report: Report,
+    changes: &ChangeReport,
+    words: &Words,
+) -> Report {
     let rows = changes.changes.iter().map(|change| {
+        let is_json = session.reporter.is_json();
         vec![
-            json!(action(change.action())),
+            json!(if is_json { action(change.action()) } else { words.for_change(change) }),
             json!(change.resource),
             json!(change.r#type),
             json!(change.changed_paths),

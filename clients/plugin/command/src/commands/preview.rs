@@ -3,7 +3,7 @@
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
-use counterpart_plugin_launcher::preview::{FINGERPRINT, MISSING, NAMES_MISSING};
+use counterpart_plugin_launcher::preview::{DESCRIPTION, FINGERPRINT, MISSING, NAMES_MISSING};
 use plugin::client::Client;
 use plugin::types::log_line::Level;
 use plugin::types::preview_event::Event;
@@ -11,6 +11,7 @@ use plugin::types::{ChangeReport, LogLine};
 use uuid::Uuid;
 
 use super::consent::failed_check;
+use super::words::Words;
 use crate::call_failure::CallFailure;
 use crate::session::Session;
 use crate::stack::{call_context, stack_request};
@@ -26,6 +27,9 @@ pub(super) struct Preview {
     pub(super) fingerprint: Option<String>,
     /// The provider's other lines with the level `warn`.
     pub(super) warnings: Vec<String>,
+    /// The lines of a text for people. Like `words`, only if the client asks for it.
+    pub(super) description: Vec<String>,
+    pub(super) words: Words,
 }
 
 impl Preview {
@@ -50,20 +54,22 @@ impl Preview {
             let request = stack_request(context, record.plan.clone(), record.ownership());
             let events = Box::pin(client.preview(request)).await?;
 
-            let mut missing = Vec::new();
-            let mut fingerprint = None;
-            let mut warnings = Vec::new();
+            let mut preview = Self::default();
             let changes = events.done_after(|next| {
-                let Event::Log(LogLine { source, message, level, .. }) = next.event else { return };
+                let Event::Log(line) = next.event else { return };
+                preview.words.add(&line);
+                let LogLine { source, message, level, .. } = line;
                 match source.as_str() {
-                    MISSING if names_missing => missing.push(message),
-                    FINGERPRINT => fingerprint = Some(message),
+                    MISSING if names_missing => preview.missing.push(message),
+                    FINGERPRINT => preview.fingerprint = Some(message),
+                    DESCRIPTION => preview.description.push(message),
                     MISSING => {}
-                    _ if level == i32::from(Level::Warn) => warnings.push(message),
+                    _ if level == i32::from(Level::Warn) => preview.warnings.push(message),
                     _ => {}
                 }
             });
-            changes.await.map(|changes| Self { changes, missing, fingerprint, warnings })
+            let changes = changes.await;
+            changes.map(|changes| Self { changes, ..preview })
         };
         Box::pin(session.try_read(call)).await
     }

@@ -1,11 +1,12 @@
 //! `refresh`.
 
-use counterpart_clients::console::{Failure, Risk, RiskFlags};
+use counterpart_clients::console::{Agreement, Failure, Risk, RiskFlags};
 use plugin::method::REFRESH;
 use plugin::types::StackResult;
 
 use super::consent::Subject;
 use super::missing::Search;
+use super::preview::Preview;
 use super::{client, consent, report};
 use crate::arguments::Refresh;
 use crate::host::Project;
@@ -23,8 +24,9 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
         flags,
         Risk::Missing,
     );
-    let accept_missing = async |session: &Session<'_>| {
-        if !to_forget?.needs_question() {
+    let accept_missing = async |session: &Session<'_>, is_named: bool| {
+        let agreement = if is_named { Agreement::OnTerminal } else { to_forget? };
+        if !agreement.needs_question() {
             return Ok(());
         }
         let question = format!("Forget the missing resources of `{name}`?");
@@ -43,13 +45,28 @@ pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<()
         let search = Search { project, session, client: &client, record: &record };
         if let Ok(done) = &result
             && Box::pin(search.after_refresh(done.counts.unwrap_or_default())).await.is_some()
-            && let Err(failure) = accept_missing(session).await
         {
-            change.reject().await?;
-            return Err(failure);
+            let is_named = Box::pin(names_all_missing(arguments, &search, done)).await;
+            if let Err(failure) = accept_missing(session, is_named).await {
+                change.reject().await?;
+                return Err(failure);
+            }
         }
         let done = change.end(result, |record, _| Some(record.settled())).await?;
         report(session, &format!("read the present state of `{name}`"), &done)
     };
     project.with_provider_of(&record.plan, &REFRESH, work).await
+}
+
+/// Whether `--allow-loss` covers each resource that the state would forget.
+async fn names_all_missing(arguments: &Refresh, search: &Search<'_>, done: &StackResult) -> bool {
+    let allowed = &arguments.allowed_losses;
+    if allowed.addresses().is_empty() {
+        return false;
+    }
+
+    let preview = Preview::try_read(search.session, search.client, search.record).await;
+    let missing = preview.map(|preview| preview.missing).unwrap_or_default();
+    let forgotten = done.counts.unwrap_or_default().delete as usize;
+    missing.len() >= forgotten.max(1) && missing.iter().all(|resource| allowed.covers(resource))
 }

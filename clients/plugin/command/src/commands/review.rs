@@ -1,7 +1,9 @@
 //! What an `apply` would change and put at risk. `plan --out` saves that, and `apply` asks about
 //! it.
 
-use counterpart_clients::console::{Agreement, Failure, Risk, RiskFlags};
+use counterpart_clients::console::{Agreement, AllowedLosses, Failure, Risk, RiskFlags};
+use counterpart_plugin_launcher::extensions::{UPGRADE_MODULES, YES};
+use counterpart_plugin_launcher::preview::{DESCRIPTION, FINGERPRINT, NEW_FINGERPRINT};
 use plugin::client::Client;
 use plugin::method::PREVIEW;
 use plugin::types::progress::Action;
@@ -11,7 +13,6 @@ use super::consent::{self, Subject};
 use super::missing::Search;
 use super::preview::Preview;
 use crate::arguments::Limit;
-use crate::event::action;
 use crate::host::Project;
 use crate::saved_plan::SavedPlan;
 use crate::session::Session;
@@ -26,6 +27,8 @@ pub(super) struct Review<'r> {
     pub(super) stack: Subject<'r>,
     /// The record with the new plan.
     pub(super) planned: &'r Record,
+    pub(super) upgrades_modules: bool,
+    pub(super) allowed_losses: &'r AllowedLosses,
 }
 
 /// A preview for a saved plan also asks for the provider's fingerprint.
@@ -37,23 +40,36 @@ pub(super) enum Purpose<'p> {
 }
 
 impl Review<'_> {
-    /// Returns nothing if the provider has no preview.
+    /// Shows the description of the changes. Returns nothing if the provider has no preview.
     pub(super) async fn preview(&self, purpose: Purpose<'_>) -> Result<Option<Preview>, Failure> {
-        let Self { session, client, planned, .. } = *self;
+        let Self { session, planned, .. } = *self;
+        let mut metadata = preview_metadata(session, self.upgrades_modules)?;
         if !session.offers(&PREVIEW) {
             return Ok(None);
         }
-        let saved = match purpose {
-            Purpose::Apply => return Preview::read(session, client, planned).await.map(Some),
-            Purpose::Save => None,
-            Purpose::ApplySaved(saved) => saved.fingerprint(),
-        };
-
-        let mut client = session.provider.fingerprint_client(saved);
-        if let Some(timeout) = self.limit.timeout {
-            client = client.with_timeout(timeout);
+        match purpose {
+            Purpose::Apply => {}
+            Purpose::Save => metadata.push((FINGERPRINT, NEW_FINGERPRINT)),
+            Purpose::ApplySaved(saved) => {
+                metadata.push((FINGERPRINT, saved.fingerprint().unwrap_or(NEW_FINGERPRINT)));
+            }
         }
-        Preview::read(session, &client, planned).await.map(Some)
+
+        let client = session.client_with(&metadata, self.limit.timeout);
+        let preview = Preview::read(session, &client, planned).await?;
+        for line in &preview.description {
+            session.reporter.note(line);
+        }
+        for warning in &preview.warnings {
+            session.reporter.note(&format!("warning: {warning}"));
+        }
+        for resource in preview.words.forgotten() {
+            session.reporter.note(&format!(
+                "warning: `apply` will forget `{resource}`: it continues to exist, but is no \
+                 longer managed or protected"
+            ));
+        }
+        Ok(Some(preview))
     }
 
     /// Shows how the changes may lose data.
@@ -62,7 +78,7 @@ impl Review<'_> {
         let Some(preview) = preview.filter(|preview| is_conclusive(&preview.changes)) else {
             return self.without_preview().into_iter().collect();
         };
-        let mut risks: Vec<Risk> = self.show_losses(&preview.changes).into_iter().collect();
+        let mut risks: Vec<Risk> = self.show_losses(preview).into_iter().collect();
         if let Some(record) = stack.record {
             let search = Search { project, session, client, record };
             risks.extend(Box::pin(search.before_apply(preview)).await);
@@ -71,15 +87,31 @@ impl Review<'_> {
     }
 
     /// Returns the agreement that the risks require, unless protection refuses one.
-    pub(super) fn judge(&self, risks: &[Risk], flags: RiskFlags) -> Result<Agreement, Failure> {
-        let mut agreement = Agreement::Needless;
+    pub(super) fn judge(
+        &self,
+        preview: Option<&Preview>,
+        risks: &[Risk],
+        flags: RiskFlags,
+    ) -> Result<Agreement, Failure> {
+        let forgets = preview.is_some_and(|preview| !preview.words.forgotten().is_empty());
+        let mut agreement = if forgets { Agreement::OnTerminal } else { Agreement::Needless };
         for risk in risks {
-            agreement = agreement.max(consent::judge(self.project, self.stack, flags, *risk)?);
+            let mut others = preview.and_then(|preview| resources_at(*risk, preview));
+            if let Some(others) = &mut others {
+                others.retain(|resource| !self.allowed_losses.covers(resource));
+            }
+            let needed = match others {
+                Some(others) if others.is_empty() => Agreement::OnTerminal,
+                others => consent::judge(self.project, self.stack, flags, *risk)
+                    .map_err(|refusal| with_flags(refusal, others.as_deref()))?,
+            };
+            agreement = agreement.max(needed);
         }
         Ok(agreement)
     }
 
-    fn show_losses(&self, changes: &ChangeReport) -> Option<Risk> {
+    fn show_losses(&self, preview: &Preview) -> Option<Risk> {
+        let changes = &preview.changes;
         let count = announced_losses(changes);
         let reporter = self.session.reporter;
         if count == 0 {
@@ -100,7 +132,7 @@ impl Review<'_> {
             };
             reporter.note(&format!(
                 "  {} `{resource}`{cause}",
-                format!("{} {type}", action(change.action())).trim_end()
+                format!("{} {type}", preview.words.for_change(change)).trim_end()
             ));
         }
         if count > listed.len() {
@@ -138,6 +170,43 @@ impl Review<'_> {
         ));
         Some(Risk::Loss)
     }
+}
+
+/// The requests of each preview that people read.
+pub(super) fn preview_metadata<'v>(
+    session: &Session<'_>,
+    upgrades_modules: bool,
+) -> Result<Vec<(&'static str, &'v str)>, Failure> {
+    let mut metadata = vec![(DESCRIPTION, YES)];
+    if upgrades_modules {
+        session.require_capability(UPGRADE_MODULES, "`--upgrade-modules`")?;
+        metadata.push((UPGRADE_MODULES, YES));
+    }
+    Ok(metadata)
+}
+
+/// The names of the resources that cause a risk, if the preview names all of them.
+fn resources_at(risk: Risk, preview: &Preview) -> Option<Vec<&str>> {
+    let changes = &preview.changes;
+    let names: Vec<&str> = match risk {
+        Risk::Loss if is_complete(changes) => {
+            let lost = changes.changes.iter().filter(|change| is_loss(change));
+            let names: Vec<&str> = lost.map(|change| change.resource.as_str()).collect();
+            if names.len() < announced_losses(changes) {
+                return None;
+            }
+            names
+        }
+        Risk::Missing => preview.missing.iter().map(String::as_str).collect(),
+        Risk::Loss | Risk::Unknown | Risk::Suspected => return None,
+    };
+    (!names.is_empty()).then_some(names)
+}
+
+fn with_flags(refusal: Failure, resources: Option<&[&str]>) -> Failure {
+    let Some(resources) = resources else { return refusal };
+    let flags = AllowedLosses::flags_for(resources);
+    Failure::work(format!("{refusal}\nto accept only this loss, pass `{flags}`"))
 }
 
 /// An incomplete preview can show a loss, but cannot rule one out.

@@ -70,7 +70,11 @@ async fn import(
         std::fs::read(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
     let document = document
         .map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", path.display())))?;
-    let export = parse_export(&document).map_err(|error| Failure::usage(error.to_string()))?;
+    let export = parse_export(&document).map_err(|error| {
+        let is_of_tofu = String::from_utf8_lossy(&document).contains("\"lineage\"");
+        let advice = if is_of_tofu { "; `import-state` takes a state of OpenTofu" } else { "" };
+        Failure::usage(format!("{error}{advice}"))
+    })?;
     let stacks: Vec<String> = export.subjects().map(str::to_owned).collect();
     let mut store = project.store().await?;
     // Held until the end, so that the import replaces only what the operator was told.

@@ -45,6 +45,7 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     }
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
+        project.supply_values(session, &name).await?;
         project.offer_settings(session, &name).await;
         if arguments.dry_run {
             if let Some(record) = record.as_ref().filter(|_| arguments.without_destroy) {

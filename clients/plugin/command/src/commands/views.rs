@@ -41,7 +41,8 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
     let work = async |session: &Session<'_>| {
         let plan = project.renew(session, &record).await?.plan;
         let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan) };
-        let status = session.read(|| session.provider.status(request.clone())).await?;
+        let client = session.client_for(&[], arguments.timeout.or(session.read_timeout()));
+        let status = session.read(|| client.status(request.clone())).await?;
         let has_doubts = record.require_settled().is_err()
             || status.checks.iter().any(|check| check.health() == Health::Unspecified);
         let found = if status.overall() == Health::Healthy && has_doubts {

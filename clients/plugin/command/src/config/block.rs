@@ -78,10 +78,19 @@ impl Block {
 
     /// The JSON pointers of the references.
     pub(crate) fn reference_paths(&self) -> Vec<String> {
-        self.paths_below(&self.node, "")
+        self.paths_below(&self.node, "").into_iter().map(|(path, _)| path).collect()
     }
 
-    fn paths_below(&self, node: &Node, path: &str) -> Vec<String> {
+    /// The values of those references that are available, by their JSON pointers.
+    pub(crate) fn reference_values(&self, folder: &Path) -> Json {
+        let values = self.paths_below(&self.node, "").into_iter().filter_map(|(path, at)| {
+            let peek = || self.references.iter().find(|found| found.at == at)?.peek(folder);
+            Some((path, Json::String(self.value(at).map(str::to_owned).or_else(peek)?)))
+        });
+        Json::Object(values.collect())
+    }
+
+    fn paths_below(&self, node: &Node, path: &str) -> Vec<(String, Position)> {
         let below = |token: String, node: &Node| self.paths_below(node, &format!("{path}/{token}"));
         match &node.value {
             Yaml::List(items) => items
@@ -93,7 +102,7 @@ impl Block {
                 .iter()
                 .flat_map(|entry| below(json_pointer::escape(&entry.name), &entry.node))
                 .collect(),
-            _ if self.is_reference(node.at) => vec![path.to_owned()],
+            _ if self.is_reference(node.at) => vec![(path.to_owned(), node.at)],
             _ => Vec::new(),
         }
     }

@@ -1,8 +1,8 @@
 //! Makes all folders of an instance use the same downloads.
 //!
-//! OpenTofu keeps the first download of a source such as `git::…?ref=main`, and has no lock file for
-//! modules. So two machines would apply different commits in turn. [`Pins`] record what a plan has
-//! used, and another folder gets the same [`downloads`] and the same [`lock_file`] before `init`.
+//! OpenTofu keeps the first download of a source such as `git::…?ref=main`, and has no lock file
+//! for modules. So two machines would apply different commits in turn. [`Pins`] record what a plan
+//! has used, and another folder gets the same [`downloads`] and [`lock_file`] before `init`.
 
 mod downloads;
 mod init;

@@ -1,0 +1,97 @@
+//! The state with which a plan begins.
+
+use counterpart_plugin_sdk::extensions::{AS_APPLIED, NATIVE_STATE, is_requested};
+use counterpart_plugin_sdk::operations::PlanError;
+use counterpart_plugin_sdk::problem::Invalid;
+use counterpart_plugin_sdk::settings::{invalid, read, warning};
+use counterpart_plugin_sdk::types::{PlanRequest, Problem};
+use counterpart_plugin_sdk::{Call, Outcome, State};
+use counterpart_tofu::State as TofuState;
+
+use crate::ephemeral::{Supplied, Withheld};
+use crate::folder::{Folder, WORK};
+use crate::settings;
+use crate::stack::StackState;
+
+pub(crate) async fn state(
+    call: &Call,
+    request: &PlanRequest,
+    supplied: &Supplied,
+) -> Result<StackState, PlanError> {
+    let prior = match &request.prior_state {
+        Some(file) if is_requested(call, NATIVE_STATE) => {
+            let mut state = with_present_module(request, supplied).await?;
+            state.set_tofu_state(&imported(request, &file.content).await?);
+            return Ok(state);
+        }
+        Some(stored) => StackState::load(Some(stored))?,
+        None => return with_present_module(request, supplied).await,
+    };
+
+    if is_requested(call, AS_APPLIED) {
+        let mut state = prior;
+        state.settings = read(request.target.as_ref()).map_err(|problem| invalid(vec![problem]))?;
+        state.withheld = Withheld::take(&mut state.settings.variables, state.withheld.pointers());
+        return Ok(state);
+    }
+    let mut state = with_present_module(request, supplied).await?;
+    state.module.pins = prior.module.pins;
+    state.tofu = prior.tofu;
+    Ok(state)
+}
+
+/// A warning about the settings outside the block, none of which reaches the module.
+pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
+    let application = request.application.clone().unwrap_or_default();
+    let envelope = request.envelope.clone().unwrap_or_default();
+    let settings = [
+        ("`application.image`", !application.image.is_empty()),
+        ("`application.mode`", !application.mode.is_empty()),
+        ("`application.version`", !application.version.is_empty()),
+        ("`application.web_runtime`", !application.web_runtime.is_empty()),
+        ("`region`", !envelope.region.is_empty()),
+        ("`domain`", !envelope.domain.is_empty()),
+        ("`state_backend`", !envelope.state_backend.is_empty()),
+        ("`monthly_budget_cents`", envelope.monthly_budget_cents != 0),
+        ("`expires_at`", envelope.expires_at.is_some()),
+    ];
+    let names: Vec<&str> =
+        settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
+    let message =
+        format!("this provider ignores {}; the module gets only `variables`", names.join(", "));
+    (!names.is_empty()).then(|| warning("", "ignored", &message))
+}
+
+async fn with_present_module(
+    request: &PlanRequest,
+    supplied: &Supplied,
+) -> Result<StackState, PlanError> {
+    let checked = settings::check(request.target.as_ref()).await.map_err(invalid)?;
+    let mut state = checked.state;
+    let pointers = supplied.pointers_in(&checked.ephemeral);
+    state.withheld = Withheld::take(&mut state.settings.variables, pointers);
+    Ok(state)
+}
+
+/// Reads a state file of the user. The next operation replaces the state in the stack's folder with
+/// it, and that may be the only one which names other resources.
+async fn imported(request: &PlanRequest, file: &[u8]) -> Result<TofuState, PlanError> {
+    let refusal = |message: String| Invalid::new(Outcome::NothingChanged, message);
+    let state = TofuState::from_foreign(file).map_err(|error| refusal(error.to_string()))?;
+
+    let name = request.envelope.as_ref().map_or("", |envelope| &envelope.stack);
+    let folder = Folder::lock::<PlanError>(name).await?;
+    let work = folder.path.join(WORK);
+    if let Ok(Some(present)) = TofuState::read(&work)
+        && !present.resources().is_empty()
+        && (present.lineage() != state.lineage() || present.serial() > state.serial())
+    {
+        return Err(refusal(format!(
+            "`{}` has a newer or unrelated state with resources; move that folder away if they \
+             are gone or managed elsewhere",
+            work.display()
+        ))
+        .into());
+    }
+    Ok(state)
+}

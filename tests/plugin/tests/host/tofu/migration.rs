@@ -1,0 +1,61 @@
+//! A state comes from plain OpenTofu, and goes back to it.
+
+use std::fs;
+use std::process::Command;
+
+use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::tofu::offline;
+use serde_json::Value;
+
+use super::{Project, use_database_module};
+use crate::world::PASSWORD;
+
+#[test]
+fn a_database_comes_in_is_changed_and_goes_back() {
+    let Some(mut project) = Project::new() else { return };
+    let Some(postgres) = Postgres::start_with_tls() else { return };
+    let mut settings = use_database_module(&mut project, &postgres);
+    // The secrets in OpenTofu's files cannot be in the world.
+    let plain = project.scratch.path().join("plain");
+    fs::create_dir(&plain).unwrap();
+    for file in fs::read_dir(project.world.path("module")).unwrap().flatten() {
+        fs::copy(file.path(), plain.join(file.file_name())).unwrap();
+    }
+    let environment = offline(project.scratch.path()).unwrap().environment;
+    let program = project.tofu.clone();
+    let tofu = |settings: &Value, arguments: &[&str]| {
+        fs::write(plain.join("terraform.tfvars.json"), settings["variables"].to_string()).unwrap();
+        let mut command = Command::new(&program);
+        command.current_dir(&plain).envs(environment.clone()).args(arguments);
+        let output = command.output().unwrap();
+        assert!(output.status.success(), "{arguments:?}: {output:?}");
+    };
+    tofu(&settings, &["init"]);
+    tofu(&settings, &["apply", "-auto-approve"]);
+    let owner = postgres.url_for("shop", PASSWORD, "shop");
+    postgres.query(&owner, "CREATE TABLE orders AS SELECT 42 AS id").unwrap();
+
+    let state = plain.join("terraform.tfstate");
+    let file = state.to_str().unwrap();
+    project.world.set("COUNTERPART_STATE", &postgres.url());
+    project.configure("{}", &settings);
+    project.refuse(&["state", "import", file], &["`import-state`"]);
+    project.refuse(&["import-state", "staging", "module/main.tf"], &["is not JSON"]);
+    project.world.succeed(&["import-state", "staging", file]);
+    project.refuse(&["import-state", "staging", file], &["has `shop.staging` already"]);
+
+    settings["variables"]["connection_limit"] = 7.into();
+    project.configure("{}", &settings);
+    project.change_machine();
+    let counts = project.result(&["apply", "staging"])["counts"].take();
+    assert_eq!([&counts["create"], &counts["update"], &counts["same"]], [0, 1, 1]);
+    let backup = project.world.run(&["backup", "staging"]);
+    assert!(backup.stderr.contains("this backup is only on this machine"), "{}", backup.text());
+
+    project.change_machine();
+    project.refuse(&["export-state", "staging", file], &["cannot be created"]);
+    fs::remove_file(&state).unwrap();
+    project.world.succeed(&["export-state", "staging", file]);
+    tofu(&settings, &["plan", "-detailed-exitcode"]);
+    assert_eq!(postgres.query(&owner, "SELECT id FROM orders").unwrap(), "42");
+}

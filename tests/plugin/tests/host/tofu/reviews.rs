@@ -1,0 +1,86 @@
+//! What a plan shows, and the agreement to named losses.
+
+use serde_json::json;
+
+use super::{DATA, Project};
+use crate::world::PASSWORD;
+
+#[test]
+fn a_plan_shows_values_warnings_and_a_word_for_each_action() {
+    let Some(project) = Project::new() else { return };
+    let module = |size: u32| {
+        format!(
+            r#"
+            variable "word" {{ sensitive = true }}
+            resource "terraform_data" "size" {{ input = {size} }}
+            resource "terraform_data" "login" {{ input = {{ password = var.word, size = {size} }} }}
+            check "small" {{
+              assert {{
+                condition     = terraform_data.size.input < 15
+                error_message = "It is large."
+              }}
+            }}
+            "#
+        )
+    };
+    project.configure("{}", &json!({"module": "module", "variables": {"word": PASSWORD}}));
+    project.write("main.tf", &module(10));
+    project.write("first.tf", DATA);
+    project.world.succeed(&["apply", "staging"]);
+
+    project.write("main.tf", &module(20));
+    project.write("first.tf", "removed {\nfrom = terraform_data.first\n}\n");
+    let preview = project.world.run(&["preview", "staging"]);
+    for expected in ["\n      ~ input  = 10 -> 20\n", "It is large.", "2 updated, 1 forgotten"] {
+        assert!(preview.text().contains(expected), "{expected}: {}", preview.text());
+    }
+    assert!(preview.stdout.contains("\nforget  terraform_data.first"), "{}", preview.stdout);
+
+    let saved = project.world.json(&["plan", "staging", "--out", "next.plan"]);
+    let notes: Vec<&str> = saved.iter().filter_map(|line| line["message"].as_str()).collect();
+    for expected in ["10 -> 20", "It is large.", "will forget `terraform_data.first`"] {
+        assert!(notes.iter().any(|note| note.contains(expected)), "{expected}: {notes:?}");
+    }
+    assert_eq!(saved.last().unwrap()["changes"][0]["action"], "update");
+}
+
+#[test]
+fn protection_admits_only_the_named_losses() {
+    let Some(project) = Project::new() else { return };
+    let module = |version: u32| {
+        format!(
+            r#"
+            resource "terraform_data" "migrate" {{
+              count            = 2
+              triggers_replace = {version}
+            }}
+            resource "local_file" "page" {{
+              filename = "${{path.module}}/page"
+              content  = "a"
+            }}
+            "#
+        )
+    };
+    project.configure("{protected: true}", &json!({"module": "module"}));
+    project.write("main.tf", &module(1));
+    project.world.succeed(&["apply", "staging"]);
+
+    project.write("main.tf", &module(2));
+    project.change_machine();
+    let apply = ["apply", "staging", "--allow-loss"];
+    project.refuse(
+        &[&apply[..], &["terraform_data.migrate[0]", "--yes"]].concat(),
+        &["is protected", "pass `--allow-loss 'terraform_data.migrate[1]'`"],
+    );
+    project.refuse(
+        &[&apply[..], &["terraform_data.migrate", "--yes"]].concat(),
+        &["pass `--allow-loss local_file.page`"],
+    );
+    let both = ["terraform_data.migrate", "--allow-loss", "local_file.page"];
+    let counts = project.result(&[&apply[..], &both].concat())["counts"].take();
+    assert_eq!([&counts["replace"], &counts["create"]], [2, 1]);
+
+    project.change_machine();
+    project.refuse(&["refresh", "staging", "--allow-loss", "other.page"], &["`--allow-missing`"]);
+    project.world.succeed(&["refresh", "staging", "--allow-loss", "local_file.page"]);
+}

@@ -146,6 +146,7 @@ async fn a_web_page_or_a_problem_is_not_taken_for_the_only_body() {
     for (label, body) in [
         ("text/html; charset=utf-8", PAGE),
         ("text/html", b"<!DOCTYPE html><title>Shop</title>"),
+        ("text/html", b"\xEF\xBB\xBF\r\n<html>"),
         ("application/problem+json", br#"{"title":"Expired"}"#),
     ] {
         let reply = Reply::labelled(label, body);
@@ -159,7 +160,8 @@ async fn a_web_page_or_a_problem_is_not_taken_for_the_only_body() {
     let from_php = Reply::labelled("text/html", b"%PDF");
     let mut stored_page = Reply::labelled("text/html", PAGE);
     stored_page.headers.push(("content-disposition", b"attachment"));
-    for reply in [from_php, stored_page] {
+    let about_html = Reply::labelled("text/html", b"%PDF A guide to <html>");
+    for reply in [from_php, stored_page, about_html] {
         let Report::Ok(body) = reply.read::<_, RunError>(Tolerance::Tolerant, 99).await.unwrap();
         assert_eq!(body.bytes(99).await.unwrap(), reply.body);
     }

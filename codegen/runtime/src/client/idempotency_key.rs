@@ -3,16 +3,17 @@
 use super::repetition::IdempotencyKeys;
 use super::retry::random;
 use crate::message::{Parameter, Place, RequestSpec};
-use http::{HeaderName, HeaderValue};
+use http::{HeaderName, HeaderValue, Method};
 
 pub(super) const NAME: &str = "idempotency-key";
 
-/// Returns true if the requests of an operation should have a key.
-pub(super) fn is_wanted(keys: IdempotencyKeys, spec: &RequestSpec) -> bool {
+/// Returns true if a request should have a key. `is_documented` is the result of that function for
+/// its operation.
+pub(super) fn is_wanted(keys: IdempotencyKeys, method: &Method, is_documented: bool) -> bool {
     match keys {
         IdempotencyKeys::Never => false,
-        IdempotencyKeys::Documented => is_documented(spec),
-        IdempotencyKeys::Always => matches!(spec.method, "POST" | "PATCH") || is_documented(spec),
+        IdempotencyKeys::Documented => is_documented,
+        IdempotencyKeys::Always => is_documented || matches!(*method, Method::POST | Method::PATCH),
     }
 }
 

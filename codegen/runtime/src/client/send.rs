@@ -267,13 +267,15 @@ impl<'c> UnsentCall<'c> {
     }
 
     fn needs_key(&self, outgoing: &Outgoing) -> bool {
-        let spec = self.name.spec;
-        let repetition = self.client.0.options.repetition.as_ref();
-        if repetition.is_some_and(|repetition| idempotency_key::is_wanted(repetition.keys, spec)) {
+        let is_documented = idempotency_key::is_documented(self.name.spec);
+        let is_wanted = self.client.0.options.repetition.as_ref().is_some_and(|repetition| {
+            idempotency_key::is_wanted(repetition.keys, outgoing.method(), is_documented)
+        });
+        if is_wanted {
             return !outgoing.has_idempotency_key();
         }
         // An empty key is how a caller leaves a required one to the client.
-        idempotency_key::is_documented(spec) && outgoing.has_empty_idempotency_key()
+        is_documented && outgoing.has_empty_idempotency_key()
     }
 
     /// One attempt. `client` is that of this call, borrowed for as long as the attempt needs it.

@@ -24,6 +24,9 @@ const NAMES: [&str; 10] = [
     "title",
 ];
 
+/// The ends of further names, such as `exception_message` and `statusMessage`.
+const SUFFIXES: [&str; 2] = ["_message", "Message"];
+
 /// The maximum number of characters that are taken from a message.
 const LONGEST: usize = 200;
 
@@ -35,7 +38,10 @@ pub(super) fn server_message(
     secret_properties: &[&str],
 ) -> Option<String> {
     let message = match Mode::Tolerant.tape(body) {
-        Ok(tape) => in_json(Value::root(&tape), secret_properties),
+        Ok(tape) => {
+            let root = Value::root(&tape);
+            in_json(root, secret_properties).or_else(|| by_suffix(root, secret_properties))
+        }
         Err(_) => in_plain_text(headers, body),
     };
     message.map(|message| one_line(&message, LONGEST))
@@ -74,6 +80,19 @@ fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
     }
 }
 
+/// The first text in the outermost object whose name has one of the [`SUFFIXES`].
+fn by_suffix(root: Value<'_>, secret_properties: &[&str]) -> Option<String> {
+    let keys = (root.kind() == Kind::Object).then(|| root.tape.keys(root.node));
+    keys.into_iter().flatten().find_map(|key| {
+        let name = root.tape.str(key);
+        let is_message = SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+        if !is_message || secret_properties.contains(&name.as_ref()) {
+            return None;
+        }
+        plain_text(root.at(key + 1)).filter(|text| !text.trim().is_empty())
+    })
+}
+
 /// The first line, unless it is markup or broken JSON under a wrong media type.
 fn in_plain_text(headers: &HeaderMap, body: &[u8]) -> Option<String> {
     let media_type = headers.get(CONTENT_TYPE)?.to_str().ok()?;
@@ -109,6 +128,7 @@ mod tests {
             r#"{"detail": [{"input": "s3cret", "msg": "It's taken."}]}"#,
             r#"{"message": " ", "errors": [null, "It's taken."]}"#,
             r#"{"errorMessage": "s3cret", "title": "It's taken."}"#,
+            r#"{"errorMessage": "s3cret", "exception_message": "It's taken."}"#,
         ] {
             check("application/json", body, Some("It's taken."));
         }

@@ -1,6 +1,7 @@
 //! The code of a new service for an OpenAPI document.
 
 use counterpart_build::Generation;
+use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
 use super::base_path::base_path;
@@ -22,26 +23,42 @@ const FOR_CLIENT: [&str; 2] = [
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
 
-/// The operations in the router of templates, and their URL in the example. Both are for documents
-/// without a base path.
-const MOUNT: &str = "axum::Router::from(self.into_service())";
+/// The lines of `main` that start the server, and the URL in the example. They are for documents
+/// without a base path, and without an operation at `/healthz`.
+const SERVER: &str = "serve(listener, service)\n";
+const HEALTH: &str = "        .with_health(\"/healthz\")\n";
 const URL: &str = "\"http://127.0.0.1:8080\"";
+
+/// The operations in the router of [`LEGACY_SERVER`].
+const LEGACY_MOUNT: &str = "axum::Router::from(self.into_service())";
+
+/// The line of the manifest that only the test of [`LEGACY_SERVER`] needs.
+const FOR_LEGACY_TEST: &str = "tower = { version = \"0.5\", features = [\"util\"] }\n";
 
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
 
 /// Files that differ only in names. They are those of a service `my-service` for the example
 /// document.
-const TEMPLATES: [(&str, &str); 9] = [
+const TEMPLATES: [(&str, &str); 6] = [
     (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
     (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
     ("Cargo.toml", MANIFEST),
     ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/service/README.md")),
+];
+
+const SERVER_FILES: [(&str, &str); 2] = [
     ("src/lib.rs", include_str!("../../templates/service/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/service/src/main.rs")),
-    ("tests/health.rs", include_str!("../../templates/service/tests/health.rs")),
+];
+
+/// The same for the released interfaces, whose projects keep their router.
+const LEGACY_SERVER: [(&str, &str); 3] = [
+    ("src/lib.rs", include_str!("../../templates/service/legacy/lib.rs")),
+    ("src/main.rs", include_str!("../../templates/service/legacy/main.rs")),
+    ("tests/health.rs", include_str!("../../templates/service/legacy/health.rs")),
 ];
 
 /// The files with a call.
@@ -65,19 +82,26 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
 
     let path = product.contract.as_ref().and_then(base_path).unwrap_or_default();
     if !path.is_empty() {
-        let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
-        parts.push((MOUNT, mount));
         parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
         parts.push((SERVES, format!("{SERVES}{path}")));
     }
     let mut next = format!("cargo run                     {SERVES}{path}, with /docs\n");
 
+    let is_present = project.interface.has(Difference::OwnedCalls);
     let mut templates = TEMPLATES.to_vec();
+    if is_present {
+        templates.extend(SERVER_FILES);
+        parts.extend(server_parts(product.contract.as_ref(), &path));
+    } else {
+        templates.extend(LEGACY_SERVER);
+        let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
+        parts.extend((!path.is_empty()).then_some((LEGACY_MOUNT, mount)));
+    }
+
     let contract = product.contract.as_ref().filter(|_| project.has_simple_client(generation));
     if let Some(call) =
         contract.and_then(|contract| call::example_call(contract, project.interface))
     {
-        let is_present = project.interface.has(Difference::OwnedCalls);
         templates.extend(if is_present { CALLERS } else { LEGACY_CALLERS });
         parts.push((CALL, call));
         next += "  cargo run --example client    calls it\n";
@@ -90,4 +114,22 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     let mut files = project.fill_in(&templates, &parts);
     files.extend(handlers::new_files(generation, &api, project.interface));
     Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
+}
+
+/// The replacements that fit [`SERVER_FILES`] to a contract and its base path.
+fn server_parts(contract: Option<&Contract>, base_path: &str) -> Vec<(&'static str, String)> {
+    let mut parts = vec![(FOR_LEGACY_TEST, String::new())];
+    let mut operations = contract.iter().flat_map(|contract| &contract.operations);
+
+    if !base_path.is_empty() {
+        let router = format!("axum::Router::new().nest_service(\"{base_path}\", service.clone())");
+        let server = format!(
+            "let router = {router};\n    serve(listener, router)\n        .with_refusals_of(service)\n"
+        );
+        parts.push((SERVER, server));
+    } else if operations.any(|operation| operation.path.text == "/healthz") {
+        // The server's own page would hide that operation.
+        parts.push((HEALTH, String::new()));
+    }
+    parts
 }

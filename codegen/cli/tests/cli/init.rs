@@ -398,3 +398,24 @@ fn a_proto_with_routes_is_served_as_rest() {
     assert_eq!(has_rest(empty("init-without-rest"), "", "init"), [false; 3]);
     assert_eq!(has_rest(empty("new-without-rest"), route, "new . --from"), [false; 3]);
 }
+
+#[test]
+fn a_new_service_has_a_health_page_unless_that_would_hide_an_operation() {
+    let main_of = |name: &str, server: &str, path: &str| {
+        let root = empty(name);
+        let document = format!(
+            "openapi: 3.1.0\ninfo: {{ title: Shop, version: '1' }}\nservers: [{{ url: '{server}' }}]\n\
+             paths: {{ {path}: {{ get: {{ responses: {{ '204': {{ description: Up. }} }} }} }} }}\n"
+        );
+        write_if_changed(&root.join("openapi.yaml"), &document);
+        run(&root, "init openapi.yaml", 0);
+
+        let main = read(&root, "src/main.rs");
+        [".with_health(\"/healthz\")", ".nest_service(\"/v1\"", ".with_refusals_of("]
+            .map(|text| main.contains(text))
+    };
+
+    assert_eq!(main_of("init-health", "/", "/orders"), [true, false, false]);
+    assert_eq!(main_of("init-own-health", "/", "/healthz"), [false; 3]);
+    assert_eq!(main_of("init-nested-health", "/v1", "/healthz"), [true; 3]);
+}

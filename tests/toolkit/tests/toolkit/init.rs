@@ -76,6 +76,8 @@ fn projects_compile_before_and_after_a_change() {
     create(&service, "init openapi.yaml");
     let growing = member("fn", "openapi.yaml", HEAD);
     create(&growing, "init openapi.yaml");
+    let nested = HEAD.replace("paths:", "servers: [{ url: /v1 }]\npaths:");
+    create(&member("nested", "openapi.yaml", &nested), "init openapi.yaml");
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
     create(
         &member("shop", "openapi.yaml", &document(&["orders", "server"])),

@@ -9,12 +9,15 @@ async fn main() -> std::io::Result<()> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "127.0.0.1:8080".to_owned());
     let listener = TcpListener::bind(address).await?;
     println!("listening on http://{}", listener.local_addr()?);
-    let app = my_service::App::default();
-    // Runs until SIGTERM or Ctrl-C. `/docs`, `/openapi.json` and `/metrics` need no credentials.
+
+    let service = my_service::App::default().into_service();
+
+    // Runs until SIGTERM or Ctrl-C. The pages that are added here need no credentials.
+    // For layers or routes of your own, put the service into an `axum::Router`, and serve that.
     // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())`, or it loses
     // requests when a connection closes.
-    serve(listener, app.clone().into_router())
-        .with_refusals_of(app.into_service())
+    serve(listener, service)
+        .with_health("/healthz")
         .with_docs(include_str!("../api/openapi.json"))
         .with_metrics()
         .await

@@ -107,14 +107,14 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// It fails only if it cannot listen for signals.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
     let (app, contract) = App::new(app);
-    let site = Site { app, contract, docs: None, metrics: None };
+    let site = Site { app, contract, health_path: None, docs: None, metrics: None };
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 
 /// A server that runs when it is awaited. [`serve`] creates it.
 ///
-/// Its pages are public. They take the place of responses with the status 404, so routes of the
-/// application have precedence.
+/// Its pages are public. Those of the documentation and the metrics take the place of responses
+/// with the status 404, so routes of the application have precedence.
 #[must_use = "a server runs when it is awaited"]
 pub struct Serve {
     listener: TcpListener,
@@ -143,6 +143,15 @@ impl Serve {
     /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
     pub fn with_docs(mut self, document: &'static str) -> Self {
         self.site.docs = Some(Docs { document, find_page: DocsPage::find });
+        self
+    }
+
+    /// Responds to `GET` and `HEAD` of this path, such as `/healthz`, with 200 and the text `ok`.
+    ///
+    /// The application does not see these requests, so that an operation such as `GET /{name}`
+    /// cannot fail a probe. Like all requests, they are refused while the server is overloaded.
+    pub fn with_health(mut self, path: impl Into<String>) -> Self {
+        self.site.health_path = Some(path.into());
         self
     }
 

@@ -3,7 +3,7 @@
 use super::metrics::RequestMetrics;
 use super::refusal::refuse;
 use super::reply::{Reply, Report};
-use super::viewer::DocsPage;
+use super::viewer::{DocsPage, uncached};
 use crate::server::budget::Peer;
 use crate::server::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
@@ -16,6 +16,7 @@ pub(super) struct Site {
     pub(super) app: App,
     /// The service whose responses refuse requests beyond the limits.
     pub(super) contract: Option<Service>,
+    pub(super) health_path: Option<String>,
     pub(super) docs: Option<Docs>,
     pub(super) metrics: Option<RequestMetrics>,
 }
@@ -36,6 +37,9 @@ impl Site {
         let since = Instant::now();
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {
             Some(refusal) => (None, AppFuture::ready(refusal)),
+            None if self.is_probe(&request) => {
+                (None, AppFuture::ready(uncached("text/plain; charset=utf-8", "ok")))
+            }
             None => (self.find_page(&request), self.app.call(request, peer)),
         };
         let operation = pending.operation();
@@ -47,6 +51,11 @@ impl Site {
             }
             Reply { response, report: Some(Report { site: self, since, operation }) }
         }
+    }
+
+    fn is_probe(&self, request: &Request<Body>) -> bool {
+        matches!(*request.method(), Method::GET | Method::HEAD)
+            && self.health_path.as_ref().is_some_and(|path| path == request.uri().path())
     }
 
     /// The response of a page, unless the application knows its path.

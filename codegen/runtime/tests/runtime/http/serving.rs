@@ -392,3 +392,24 @@ async fn pages_are_optional_and_yield_to_the_application() {
         assert!(own.get(path).await.ends_with("mine"), "{path}");
     }
 }
+
+#[tokio::test]
+async fn a_probe_does_not_reach_the_application() {
+    let app = || Router::new().fallback(|| async { http::StatusCode::UNAUTHORIZED });
+    let plain = Running::with(app(), |server| server).await;
+    assert!(plain.get("/healthz").await.starts_with("HTTP/1.1 401 "));
+
+    let probed = Running::with(app(), |server| server.with_health("/healthz")).await;
+    for (line, status, end) in [
+        ("GET /healthz", 200, "\r\n\r\nok"),
+        ("GET /healthz?from=balancer", 200, "\r\n\r\nok"),
+        ("HEAD /healthz", 200, "\r\n\r\n"),
+        ("DELETE /healthz", 401, "\r\n\r\n"),
+        ("GET /healthz/more", 401, "\r\n\r\n"),
+    ] {
+        let request = format!("{line} HTTP/1.1\r\nHost: shop\r\nConnection: close\r\n\r\n");
+        let response = rest(probed.send(&request).await).await;
+        assert!(response.starts_with(&format!("HTTP/1.1 {status} ")), "{line}: {response}");
+        assert!(response.ends_with(end), "{line}: {response}");
+    }
+}

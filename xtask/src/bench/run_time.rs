@@ -44,6 +44,8 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         Ok(server) => _ = requests.arg("--sonic").arg(server),
         Err(reason) => println!("sonic-rs is not measured: {reason}"),
     }
+    // The manual has a copy of the chart, in `docs/requests.svg`.
+    requests.arg("--chart").arg(target().join("requests.svg"));
     run_command(requests.args(quick))?;
 
     match arguments.corpus().and_then(|folder| folder.canonicalize().ok()) {

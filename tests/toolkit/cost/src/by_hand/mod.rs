@@ -2,6 +2,7 @@
 //! written by hand.
 
 mod check;
+mod metrics;
 pub mod types;
 
 use std::hint::black_box;
@@ -17,6 +18,7 @@ use serde::de::DeserializeOwned;
 use uuid::Uuid;
 
 use check::Violations;
+pub use metrics::with_health_and_metrics;
 use types::{Bulk, BulkResult, Order, OrderPut, PutQuery};
 
 pub fn router() -> Router {

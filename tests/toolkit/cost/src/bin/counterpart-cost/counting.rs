@@ -4,6 +4,7 @@ use counterpart_cost::Outcome;
 use counterpart_cost::callgrind::{Counts, Run, warm_up};
 use counterpart_cost::table::{Selection, begin_table};
 
+use crate::chart::{self, Bar, Panel};
 use crate::connection::Connection;
 use crate::server::{Load, Program, Remote};
 use crate::{AIM_TO_V3, Arguments};
@@ -12,6 +13,15 @@ use crate::{AIM_TO_V3, Arguments};
 /// baseline.
 const CASES: [(&str, Load, f64); 2] =
     [("server-small", Load::Small, 0.8), ("server-large", Load::Large, 0.5)];
+
+/// The servers in the chart, with their labels.
+const CHARTED: [(&str, &str); 5] = [
+    (Program::FROM_INIT, "Counterpart, with health and metrics"),
+    (Program::IN_ROUTER, "Counterpart, the same in an axum router"),
+    (Program::BASELINE, "axum by hand, with serde_json"),
+    (Program::SONIC, "axum by hand, with sonic-rs"),
+    (Program::WITH_METRICS, "axum by hand, with health and metrics"),
+];
 
 pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     let selection = &arguments.selection;
@@ -23,6 +33,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     }
     println!("{:<32}{:>14}{:>7}{:>13}{:>6}", "", "instructions", "ratio", "allocations", "aim");
     let programs = Program::in_rust(arguments)?;
+    let mut panels = Vec::new();
     for (case, load, aim) in cases {
         let mut rows = Vec::new();
         for program in &programs {
@@ -38,6 +49,12 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         };
         let baseline = instructions_of(Program::BASELINE)?;
         let to_v3 = instructions_of(Program::OURS)? / instructions_of(Program::V3)?;
+        let bars = CHARTED.iter().filter_map(|&(name, label)| {
+            let ratio = instructions_of(name).ok()? / baseline;
+            Some(Bar { label, is_ours: name.starts_with(Program::OURS), ratio })
+        });
+        panels.push(Panel { title: title(load), bars: bars.collect() });
+
         for (name, Counts { instructions, allocations }) in rows {
             let ratio = instructions / baseline;
             let verdict = if ratio <= aim { "met" } else { "not met" };
@@ -53,7 +70,19 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         let verdict = if to_v3 <= AIM_TO_V3 { "met" } else { "not met" };
         println!("{case:<14}{:<32}{to_v3:>7.3}{AIM_TO_V3:>19.2}  {verdict}", "ours to ours-v3");
     }
+
+    if let Some(file) = &arguments.chart {
+        std::fs::write(file, chart::draw(&panels)?)?;
+        println!("the chart is in {}", file.display());
+    }
     Ok(())
+}
+
+fn title(load: Load) -> &'static str {
+    match load {
+        Load::Small => "Instructions for a small PUT",
+        Load::Large => "Instructions for a POST of 22 KB",
+    }
 }
 
 fn count(selection: &Selection, case: &str, program: &Program, load: Load) -> Outcome<Counts> {

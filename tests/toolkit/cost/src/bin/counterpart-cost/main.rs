@@ -3,6 +3,7 @@
 //! Each side runs in a child process, and talks to this process over a socket: under callgrind for
 //! its instructions and allocations, and on its own for CPU time and latency.
 
+mod chart;
 mod client;
 mod connection;
 mod counting;
@@ -47,6 +48,9 @@ struct Arguments {
     /// Also count and time this server, which is built from the folder `sonic`.
     #[arg(long, value_name = "PROGRAM")]
     sonic: Option<PathBuf>,
+    /// Draw the instructions of the servers into this SVG file.
+    #[arg(long, value_name = "FILE")]
+    chart: Option<PathBuf>,
     #[command(subcommand)]
     child: Option<Child>,
 }

@@ -46,11 +46,14 @@ pub(crate) enum Stack {
     V3,
     /// Ours with the baseline's limit of 100 header fields.
     OursWithFewerFields,
-    /// Ours in a router with a further route, and with metrics: a service of `counterpart init`,
-    /// without its log.
+    /// Ours with health and metrics: the service of `counterpart init`, without its log.
+    OursFromInit,
+    /// Ours in a router with a further route, and with metrics.
     OursInRouter,
     /// axum, serde_json and validation by hand.
     Baseline,
+    /// The same with health and metrics.
+    BaselineWithMetrics,
     /// hyper with a fixed response.
     Hyper,
 }
@@ -65,8 +68,12 @@ impl Stack {
                 limits.header_fields = 100;
                 start_ours(generated::service(), limits)
             }
+            Self::OursFromInit => start_ours_from_init(),
             Self::OursInRouter => start_ours_in_router(),
             Self::Baseline => Server::start(by_hand::router()),
+            Self::BaselineWithMetrics => {
+                Server::start(by_hand::with_health_and_metrics(by_hand::router()))
+            }
             Self::Hyper => Server::start_with(hyper_alone::serve),
         }
     }
@@ -76,6 +83,13 @@ fn start_ours(service: Service, limits: ConnectionLimits) -> Outcome<Server> {
     // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
     Server::start_with(|listener| {
         serve(listener, service).with_limits(limits).with_shutdown(pending()).into_future()
+    })
+}
+
+fn start_ours_from_init() -> Outcome<Server> {
+    Server::start_with(|listener| {
+        let server = serve(listener, generated::service()).with_health("/healthz").with_metrics();
+        server.with_shutdown(pending()).into_future()
     })
 }
 
@@ -98,7 +112,11 @@ pub(crate) struct Program {
 impl Program {
     pub(crate) const OURS: &'static str = "ours";
     pub(crate) const V3: &'static str = "ours-v3";
+    pub(crate) const FROM_INIT: &'static str = "ours-from-init";
+    pub(crate) const IN_ROUTER: &'static str = "ours-in-router";
     pub(crate) const BASELINE: &'static str = "axum-serde_json";
+    pub(crate) const WITH_METRICS: &'static str = "axum-with-metrics";
+    pub(crate) const SONIC: &'static str = "axum-sonic-rs";
 
     /// Ours is the first.
     pub(crate) fn in_rust(arguments: &Arguments) -> Outcome<Vec<Self>> {
@@ -108,11 +126,13 @@ impl Program {
             own(Self::OURS, "ours"),
             own(Self::V3, "v3"),
             own("ours-100-fields", "ours-with-fewer-fields"),
-            own("ours-in-router", "ours-in-router"),
+            own(Self::FROM_INIT, "ours-from-init"),
+            own(Self::IN_ROUTER, "ours-in-router"),
             own("hyper-alone", "hyper"),
             own(Self::BASELINE, "baseline"),
+            own(Self::WITH_METRICS, "baseline-with-metrics"),
         ];
-        programs.extend(arguments.sonic.clone().map(|path| Self::external("axum-sonic-rs", path)));
+        programs.extend(arguments.sonic.clone().map(|path| Self::external(Self::SONIC, path)));
         Ok(programs)
     }
 
@@ -193,6 +213,16 @@ mod tests {
     fn hyper_alone_keeps_the_connection_after_a_large_body() {
         let server = Stack::Hyper.start().unwrap();
         Connection::open(server.address).unwrap().repeat(&Load::Large.request(), 2).unwrap();
+    }
+
+    #[test]
+    fn the_handwritten_metrics_count_a_request() {
+        let server = Stack::BaselineWithMetrics.start().unwrap();
+        let mut connection = Connection::open(server.address).unwrap();
+        connection.repeat(&Load::Small.request(), 2).unwrap();
+
+        let page = connection.send(b"GET /metrics HTTP/1.1\r\nHost: orders\r\n\r\n").unwrap();
+        assert!(page.body.contains(r#"status="200"} 2"#), "{page:?}");
     }
 
     #[test]

@@ -70,7 +70,11 @@ jobs:
           # This package is outside the workspace, and needs counterpart-formats from the registry. It does not compile
           # without a version of Kubernetes; its sources were verified as those of counterpart-kube.
           if ! is_published "counterpart-kube-any-version@${GITHUB_REF_NAME#v}"; then
-            cargo publish --no-verify --manifest-path codegen/runtime-kube/any-version/Cargo.toml
+            # A package cannot have files outside its folder.
+            cd codegen/runtime-kube/any-version
+            cp -R ../src src
+            sed -i '\|^path = "../src/lib.rs"$|d' Cargo.toml
+            cargo publish --no-verify --allow-dirty
           fi
 
   # The command in the archives generates crates that need the published runtime.

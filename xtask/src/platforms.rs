@@ -42,23 +42,30 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let folder = target().join("platforms");
     let checkout = checkout_as_on_windows(&folder)?;
     let program = readme_program(&folder, &checkout)?;
+    // Cargo reads this package only if it finds the library, which is in another folder.
+    workspace::packages_in(&checkout.join("codegen/runtime-kube/any-version"))?;
 
     println!("the README's program, with the oldest Rust");
     downgrade_for(&oldest, &program)?;
-    workspace::run(&mut check(&oldest, &program))?;
+    workspace::run(&mut cargo(&oldest, "check", &program))?;
 
     for platform in TARGETS {
         println!("the README's program, for {platform}");
-        workspace::run(check(&cross, &program).args(["--target", platform]))?;
+        workspace::run(cargo(&cross, "check", &program).args(["--target", platform]))?;
 
         if arguments.all {
             println!("the toolkit, for {platform}");
-            let mut toolkit = check(&cross, &checkout);
+            let mut toolkit = cargo(&cross, "check", &checkout);
             toolkit.args(["--locked", "--target", platform]).args(without_c_libraries(platform)?);
             workspace::run(toolkit.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
         }
     }
     Ok(())
+}
+
+pub(crate) fn require_toolchains() -> Outcome {
+    toolchain(CROSS_RUST)?;
+    toolchain(OLDEST_RUST).map(drop)
 }
 
 fn toolchain(variable: &str) -> Outcome<PathBuf> {
@@ -114,7 +121,7 @@ fn downgrade_for(toolchain: &Path, project: &Path) -> Outcome {
     let minor = |package: &Value| -> Option<u32> {
         package["rust_version"].as_str()?.split('.').nth(1)?.parse().ok()
     };
-    let packages = dependencies(&mut cargo(toolchain, "metadata", project))?;
+    let packages = workspace::listed_packages(&mut cargo(toolchain, "metadata", project))?;
     let oldest = packages.iter().find(|package| package["name"] == "counterpart").and_then(minor);
 
     let too_new = packages.iter().filter(|package| minor(package) > oldest);
@@ -123,10 +130,6 @@ fn downgrade_for(toolchain: &Path, project: &Path) -> Outcome {
         return Ok(());
     }
     workspace::run(cargo(toolchain, "update", project).args(ids))
-}
-
-fn check(toolchain: &Path, project: &Path) -> Command {
-    cargo(toolchain, "check", project)
 }
 
 fn cargo(toolchain: &Path, subcommand: &str, project: &Path) -> Command {
@@ -138,17 +141,9 @@ fn cargo(toolchain: &Path, subcommand: &str, project: &Path) -> Command {
     command
 }
 
-/// All packages that a `cargo metadata` lists.
-fn dependencies(metadata: &mut Command) -> Outcome<Vec<Value>> {
-    let text = workspace::output(metadata.arg("--format-version=1"))?;
-    let metadata: Value =
-        serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
-    Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
-}
-
 /// Arguments that skip the build scripts of C libraries, for which there is no compiler here.
 fn without_c_libraries(platform: &str) -> Outcome<Vec<String>> {
-    let packages = dependencies(workspace::cargo().arg("metadata"))?;
+    let packages = workspace::listed_packages(workspace::cargo().arg("metadata"))?;
     let links = packages.iter().filter_map(|package| package["links"].as_str());
     let libraries = links.filter(|name| name.starts_with("ring_core") || name.contains("mimalloc"));
     Ok(libraries.map(|name| format!("--config=target.{platform}.{name}.rustc-cfg=[]")).collect())

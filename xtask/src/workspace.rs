@@ -87,11 +87,12 @@ pub(crate) fn packages() -> Outcome<Vec<Value>> {
 
 pub(crate) fn packages_in(workspace: &Path) -> Outcome<Vec<Value>> {
     let manifest = workspace.join("Cargo.toml");
-    let text = output(
-        cargo()
-            .args(["metadata", "--no-deps", "--format-version", "1", "--manifest-path"])
-            .arg(manifest),
-    )?;
+    listed_packages(cargo().args(["metadata", "--no-deps", "--manifest-path"]).arg(manifest))
+}
+
+/// Runs a `cargo metadata`, and returns its packages.
+pub(crate) fn listed_packages(metadata: &mut Command) -> Outcome<Vec<Value>> {
+    let text = output(metadata.arg("--format-version=1"))?;
     let metadata: Value =
         serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
     Ok(metadata["packages"].as_array().cloned().unwrap_or_default())

@@ -57,16 +57,12 @@ impl Check {
         match self {
             Self::Advisories => require_subcommand("deny"),
             Self::Api => require_subcommand("semver-checks"),
+            Self::Platforms => platforms::require_toolchains(),
             Self::Git if !workspace::output(git().args(["status", "--porcelain"]))?.is_empty() => {
                 Err("commit your changes first: an installation from git would not contain them"
                     .to_owned())
             }
-            Self::Features
-            | Self::Git
-            | Self::Packaged
-            | Self::Platforms
-            | Self::Templates
-            | Self::Version => Ok(()),
+            Self::Features | Self::Git | Self::Packaged | Self::Templates | Self::Version => Ok(()),
         }
     }
 

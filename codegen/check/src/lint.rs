@@ -32,8 +32,11 @@ pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
         let Some((first, others)) = operations.split_first() else { continue };
         let message = format!("an error response of `{first}` has no codes");
         let diagnostic = Diagnostic::warning(codes::lint::OPEN_ERROR, message)
-            .at(place, "this response does not define its codes")
-            .help("list the codes in the schema with `const` or `enum`");
+            .at(place, "other errors of the operation have codes, but this one has none")
+            .help(
+                "list the codes in the schema with `const` or `enum`, or accept this warning if \
+                 callers need only the status",
+            );
         diagnostics.push(also(diagnostic, others));
     }
     diagnostics

@@ -85,7 +85,7 @@ pub(crate) fn warn_unless_published() {
             "warning: the runtime is named by its version {}, which may not be on crates.io: \
              {reason}\n  \
              help: name its source with `--runtime URL#COMMIT` or `--runtime FOLDER`, or as \
-             `runtime` in `counterpart.toml`",
+             `runtime` in `counterpart.toml`; the folder is `codegen/runtime` in a clone",
             env!("CARGO_PKG_VERSION")
         );
     });

@@ -38,7 +38,10 @@ pub(crate) fn print_losses(product: &Product) {
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     if !parts.is_empty() && !product.has_errors() {
-        anstream::eprintln!("note: {}; the diagnostics name the places", parts.join(", and "));
+        // The user may have accepted all of them.
+        let places =
+            if product.diagnostics.is_empty() { "" } else { "; the diagnostics name the places" };
+        anstream::eprintln!("note: {}{places}", parts.join(", and "));
     }
 }
 

@@ -173,6 +173,11 @@ fn apply_rule(
             _ if shadowed > 0 => {
                 "earlier rules cover every operation that fits; move it up or remove it".to_owned()
             }
+            Some((name, misfit)) if contract.operations.len() < sites.all.len() => format!(
+                "none of the generated operations fits; the nearest is `{name}`, but {}; remove \
+                 the rule if its operations are not selected",
+                misfit.reason
+            ),
             Some((name, misfit)) => {
                 format!("no operation fits; the nearest is `{name}`, but {}", misfit.reason)
             }

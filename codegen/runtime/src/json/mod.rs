@@ -14,7 +14,7 @@
 //!
 //! | to change | look at |
 //! |---|---|
-//! | what is valid JSON | `scan.rs` for a token, `tape/` for the structure |
+//! | what is valid JSON | `tape/build.rs`, which reports syntax errors; `scan.rs` finds tokens |
 //! | how a Rust value is built from a JSON value | `decoding/` |
 //! | a keyword that only restricts values, such as `pattern` | `rules/` |
 //! | the JSON that is written | `encoding/` |

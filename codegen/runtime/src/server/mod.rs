@@ -11,6 +11,7 @@
 //   memory. Any other server can call the service as well, directly or through `router.rs`.
 // - `service.rs` is the tower service, with the limits of `options.rs`. `route.rs` finds the
 //   operation among the tables of generated code, whose types are in `surface.rs` and `policy.rs`.
+//   `request_id.rs` takes the caller's id for the request, or makes one.
 // - `pipeline.rs` runs the checks of `phase_groups.rs`: credentials (`security.rs`), permissions
 //   (`authorization.rs`), `Accept` (`accept.rs`), and the body (`receive.rs`, `upload.rs`,
 //   `content_check.rs`).

@@ -29,9 +29,10 @@
 //!
 //! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads,
 //! which `message/body/watch.rs` times. After a timeout without a request, the connection ends in
-//! order and without a response, within a further `GRACE`. After `send_timeout`, the response is
-//! cut. Before it closes after a complete response, the socket discards what the caller still
-//! sends, until that pauses for `LINGER`. A pause of the server uses up none of these times.
+//! order and without a response. That takes a further `GRACE`, or up to ten `send_timeout`s while a
+//! caller with HTTP/2 still reads. After `send_timeout`, the response is cut. Before it closes
+//! after a complete response, the socket discards what the caller still sends, until that pauses
+//! for `LINGER`. A pause of the server uses up none of these times.
 //!
 //! Under overload, two constants of the watchdog shorten the settings. A connection beyond the
 //! limit has `OVERLOAD_TIMEOUT` for its header section, and a response beyond the budget may stall
@@ -42,7 +43,8 @@
 //! the same blocked write at each check, and after `send_timeout` it drops the connection, which
 //! frees the frame. With HTTP/2, the window of the stream may close before the socket is full. The
 //! watchdog then sees that the frame does not advance, and resets only its stream. That is too late
-//! once hyper has the last frame, and the connection is dropped then too.
+//! for a response of at most 65,535 bytes, whose end hyper has already seen, so the connection is
+//! dropped then too.
 
 mod acceptor;
 mod connection;

@@ -36,9 +36,9 @@ use self::document::Document;
 pub(crate) use self::read::{Encoder, OwnSyntax};
 pub use self::read::{ReadError, Unknown, read_field, read_message};
 pub(crate) use self::write::EncodedJson;
-#[cfg(feature = "rest")]
-pub(crate) use self::write::Names;
 pub use self::write::{MessageJson, Unset};
+#[cfg(feature = "rest")]
+pub(crate) use self::write::{Names, Spelling};
 
 /// prost's limit for nested messages.
 pub(crate) const MAX_DEPTH: usize = 100;

@@ -39,10 +39,19 @@ pub(crate) enum Names {
     Proto,
 }
 
+/// The departures from the canonical form that a REST server can choose.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Spelling {
+    pub(crate) names: Names,
+    /// ProtoJSON has no form for a path such as `labels.myKey` or `address_2` in a `FieldMask`.
+    /// With this, it is written as it is, instead of being an error.
+    pub(crate) writes_any_path: bool,
+}
+
 #[derive(Debug, Clone, Copy)]
 struct Style {
     unset: Unset,
-    names: Names,
+    spelling: Spelling,
     depth: usize,
 }
 
@@ -76,12 +85,12 @@ pub(crate) struct EncodedJson<'a> {
 
 impl<'a> EncodedJson<'a> {
     pub(crate) fn new(descriptor: &'a MessageDescriptor, bytes: &'a [u8], unset: Unset) -> Self {
-        Self { descriptor, bytes, style: Style { unset, names: Names::Json, depth: 0 } }
+        Self { descriptor, bytes, style: Style { unset, spelling: Spelling::default(), depth: 0 } }
     }
 
     #[cfg(feature = "rest")]
-    pub(crate) fn with_names(self, names: Names) -> Self {
-        Self { style: Style { names, ..self.style }, ..self }
+    pub(crate) fn with_spelling(self, spelling: Spelling) -> Self {
+        Self { style: Style { spelling, ..self.style }, ..self }
     }
 
     /// Writes only one field. If it is not set, it has its default value.
@@ -115,7 +124,7 @@ impl<'a> EncodedJson<'a> {
         for field in self.descriptor.fields() {
             let json = FieldJson::new(&fields, &field, self.style);
             let is_wanted = self.style.unset == Unset::Write && field.containing_oneof().is_none();
-            let name = match self.style.names {
+            let name = match self.style.spelling.names {
                 Names::Json => field.json_name(),
                 Names::Proto => field.name(),
             };
@@ -191,22 +200,30 @@ impl<'a> EncodedJson<'a> {
         message.serialize(serializer)
     }
 
+    /// prost-reflect needs 70 times the length of short paths, so it gets one at a time.
     fn mask_text<E: Error>(&self) -> Result<String, E> {
-        /// prost-reflect needs 70 times the length of short paths, so it gets them in portions.
-        const PORTION: usize = 100;
+        let mut text = String::new();
+        for record in Records(self.bytes) {
+            let record = record.map_err(E::custom)?;
+            let mask = DynamicMessage::decode(self.descriptor.clone(), record.bytes);
+            let mask = mask.map_err(E::custom)?;
+            // Any other record is an unknown field.
+            let paths = mask.get_field_by_name("paths");
+            let Some(path) = paths.as_ref().and_then(|paths| paths.as_list()?.first()?.as_str())
+            else {
+                continue;
+            };
 
-        let mut portions = Vec::new();
-        let mut records = Records(self.bytes);
-        while !records.0.is_empty() {
-            let rest = records.0;
-            records.nth(PORTION);
-            let (portion, _) = rest.split_at(rest.len() - records.0.len());
-            let mask =
-                DynamicMessage::decode(self.descriptor.clone(), portion).map_err(E::custom)?;
-            let json = serde_json::to_value(mask).map_err(E::custom)?;
-            portions.extend(json.as_str().map(str::to_owned));
+            if !text.is_empty() {
+                text.push(',');
+            }
+            match serde_json::to_value(&mask) {
+                Ok(converted) => text.extend(converted.as_str()),
+                Err(_) if self.style.spelling.writes_any_path => text.push_str(path),
+                Err(error) => return Err(E::custom(error)),
+            }
         }
-        Ok(portions.join(","))
+        Ok(text)
     }
 }
 

@@ -15,7 +15,7 @@ use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
 use crate::bindings::Defaults;
-use crate::json::{EncodedJson, Names, Unset};
+use crate::json::{EncodedJson, Spelling, Unset};
 
 pub(super) fn json_media_type() -> HeaderValue {
     HeaderValue::from_static("application/json")
@@ -55,10 +55,10 @@ pub(super) fn head(status: &Status) -> Response<()> {
     response
 }
 
-pub(super) fn to_json(status: &Status, pool: &DescriptorPool, names: Names) -> Json {
+pub(super) fn to_json(status: &Status, pool: &DescriptorPool, spelling: Spelling) -> Json {
     // Details that are no `google.rpc.Status` have no form in JSON.
     let details = tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details;
-    status_json(status, details.iter().map(|detail| detail_json(detail, pool, names)).collect())
+    status_json(status, details.iter().map(|detail| detail_json(detail, pool, spelling)).collect())
 }
 
 /// Logs the reason, and hides it from the caller.
@@ -75,10 +75,11 @@ fn status_json(status: &Status, details: Vec<Json>) -> Json {
 
 /// A detail of a type that the protos do not have stays encoded, so that the error itself still
 /// arrives.
-fn detail_json(detail: &Any, pool: &DescriptorPool, names: Names) -> Json {
+fn detail_json(detail: &Any, pool: &DescriptorPool, spelling: Spelling) -> Json {
     let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
         let encoded = detail.encode_to_vec();
-        serde_json::to_value(EncodedJson::new(&any, &encoded, Unset::Write).with_names(names)).ok()
+        let json = EncodedJson::new(&any, &encoded, Unset::Write).with_spelling(spelling);
+        serde_json::to_value(json).ok()
     });
     readable.unwrap_or_else(
         || json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }),

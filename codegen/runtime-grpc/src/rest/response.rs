@@ -246,8 +246,8 @@ fn content(reply: &Reply, encoded: Bytes) -> Result<Content, Status> {
         if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(before.as_bytes());
-    let json =
-        EncodedJson::new(&descriptor, &encoded, Unset::Write).with_names(reply.settings.names);
+    let spelling = reply.settings.spelling(route);
+    let json = EncodedJson::new(&descriptor, &encoded, Unset::Write).with_spelling(spelling);
     let mut serializer = serde_json::Serializer::new(&mut bytes);
     let written = match &route.response_body {
         Part::Whole => json.serialize(&mut serializer),
@@ -272,7 +272,7 @@ fn raw_content(body: &DynamicMessage) -> Option<Content> {
 
 fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
     let route = &reply.route;
-    let json = error::to_json(status, route.method.parent_pool(), reply.settings.names);
+    let json = error::to_json(status, route.method.parent_pool(), reply.settings.spelling(route));
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()
     } else {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::routes::Route;
 use crate::bindings::Defaults;
-use crate::json::Names;
+use crate::json::{Names, Spelling};
 
 #[derive(Debug, Clone)]
 pub(super) struct Settings {
@@ -35,6 +35,11 @@ impl Settings {
     /// Whether a mask tells the keys of maps from the names of fields.
     pub(super) fn keeps_keys(&self, route: &Route) -> bool {
         route.defaults == Defaults::Strict || self.is_strict(route)
+    }
+
+    /// A handler that receives the keys in masks can also return them.
+    pub(super) fn spelling(&self, route: &Route) -> Spelling {
+        Spelling { names: self.names, writes_any_path: self.keeps_keys(route) }
     }
 
     pub(super) fn prefixes_metadata(&self, route: &Route) -> bool {

@@ -1,11 +1,14 @@
 //! The paths that a handler receives for a `FieldMask`, in requests of many shapes.
 
+use bytes::Bytes;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_grpc::RestBindings;
 use counterpart_grpc::json::pool;
 use counterpart_grpc::rest::RestLayer;
 use counterpart_proto::{Documents, Model, Purpose, Request};
+use http_body_util::{BodyExt as _, Full};
 use prost_reflect::{DynamicMessage, ReflectMessage as _, Value};
+use prost_types::FieldMask;
 use tonic::Status;
 use tonic::codegen::Service as _;
 use tower_layer::Layer as _;
@@ -196,6 +199,38 @@ async fn an_earlier_interface_converts_each_letter() {
     "#;
     let descriptors = descriptors();
     check(bindings!(descriptors, Gateway), |layer| layer, rows).await;
+}
+
+/// The status and the body of a response whose book has a mask with these paths.
+async fn returned(bindings: RestBindings, paths: &[&str]) -> (u16, serde_json::Value) {
+    let mask = FieldMask { paths: paths.iter().map(|path| (*path).to_owned()).collect() };
+    let mut book = Vec::new();
+    prost::encoding::message::encode(11, &mask, &mut book);
+    let frame = [&[0][..], &u32::try_from(book.len()).unwrap().to_be_bytes(), &book].concat();
+
+    let respond = async move || {
+        let mut trailers = http::HeaderMap::new();
+        trailers.insert("grpc-status", 0.into());
+        let body = Full::new(Bytes::from(frame)).with_trailers(async { Some(Ok(trailers)) });
+        ([("content-type", "application/grpc")], axum::body::Body::new(body))
+    };
+    let mut server = RestLayer::new(bindings).layer(axum::Router::new().fallback(respond));
+    let (status, text) = outcome(server.call(request("GET /book", "")).await.unwrap()).await;
+    (status, serde_json::from_str(&text).unwrap())
+}
+
+#[tokio::test]
+async fn a_response_has_the_paths_that_proto_json_cannot_write() {
+    let paths = ["page_count", "user_labels.myKey", "ISBN", "notes.`a_1,b`", "authors.given_name"];
+    let descriptors = descriptors();
+
+    let (status, book) = returned(bindings!(descriptors, Strict), &paths).await;
+    assert_eq!(status, 200, "{book}");
+    let expected = "pageCount,user_labels.myKey,ISBN,notes.`a_1,b`,authors.givenName";
+    assert_eq!(book["updateMask"], expected);
+
+    // As in grpc-gateway.
+    assert_eq!(returned(bindings!(descriptors, Gateway), &paths).await.0, 500);
 }
 
 #[tokio::test]

@@ -68,6 +68,21 @@ impl Scope {
         Some(resolved)
     }
 
+    /// Whether an invalid path goes on after the key of a scalar, as `labels.example.com` does.
+    pub(super) fn may_lack_backticks(&self, path: &str) -> bool {
+        let mut scope = self.clone();
+        let mut is_after_key = false;
+        for segment in split(path, '.') {
+            if is_after_key && matches!(scope, Self::Nothing) {
+                return !path.contains(QUOTE);
+            }
+            is_after_key = matches!(scope, Self::Keys(_));
+            let Some(inner) = scope.enter(segment, &mut String::new()) else { return false };
+            scope = inner;
+        }
+        false
+    }
+
     fn of_kind(kind: Kind) -> Self {
         if let Kind::Message(message) = kind { Self::of_message(message) } else { Self::Nothing }
     }

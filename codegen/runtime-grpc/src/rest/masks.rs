@@ -16,6 +16,8 @@ use crate::json::wire::{Content, OpenRecord};
 /// The number of the field `paths` in a `FieldMask`.
 pub(super) const PATHS: u32 = 1;
 
+const BACKTICKS_HINT: &str = "; a key with a dot needs backticks";
+
 /// The masks of one route.
 #[derive(Debug)]
 pub(super) struct Masks(Vec<Mask>);
@@ -163,7 +165,10 @@ impl OwnSyntax for MaskReader {
 impl Mask {
     fn refusal(&self, path: &str) -> String {
         match self.roots.first() {
-            Some(Scope::Fields(root)) => format!("`{}` has no field `{path:.200}`", root.name()),
+            Some(scope @ Scope::Fields(root)) => {
+                let hint = if scope.may_lack_backticks(path) { BACKTICKS_HINT } else { "" };
+                format!("`{}` has no field `{path:.200}`{hint}", root.name())
+            }
             _ => format!("`{path:.200}` is no valid path"),
         }
     }

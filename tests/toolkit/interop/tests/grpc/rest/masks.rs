@@ -103,7 +103,7 @@ fn paths(value: &Value) -> Vec<String> {
 }
 
 /// Each row has a request, its body, and the paths that the service receives, separated by ` + `.
-/// For a refusal, it has `400` and the end of the message.
+/// For a refusal, it has `400` and a part of the message. A full stop stands for its end.
 async fn check(bindings: RestBindings, options: fn(RestLayer) -> RestLayer, rows: &str) {
     let shop = pool(bindings.file_descriptor_set).unwrap().get_service_by_name("Shop").unwrap();
     let report = move |uri: http::Uri, body: axum::body::Body| async move {
@@ -129,7 +129,9 @@ async fn check(bindings: RestBindings, options: fn(RestLayer) -> RestLayer, rows
         let json: serde_json::Value = serde_json::from_str(&text).unwrap();
         let message = json["message"].as_str().unwrap();
         match expected.strip_prefix("400 ") {
-            Some(end) => assert!(status == 400 && message.contains(end), "{row}: {text}"),
+            Some(part) => {
+                assert!(status == 400 && format!("{message}.").contains(part), "{row}: {text}");
+            }
             None => assert_eq!((status, message), (409, expected), "{row}"),
         }
     }
@@ -167,9 +169,10 @@ async fn a_path_that_no_value_has_is_refused() {
         PATCH /book?updateMask=book.name | {} | 400 `updateMask`: `Book` has no field `book.name`
         PATCH /book?updateMask=force | {} | 400 `Book` has no field `force`
         PATCH /book?updateMask=roles.editor.name | {} | 400 no field `roles.editor.name`
-        PATCH /book?updateMask=userLabels.a.b | {} | 400 no field `userLabels.a.b`
+        PATCH /book?updateMask=userLabels.a.b | {} | 400 no field `userLabels.a.b`; a key with a dot needs backticks
         PATCH /book?updateMask=userLabels. | {} | 400 no field `userLabels.`
         PATCH /book?updateMask=userLabels.`a,name | {} | 400 no field `userLabels.`a,name`
+        PATCH /book?updateMask=name.a,name | {} | 400 no field `name.a`.
         PATCH /book?updateMask=pages.01 | {} | 400 no field `pages.01`
         PATCH /book?updateMask=authors.0 | {} | 400 no field `authors.0`
         PATCH /book?updateMask=*.name | {} | 400 no field `*.name`

@@ -6,7 +6,7 @@ use counterpart_values::names::{has_word, is_id, is_secret, words};
 pub(super) fn is_opaque(name: &str) -> bool {
     is_id(name)
         || is_secret(name)
-        || has_word(name, &["cursor", "token", "etag", "if", "marker", "continue"])
+        || has_word(name, &["cursor", "token", "etag", "if", "marker", "continue", "mask"])
 }
 
 const REMOVALS: [&str; 17] = [

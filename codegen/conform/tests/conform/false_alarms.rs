@@ -71,6 +71,20 @@ fn a_list_with_an_unknown_id_may_be_refused() {
 }
 
 #[test]
+fn a_mask_with_invented_paths_may_be_refused() {
+    let complaints_for = |name: &'static str| {
+        let post = writing_operation(200, &object(&json!({ name: { "type": "string" } }), &[]));
+        complaints(&check_post(&post, move |request| {
+            let body = request.json();
+            body.is_object() && body.get(name).is_none()
+        }))
+    };
+    assert_eq!(complaints_for("updateMask"), "");
+    assert_eq!(complaints_for("read_mask"), "");
+    assert!(complaints_for("title").contains("`/title` is"));
+}
+
+#[test]
 fn a_list_that_is_refused_for_its_length_is_a_failure() {
     let schema = json!({ "type": "array", "items": { "type": "integer" }, "maxItems": 3 });
     let text = complaints(&check_tags(&schema, Value::is_i64, |tags| tags.len() < 3));

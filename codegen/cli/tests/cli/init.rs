@@ -411,7 +411,7 @@ fn a_new_service_has_a_health_page_unless_that_would_hide_an_operation() {
         run(&root, "init openapi.yaml", 0);
 
         let main = read(&root, "src/main.rs");
-        [".with_health(\"/healthz\")", ".nest_service(\"/v1\"", ".with_refusals_of("]
+        [".with_health(\"/healthz\")", ".nest_service(\"/v1\"", "    .with_refusals_of("]
             .map(|text| main.contains(text))
     };
 

@@ -280,6 +280,11 @@ fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
             run(&project("pages-wrong", &format!("pages = [{{ {rule} }}]")), &["generate"], 2);
         assert!(printed.contains(expected), "{rule}: {printed}");
     }
+    let unselected =
+        "operation = ['listCats']\npages = [{ style = 'offset', parameter = 'pagetoken' }]";
+    let printed = run(&project("pages-wrong", unselected), &["generate"], 2);
+    assert!(printed.contains("remove the rule if its operations are not selected"), "{printed}");
+
     let printed = run(
         &project("pages-wrong", "only = 'server'\npages = [{ style = 'link' }]"),
         &["check"],

@@ -13,7 +13,8 @@ async fn main() -> std::io::Result<()> {
     let service = my_service::App::default().into_service();
 
     // Runs until SIGTERM or Ctrl-C. The pages that are added here need no credentials.
-    // For layers or routes of your own, put the service into an `axum::Router`, and serve that.
+    // For layers or routes of your own, serve an `axum::Router` with a clone of the service, and
+    // add `.with_refusals_of(service)`, so that refusals under overload follow the contract.
     // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())`, or it loses
     // requests when a connection closes.
     serve(listener, service)

@@ -108,7 +108,7 @@ impl TokenGate {
         let Some(claims) = claims else { return Ok(None) };
 
         let issuer = claims.get("iss").and_then(Value::as_str).unwrap_or_default();
-        let is_own_issuer = self.issuers.iter().any(|own| own == issuer);
+        let is_own_issuer = self.is_own_issuer(issuer);
         if is_own_issuer && self.required_claims.iter().any(|claim| claim.check(&claims).is_err()) {
             return Ok(Some(Objection::RequiredClaim));
         }
@@ -133,6 +133,15 @@ impl TokenGate {
             return Ok(with_prefixes);
         }
         self.ask_control_plane(token, hub).await
+    }
+
+    /// Kubernetes accepts both spellings of Google, also if the hub has no alias for the short one.
+    fn is_own_issuer(&self, issuer: &str) -> bool {
+        let in_kcp = match issuer {
+            "accounts.google.com" => "https://accounts.google.com",
+            other => other,
+        };
+        self.issuers.iter().any(|own| own == issuer || own == in_kcp)
     }
 
     async fn ask_control_plane(

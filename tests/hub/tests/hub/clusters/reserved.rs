@@ -287,12 +287,17 @@ async fn a_heartbeat_does_not_take_a_reserved_name_to_the_control_plane() {
 async fn a_required_claim_counts_even_if_the_control_plane_does_not_ask_for_it() {
     let mut world = World::without_hub().await;
     world.options.token_rules.required_claims = vec![RequiredClaim::new("hd", "example.com")];
+    world.options.token_rules.issuer_aliases = vec!["https://accounts.google.com".to_owned()];
     let _plane = accept_all(&mut world).await;
 
     for (claims, expected) in [
         (json!({ "iss": OWN, "sub": "ada", "hd": "example.com" }), 200),
         (json!({ "iss": OWN, "sub": "eve", "hd": "other.example" }), 401),
         (json!({ "iss": OWN, "sub": "eve" }), 401),
+        (json!({ "iss": "https://accounts.google.com", "sub": "eve" }), 401),
+        // kcp takes this spelling for the previous one.
+        (json!({ "iss": "accounts.google.com", "sub": "eve" }), 401),
+        (json!({ "iss": "accounts.google.com", "sub": "ada", "hd": "example.com" }), 200),
         (json!({ "iss": "kubernetes/serviceaccount", "sub": ACCOUNT }), 200),
     ] {
         let reply =

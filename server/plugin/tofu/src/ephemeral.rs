@@ -3,7 +3,7 @@
 //! `status` and `destroy` need them too. So only a value from `!env` or `!file` is withheld, which
 //! the host supplies again for each command.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_secret_names::is_secret_name;
@@ -28,6 +28,10 @@ pub(crate) struct Withheld(BTreeMap<String, Option<Vec<u8>>>);
 impl Supplied {
     pub(crate) fn replace(&self, values: BTreeMap<String, Value>) {
         *self.lock() = values;
+    }
+
+    pub(crate) fn pointers(&self) -> BTreeSet<String> {
+        self.lock().keys().cloned().collect()
     }
 
     /// The pointers of the values in the variables with these names.

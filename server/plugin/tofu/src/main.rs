@@ -18,6 +18,7 @@ mod planning;
 mod previews;
 mod provider;
 mod reports;
+mod secret_settings;
 mod settings;
 mod stack;
 mod teardown;

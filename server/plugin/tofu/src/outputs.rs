@@ -6,7 +6,7 @@ use counterpart_plugin_sdk::types::{ListValue, MapValue, Output, SecretOutput, V
 use serde_json::Value as Json;
 
 /// Shorter texts occur in any message. The host has the same limit.
-const MIN_SECRET: usize = 4;
+pub(crate) const MIN_SECRET: usize = 4;
 
 pub(crate) fn convert(output: &counterpart_tofu::Output) -> Output {
     let value = value(&output.value);

@@ -10,6 +10,7 @@ use counterpart_tofu::State as TofuState;
 
 use crate::ephemeral::{Supplied, Withheld};
 use crate::folder::{Folder, WORK};
+use crate::secret_settings::SecretSettings;
 use crate::settings;
 use crate::stack::StackState;
 
@@ -29,12 +30,19 @@ pub(crate) async fn state(
     };
 
     if is_requested(call, AS_APPLIED) {
+        let renewed = read(request.target.as_ref()).map_err(|problem| invalid(vec![problem]))?;
         let mut state = prior;
-        state.settings = read(request.target.as_ref()).map_err(|problem| invalid(vec![problem]))?;
+        let before = std::mem::replace(&mut state.settings, renewed);
         state.withheld = Withheld::take(&mut state.settings.variables, state.withheld.pointers());
+        let earlier = state.secret_settings.texts(&before.variables);
+        state.secret_settings.note_replaced(earlier, &state.settings.variables);
         return Ok(state);
     }
     let mut state = with_present_module(request, supplied).await?;
+    let mut earlier = prior.secret_settings.texts(&prior.settings.variables);
+    // The state of an earlier release lists no references.
+    earlier.extend(state.secret_settings.texts(&prior.settings.variables));
+    state.secret_settings.note_replaced(earlier, &state.settings.variables);
     state.module.pins = prior.module.pins;
     state.tofu = prior.tofu;
     Ok(state)
@@ -70,6 +78,7 @@ async fn with_present_module(
     let mut state = checked.state;
     let pointers = supplied.pointers_in(&checked.ephemeral);
     state.withheld = Withheld::take(&mut state.settings.variables, pointers);
+    state.secret_settings = SecretSettings::new(supplied.pointers());
     Ok(state)
 }
 

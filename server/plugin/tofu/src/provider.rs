@@ -124,7 +124,7 @@ impl Provider for TofuProvider {
             for change in pins.changes_since(&stack.state.module.pins) {
                 steps.log(preview::description(&change)).await?;
             }
-            let text = stack.workspace.describe(&plan).await.map_err(failed)?;
+            let text = stack.describe(&plan).await.map_err(failed)?;
             for line in reports::description(&plan, &text) {
                 steps.log(line).await?;
             }
@@ -163,6 +163,7 @@ impl Provider for TofuProvider {
         let total = reports::count(plan.changes().len()).saturating_add(counts.replace);
         let steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
         Box::pin(Change::Apply(&plan).run(&call, &mut stack, steps)).await?;
+        stack.state.secret_settings.forget_replaced();
         Ok(types::StackResult {
             counts: Some(counts),
             state: Some(stack.state.store()?),

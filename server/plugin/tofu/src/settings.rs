@@ -9,6 +9,7 @@ use counterpart_tofu::{Commands, Error, Snapshot, Tofu, Variable, Variables};
 use serde::{Deserialize, Serialize};
 
 use crate::ephemeral::Withheld;
+use crate::secret_settings::SecretSettings;
 use crate::stack::StackState;
 
 #[derive(Serialize, Deserialize)]
@@ -75,6 +76,7 @@ pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<Checked, Vec<Pr
         module,
         sensitive: names(|variable| variable.sensitive),
         withheld: Withheld::default(),
+        secret_settings: SecretSettings::default(),
         tofu: None,
     };
     Ok(Checked { state, ephemeral: names(|variable| variable.ephemeral), warnings })

@@ -19,6 +19,7 @@ use crate::failure::{StackError, unchanged};
 use crate::folder::{Folder, LOCK_WAIT, MODULE, WORK};
 use crate::outputs::keep_secret;
 use crate::provider::PROFILE;
+use crate::secret_settings::SecretSettings;
 use crate::settings::Settings;
 
 /// What the host stores.
@@ -30,6 +31,8 @@ pub(crate) struct StackState {
     pub(crate) sensitive: Vec<String>,
     #[serde(default, skip_serializing_if = "Withheld::is_empty")]
     pub(crate) withheld: Withheld,
+    #[serde(default, skip_serializing_if = "SecretSettings::is_empty")]
+    pub(crate) secret_settings: SecretSettings,
     /// OpenTofu's state file.
     pub(crate) tofu: Option<String>,
 }
@@ -117,6 +120,12 @@ impl Stack {
     pub(crate) async fn plan(&mut self, supplied: &Supplied) -> Result<Plan, Error> {
         let variables = self.variables(supplied)?;
         self.workspace.plan(&variables).await
+    }
+
+    /// OpenTofu's text of the latest plan, without the secrets of the module and of the host.
+    pub(crate) async fn describe(&mut self, plan: &Plan) -> Result<String, Error> {
+        let secrets = self.state.secret_settings.texts(&self.state.settings.variables);
+        self.workspace.describe_without(plan, secrets).await
     }
 
     /// Copies OpenTofu's present state into the one for the host, and returns the number of its

@@ -116,6 +116,15 @@ impl Workspace {
     /// OpenTofu's own text of the latest plan, with its values except sensitive ones. It is empty
     /// if the plan changes nothing.
     pub async fn describe(&mut self, plan: &Plan) -> Result<String, Error> {
+        self.describe_without(plan, []).await
+    }
+
+    /// Like [`describe`](Self::describe), and also hides secrets that the module does not mark.
+    pub async fn describe_without(
+        &mut self,
+        plan: &Plan,
+        unmarked: impl IntoIterator<Item = String>,
+    ) -> Result<String, Error> {
         self.require_latest(plan)?;
         if plan.effect() == Effect::Nothing {
             return Ok(String::new());
@@ -123,7 +132,11 @@ impl Workspace {
 
         let file = self.folder.path(PLAN);
         let shown = self.run_tofu(&["show", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
-        Ok(plan_text::for_review(&String::from_utf8_lossy(&shown), &self.secrets))
+        let mut secrets = self.secrets.clone();
+        for text in unmarked {
+            secrets.add(&text.into());
+        }
+        Ok(plan_text::for_review(&String::from_utf8_lossy(&shown), &secrets))
     }
 
     /// Applies exactly this plan, which must be the latest of this workspace.

@@ -114,6 +114,42 @@ fn an_ephemeral_value_is_not_stored_if_the_configuration_gives_it_again() {
 }
 
 #[test]
+fn a_plan_shows_no_present_or_earlier_secret_of_the_configuration() {
+    let Some(mut project) = Project::new() else { return };
+    let module = r#"
+        variable "settings" {}
+        resource "terraform_data" "a" {
+          input = var.settings
+          lifecycle {
+            postcondition {
+              condition     = self.output.size != 20
+              error_message = "It fails."
+            }
+          }
+        }
+        resource "terraform_data" "b" { input = terraform_data.a.output }
+    "#;
+    project.write("main.tf", module);
+    let mut apply = |size: u32, word: &str| {
+        project.world.set("WORD", &format!("hidden-word-{size}"));
+        project.world.set("ACCOUNT", &format!(r#"{{"key":"hidden-key-{size}"}}"#));
+        project.world.set("LINES", &format!("first\nhidden-line-{size}\n"));
+        project.configure_variables(&format!(
+            "{{settings: {{size: {size}, account: !env ACCOUNT, lines: !env LINES, {word} \
+             tokens: [hidden-token-{size}]}}}}"
+        ));
+        let finished = project.world.run(&["apply", "staging"]);
+        let is_shown = finished.stderr.contains(&format!(" {size}\n"));
+        assert!(is_shown && !finished.text().contains("hidden-"), "{}", finished.text());
+        finished.code
+    };
+    assert_eq!(apply(10, "word: !env WORD,"), Some(0));
+    // The second resource keeps the first values.
+    assert_eq!(apply(20, ""), Some(1));
+    assert_eq!(apply(30, ""), Some(0));
+}
+
+#[test]
 fn a_stack_is_destroyed_without_its_data_source_and_its_module() {
     let Some(project) = Project::new() else { return };
     let input = project.world.path("input");

@@ -103,6 +103,27 @@ fn the_limit_of_a_long_operation_can_be_set() {
 }
 
 #[test]
+fn a_provider_with_slow_reads_gets_longer_limits() {
+    let mut world = World::new();
+    world.succeed(&["apply", "staging", "--yes"]);
+    world.set("EXAMPLE_LIMITS", "1");
+
+    // The header has at most eight digits, and the unit `u` or `m`.
+    for (capability, command, expected) in [
+        ("other", &["validate"][..], "limit of validate-config: 15000000u"),
+        ("other", STATUS, "limit of status: 60000000u"),
+        ("reads.slow", &["validate"], "limit of validate-config: 600000m"),
+        ("reads.slow", STATUS, "limit of status: 600000m"),
+        ("reads.slow", &["status", "staging", "--timeout", "30m"], "limit of status: 1800000m"),
+    ] {
+        world.set("EXAMPLE_CAPABILITY", capability);
+        world.succeed(command);
+        let record = world.record();
+        assert!(record.iter().any(|line| line == expected), "{expected}: {record:?}");
+    }
+}
+
+#[test]
 fn each_command_tells_that_a_host_was_killed() {
     let world = World::live_cloud();
     world.kill(world.pause(APPLY));

@@ -5,6 +5,7 @@ mod interruptions;
 mod modules;
 mod reviews;
 mod snapshots;
+mod sources;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -12,7 +12,7 @@ use crate::{Fixture, variables};
 
 impl Fixture {
     /// Commits a module that outputs `value`, in a subfolder of a repository.
-    fn commit(&self, repository: &str, value: &str) {
+    pub(crate) fn commit(&self, repository: &str, value: &str) {
         self.write(&format!("{repository}/sub/main.tf"), &format!("output \"v\" {{\n{value}\n}}"));
         let identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
         for words in [
@@ -26,7 +26,7 @@ impl Fixture {
         }
     }
 
-    async fn open_machine(&self, name: &str, pins: &Pins) -> Workspace {
+    pub(crate) async fn open_machine(&self, name: &str, pins: &Pins) -> Workspace {
         let opened = self.tofu.open(&self.path("module"), &self.path(name)).await;
         let mut workspace = opened.expect("the instance opens");
         workspace.pin(pins.clone());
@@ -35,7 +35,7 @@ impl Fixture {
 }
 
 /// Returns the output `v` and the pins.
-async fn apply(mut workspace: Workspace) -> (String, Pins) {
+pub(crate) async fn apply(mut workspace: Workspace) -> (String, Pins) {
     let plan = workspace.plan(&Variables::new()).await.expect("a plan");
     let pins = workspace.pins(&plan).expect("pins");
     (workspace.apply(&plan).await.expect("an apply")["v"].text(), pins)

@@ -47,6 +47,10 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(
 ) -> Result<(), E> {
     let operation = call.method().operation;
     record(&format!("{operation} {}", std::process::id()));
+    if !variable("EXAMPLE_LIMITS").is_empty() {
+        let limit = call.metadata().get("grpc-timeout").and_then(|limit| limit.to_str().ok());
+        record(&format!("limit of {operation}: {}", limit.unwrap_or_default()));
+    }
     if variable("EXAMPLE_WAIT") == operation {
         call.cancelled().await;
         // Cleaning up takes a moment.

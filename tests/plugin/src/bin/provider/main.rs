@@ -11,6 +11,8 @@
 //! | `EXAMPLE_PADDING=5000000` | new states are larger by this number of bytes |
 //! | `EXAMPLE_TIER=experimental` | its runtime is described as experimental |
 //! | `EXAMPLE_FORMAT=2` | it declares that it reads and writes only this format of states |
+//! | `EXAMPLE_CAPABILITY=reads.slow` | it declares this capability |
+//! | `EXAMPLE_LIMITS=1` | the record also has the `grpc-timeout` of each call |
 //! | `EXAMPLE_RECORD=FILE` | a line for each call with the ID of the process, and for each cancellation |
 //!
 //! It repeats the password in its settings in every message, as a careless provider would. The host

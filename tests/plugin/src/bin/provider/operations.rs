@@ -97,6 +97,7 @@ impl Provider for Example {
                 .iter_mut()
                 .for_each(|runtime| runtime.tier = Tier::Experimental.into());
         }
+        description.capabilities.extend(std::env::var("EXAMPLE_CAPABILITY"));
         if let Ok(format) = variable("EXAMPLE_FORMAT").parse() {
             description.state = Some(types::StateSupport { writes: format, reads_from: format });
         }

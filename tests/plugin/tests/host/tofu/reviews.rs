@@ -26,22 +26,42 @@ fn a_plan_shows_values_warnings_and_a_word_for_each_action() {
     project.configure("{}", &json!({"module": "module", "variables": {"word": PASSWORD}}));
     project.write("main.tf", &module(10));
     project.write("first.tf", DATA);
+    project.write("old.tf", &DATA.replace("first", "old"));
     project.world.succeed(&["apply", "staging"]);
 
     project.write("main.tf", &module(20));
     project.write("first.tf", "removed {\nfrom = terraform_data.first\n}\n");
+    let moved_and_imported = r#"
+        resource "terraform_data" "renamed" {}
+        moved {
+          from = terraform_data.old
+          to   = terraform_data.renamed
+        }
+        resource "terraform_data" "taken" {}
+        import {
+          to = terraform_data.taken
+          id = "7"
+        }
+    "#;
+    project.write("old.tf", moved_and_imported);
     let preview = project.world.run(&["preview", "staging"]);
-    for expected in ["\n      ~ input  = 10 -> 20\n", "It is large.", "2 updated, 1 forgotten"] {
+    let counts = "2 updated, 1 imported, 1 moved, 1 forgotten";
+    for expected in ["\n      ~ input  = 10 -> 20\n", "It is large.", counts] {
         assert!(preview.text().contains(expected), "{expected}: {}", preview.text());
     }
-    assert!(preview.stdout.contains("\nforget  terraform_data.first"), "{}", preview.stdout);
+    for (word, name) in [("forget", "first"), ("move", "renamed"), ("import", "taken")] {
+        let row = format!("\n{word:8}terraform_data.{name}");
+        assert!(preview.stdout.contains(&row), "{row}: {}", preview.stdout);
+    }
 
     let saved = project.world.json(&["plan", "staging", "--out", "next.plan"]);
     let notes: Vec<&str> = saved.iter().filter_map(|line| line["message"].as_str()).collect();
     for expected in ["10 -> 20", "It is large.", "will forget `terraform_data.first`"] {
         assert!(notes.iter().any(|note| note.contains(expected)), "{expected}: {notes:?}");
     }
-    assert_eq!(saved.last().unwrap()["changes"][0]["action"], "update");
+    let changes = saved.last().unwrap()["changes"].as_array().unwrap();
+    let actions: Vec<_> = changes.iter().map(|change| &change["action"]).collect();
+    assert_eq!(actions, ["update"; 5]);
 }
 
 #[test]

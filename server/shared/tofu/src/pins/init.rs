@@ -124,7 +124,7 @@ impl Workspace {
             match self.download(downloads, &key, &call).await {
                 Ok(()) => downloads.write(&self.folder)?,
                 Err(error @ (Error::Failed(_) | Error::Module(_))) => {
-                    unavailable.push((key, error))
+                    unavailable.push((key, error));
                 }
                 Err(error) => return Err(error),
             }

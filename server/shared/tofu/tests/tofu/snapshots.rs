@@ -5,6 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
+use counterpart_test_support::random::sample_or_all;
 use counterpart_tofu::{Effect, Pins, Snapshot, Variables, Workspace};
 use serde_json::json;
 
@@ -43,6 +44,10 @@ pub(crate) async fn apply(mut workspace: Workspace) -> (String, Pins) {
 
 #[tokio::test]
 async fn all_folders_use_the_pinned_commits_until_an_upgrade() {
+    // The tests of the plugin host cover the plain case in every run.
+    if !sample_or_all(false, true) {
+        return;
+    }
     let Some(fixture) = Fixture::new("") else { return };
     let url = format!("git::file://{}//sub?ref=main", fixture.path("remote").display());
     let module = format!(

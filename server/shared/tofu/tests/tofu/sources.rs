@@ -16,10 +16,10 @@ impl Fixture {
     /// Starts a registry with one module, and returns its source. Each folder in `releases` is the
     /// repository of a version.
     fn serve_registry(&self) -> String {
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let host = listener.local_addr().unwrap();
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let host = listener.local_addr().expect("an address");
         // OpenTofu would discover this URL only with TLS.
-        let configuration = fs::read_to_string(self.path("tofurc")).unwrap();
+        let configuration = fs::read_to_string(self.path("tofurc")).expect("a configuration");
         let services = format!(r#"services = {{ "modules.v1" = "http://{host}/" }}"#);
         self.write("tofurc", &format!("{configuration}host \"{host}\" {{\n{services}\n}}\n"));
 
@@ -32,8 +32,9 @@ impl Fixture {
                 let body = match request {
                     Some("versions") => {
                         let versions: Vec<_> = fs::read_dir(&releases)
-                            .unwrap()
-                            .map(|entry| json!({ "version": entry.unwrap().file_name().to_str() }))
+                            .expect("a folder")
+                            .flatten()
+                            .map(|entry| json!({ "version": entry.file_name().to_str() }))
                             .collect();
                         json!({ "modules": [{ "versions": versions }] })
                     }

@@ -4,14 +4,39 @@ use std::fs;
 use std::process::Command;
 
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::tofu::offline;
 use serde_json::Value;
 
-use super::{Project, use_database_module};
+use super::{DATA, Project, use_database_module};
 use crate::world::PASSWORD;
 
 #[test]
+fn a_state_comes_in_is_changed_and_goes_back() {
+    let Some(project) = Project::new() else { return };
+    let tofu = |arguments: &[&str]| {
+        let mut command = Command::new(&project.tofu);
+        let output = command.current_dir(project.world.path("module")).args(arguments).output();
+        assert!(output.as_ref().unwrap().status.success(), "{arguments:?}: {output:?}");
+    };
+    project.write("main.tf", DATA);
+    tofu(&["apply", "-auto-approve", "-state=../old.tfstate"]);
+    project.world.succeed(&["import-state", "staging", "old.tfstate"]);
+
+    project.write("second.tf", &DATA.replace("first", "second"));
+    let counts = project.result(&["apply", "staging"])["counts"].take();
+    assert_eq!([&counts["create"], &counts["same"]], [1, 1]);
+
+    project.change_machine();
+    project.world.succeed(&["export-state", "staging", "module/terraform.tfstate"]);
+    tofu(&["plan", "-detailed-exitcode"]);
+}
+
+#[test]
 fn a_database_comes_in_is_changed_and_goes_back() {
+    if !sample_or_all(false, true) {
+        return;
+    }
     let Some(mut project) = Project::new() else { return };
     let Some(postgres) = Postgres::start_with_tls() else { return };
     let mut settings = use_database_module(&mut project, &postgres);

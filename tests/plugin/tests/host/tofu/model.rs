@@ -24,9 +24,12 @@ fn machines_use_one_commit_until_it_is_upgraded() {
 
 #[test]
 fn what_is_applied_is_what_was_shown() {
+    if !sample_or_all(false, true) {
+        return;
+    }
     let Some(mut run) = Run::new() else { return };
     let mut random = Random::new(seed());
-    for _ in 0..sample_or_all(3, 100) {
+    for _ in 0..100 {
         if random.percent(40) {
             run.edit(1 - run.present.edit);
         }

@@ -1,5 +1,6 @@
 //! What a plan shows, and the agreement to named losses.
 
+use counterpart_test_support::random::sample_or_all;
 use serde_json::json;
 
 use super::{DATA, Project};
@@ -65,33 +66,41 @@ fn a_plan_shows_values_warnings_and_a_word_for_each_action() {
 }
 
 #[test]
-fn protection_admits_only_the_named_losses() {
+fn protection_admits_only_the_named_replacements() {
     let Some(project) = Project::new() else { return };
-    let module = |version: u32| {
-        format!(
-            r#"
-            resource "terraform_data" "migrate" {{
-              count            = 2
-              triggers_replace = {version}
-            }}
-            resource "local_file" "page" {{
-              filename = "${{path.module}}/page"
-              content  = "a"
-            }}
-            "#
-        )
-    };
     project.configure("{protected: true}", &json!({"module": "module"}));
-    project.write("main.tf", &module(1));
+    project.write("main.tf", &migrations(1));
     project.world.succeed(&["apply", "staging"]);
 
-    project.write("main.tf", &module(2));
-    project.change_machine();
-    let apply = ["apply", "staging", "--allow-loss"];
+    project.write("main.tf", &migrations(2));
     project.refuse(
-        &[&apply[..], &["terraform_data.migrate[0]", "--yes"]].concat(),
+        &["apply", "staging", "--allow-loss", "terraform_data.migrate[0]", "--yes"],
         &["is protected", "pass `--allow-loss 'terraform_data.migrate[1]'`"],
     );
+    let applied = project.result(&["apply", "staging", "--allow-loss", "terraform_data.migrate"]);
+    assert_eq!(applied["counts"]["replace"], 2);
+}
+
+#[test]
+fn protection_admits_only_the_named_missing_resources() {
+    if !sample_or_all(false, true) {
+        return;
+    }
+    let Some(project) = Project::new() else { return };
+    let page = r#"
+        resource "local_file" "page" {
+          filename = "${path.module}/page"
+          content  = "a"
+        }
+    "#;
+    project.configure("{protected: true}", &json!({"module": "module"}));
+    project.write("page.tf", page);
+    project.write("main.tf", &migrations(1));
+    project.world.succeed(&["apply", "staging"]);
+
+    project.write("main.tf", &migrations(2));
+    project.change_machine();
+    let apply = ["apply", "staging", "--allow-loss"];
     project.refuse(
         &[&apply[..], &["terraform_data.migrate", "--yes"]].concat(),
         &["pass `--allow-loss local_file.page`"],
@@ -103,4 +112,15 @@ fn protection_admits_only_the_named_losses() {
     project.change_machine();
     project.refuse(&["refresh", "staging", "--allow-loss", "other.page"], &["`--allow-missing`"]);
     project.world.succeed(&["refresh", "staging", "--allow-loss", "local_file.page"]);
+}
+
+fn migrations(version: u32) -> String {
+    format!(
+        r#"
+        resource "terraform_data" "migrate" {{
+          count            = 2
+          triggers_replace = {version}
+        }}
+        "#
+    )
 }

@@ -58,6 +58,8 @@ impl Default for Polling {
 /// The longest time for a response to `plan` and `apply`. Longer work is meant to be an operation.
 const RESPONSE_TIMEOUT: Duration = Duration::from_mins(5);
 
+const REFUSED: &str = "the provisioner refused the request";
+
 /// A response to `plan` or `apply`.
 #[derive(Debug)]
 pub(crate) enum Response {
@@ -108,7 +110,12 @@ pub(crate) async fn apply(
 }
 
 fn refused(detail: &str) -> String {
-    format!("the provisioner refused the request: {}", printable(detail, 500))
+    format!("{REFUSED}: {}", printable(detail, 500))
+}
+
+/// Whether a call has failed because the provisioner has responded with status 400.
+pub(crate) fn is_refusal(reason: &str) -> bool {
+    reason.starts_with(REFUSED)
 }
 
 /// The response that the client has rejected, if only its texts are wrong.

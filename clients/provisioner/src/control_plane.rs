@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
 use counterpart::client::ReqwestTransport;
 use counterpart_clients::console::Progress;
@@ -166,16 +165,6 @@ impl ControlPlane {
     /// Sets how long [`lock`](Self::lock) waits for another process.
     pub async fn set_lock_wait(&self, wait: LockWait) {
         self.state.lock().await.lock_wait = Some(wait);
-    }
-
-    /// Sets how long a provisioner may take for an inspection. The default is six minutes.
-    #[must_use]
-    pub fn with_inspection_limit(mut self, limit: Duration) -> Self {
-        // Only running calls share a provisioner, and they borrow the control plane.
-        for provisioner in self.provisioners.values_mut().filter_map(Arc::get_mut) {
-            provisioner.inspection_limit = limit;
-        }
-        self
     }
 
     /// The resources that exist, or may exist.

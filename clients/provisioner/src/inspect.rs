@@ -31,9 +31,12 @@ const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
 /// The contract's limit for resources in a request.
 const MOST_RESOURCES: usize = 1000;
 
-/// The default time for a response. An inspection cannot become an operation, and that of a module
-/// may take five minutes.
-pub(crate) const TIME_LIMIT: Duration = Duration::from_mins(6);
+/// With this preference, a provisioner that needs more than the usual time responds at once. The
+/// reason of each result is then its limit in seconds, as in `x-inspection-limit=300`.
+const TIME_LIMIT: &str = "x-inspection-limit";
+const LONGEST_TIME_LIMIT: Duration = Duration::from_hours(24);
+/// The time for a response to arrive after the provisioner's limit.
+const TIME_MARGIN: Duration = Duration::from_secs(10);
 
 /// The present state of a resource.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -82,19 +85,11 @@ impl Provisioner {
                 known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
             subject.settings = known.collect();
         }
-        let limit = self.inspection_limit;
         let mut inspections = Vec::new();
         for subjects in batches(&subjects, MOST_RESOURCES, |subject| json_bytes(&subject.settings))
         {
             match request(self.application, environment, subjects) {
-                Ok(body) => {
-                    match self.client.inspect(&InspectRequest { body }).with_timeout(limit).await {
-                        Ok(InspectResponse::Ok(outcome)) => {
-                            inspections.extend(assign(subjects, &outcome.results));
-                        }
-                        Err(error) => inspections.extend(judge_error(subjects, &error)),
-                    }
-                }
+                Ok(body) => inspections.extend(self.request_inspection(subjects, body).await),
                 Err(reason) => {
                     inspections
                         .extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone())));
@@ -105,6 +100,25 @@ impl Provisioner {
         results
             .map(|((subject, sealed), inspection)| self.hide_secrets(subject, sealed, inspection))
             .collect()
+    }
+
+    async fn request_inspection(
+        &self,
+        subjects: &[Subject],
+        body: types::InspectRequest,
+    ) -> Vec<Inspection> {
+        let request = InspectRequest { body };
+        let mut response = self.client.inspect(&request).with_header("prefer", TIME_LIMIT).await;
+        if let Ok(InspectResponse::Ok(outcome)) = &response
+            && let Some(limit) = outcome.results.first().and_then(announced_limit)
+        {
+            response = self.client.inspect(&request).with_timeout(limit + TIME_MARGIN).await;
+        }
+
+        match response {
+            Ok(InspectResponse::Ok(outcome)) => assign(subjects, &outcome.results),
+            Err(error) => judge_error(subjects, &error),
+        }
     }
 
     /// The settings that are `sealed` in the record stay secret, even if the files do not have them
@@ -157,6 +171,11 @@ fn request(
     };
     let resources = subjects.iter().map(resource).collect::<Result<_, String>>()?;
     Ok(types::InspectRequest { application_id, environment: name(environment)?, resources })
+}
+
+fn announced_limit(result: &InspectResult) -> Option<Duration> {
+    let seconds = result.reason.as_deref()?.strip_prefix(TIME_LIMIT)?.strip_prefix('=')?;
+    Some(Duration::from_secs(seconds.parse().ok()?).min(LONGEST_TIME_LIMIT))
 }
 
 /// Converts settings for a request.

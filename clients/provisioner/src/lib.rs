@@ -36,6 +36,7 @@ mod resource;
 mod safeguards;
 mod saved_plan;
 mod secrets;
+mod sensitive;
 mod state;
 mod versions;
 

@@ -1,7 +1,6 @@
 //! The provisioner of a pair, as the control plane sees it.
 
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 
 use counterpart::client::ClientOptions;
 use counterpart_clients::console::{Line, Progress, printable};
@@ -9,7 +8,6 @@ use http::header::AUTHORIZATION;
 use provisioner::client::Client;
 use provisioner::types::{
     Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId, ResultSchema,
-    WorkOutcome,
 };
 use serde_json::Value;
 
@@ -18,12 +16,13 @@ use crate::call::{self, LONGEST_TEXT, Outcome, Polling, Response};
 use crate::control_plane::Options;
 use crate::files::ResourceType;
 use crate::fingerprint::{self, FINGERPRINT};
-use crate::inspect::{self, object};
+use crate::inspect::object;
 use crate::judge::judge;
 use crate::loss::{Updates, creates_missing};
-use crate::plan::{Difference, PlannedChange};
+use crate::plan::PlannedChange;
 use crate::resource::{Pair, ResourceKey, Settings};
-use crate::secrets::{Secrets, is_sealed, withhold};
+use crate::secrets::Secrets;
+use crate::sensitive;
 
 /// The client of a provisioner, and the line that shows its progress.
 #[derive(Debug)]
@@ -33,8 +32,6 @@ pub(crate) struct Provisioner {
     pub(crate) client: Client,
     pub(crate) known: ResourceType,
     pub(crate) secrets: Arc<Secrets>,
-    /// The time for a response to `inspect`.
-    pub(crate) inspection_limit: Duration,
     polling: Polling,
     progress: Progress,
     line: OnceLock<Line>,
@@ -58,17 +55,7 @@ impl Provisioner {
             settings.headers.extend(token.header().map(|value| (AUTHORIZATION, value)));
             client = client.with_options(settings);
         }
-        Self {
-            application,
-            pair,
-            client,
-            known,
-            secrets,
-            inspection_limit: inspect::TIME_LIMIT,
-            polling,
-            progress,
-            line: OnceLock::new(),
-        }
+        Self { application, pair, client, known, secrets, polling, progress, line: OnceLock::new() }
     }
 
     pub(crate) fn show(&self, text: &str) {
@@ -92,9 +79,10 @@ impl Provisioner {
         let mut rest = changes;
         for length in lengths {
             let (batch, after) = rest.split_at_mut(length);
-            let outcome = self.request_plan(batch).await;
-            self.hide_in_failed(batch, outcome.as_ref().ok()).await;
-            if let Ok(outcome) = &outcome {
+            let mut outcome = self.request_plan(batch).await;
+            batch.iter_mut().for_each(|change| self.hide_sensitive(change, &outcome));
+            if let Ok(outcome) = &mut outcome {
+                sensitive::remove_lists(outcome);
                 batch.iter_mut().for_each(|change| self.describe(change, outcome));
             }
             let keys: Vec<&ResourceKey> = batch.iter().map(|change| &change.known_as).collect();
@@ -172,7 +160,6 @@ impl Provisioner {
             outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
         let summary = if is_repeated { "" } else { &outcome.description };
         let outputs = outputs_of(own);
-        self.hide_sensitive(change, &outputs);
         change.creates_missing = creates_missing(&outputs);
         change.fingerprint = outputs[FINGERPRINT].as_str().map(str::to_owned);
         let stated = Updates::stated_in(&outputs);
@@ -185,52 +172,6 @@ impl Provisioner {
             && self.known.updates != Updates::MayDeleteData;
     }
 
-    /// The contract allows no outputs in a failed plan, so that cannot name the sensitive settings.
-    /// A plan in which no value is known yet usually succeeds, and names them. If not, any value
-    /// may be a secret.
-    async fn hide_in_failed(&self, changes: &mut [PlannedChange], outcome: Option<&Outcome>) {
-        let success = |outcome: Option<&Outcome>, change: &PlannedChange| {
-            let own = own_result(outcome?, change)?;
-            (own.outcome == WorkOutcome::Succeeded).then(|| outputs_of(Some(own)))
-        };
-        let failed: Vec<&mut PlannedChange> = changes
-            .iter_mut()
-            .filter(|change| !change.differences.is_empty() && success(outcome, change).is_none())
-            .collect();
-        if failed.is_empty() {
-            return;
-        }
-
-        let mut second = None;
-        if outcome.is_some() {
-            let without_values = failed.iter().map(|change| PlannedChange {
-                unresolved: change.resolved.keys().cloned().collect(),
-                ..(**change).clone()
-            });
-            second = self.request_plan(&without_values.collect::<Vec<_>>()).await.ok();
-        }
-        for change in failed {
-            match success(second.as_ref(), change) {
-                Some(outputs) => self.hide_sensitive(change, &outputs),
-                None => change.differences.iter_mut().flat_map(values).for_each(withhold),
-            }
-        }
-    }
-
-    /// The output `x-sensitive` of a plan lists settings that are secrets, whatever the catalogue
-    /// specifies.
-    fn hide_sensitive(&self, change: &mut PlannedChange, outputs: &Value) {
-        let names = outputs["x-sensitive"].as_array().into_iter().flatten();
-        change.sensitive.extend(names.filter_map(Value::as_str).map(str::to_owned));
-        for difference in &mut change.differences {
-            if change.sensitive.contains(&difference.setting) {
-                for value in values(difference).filter(|value| !is_sealed(value)) {
-                    *value = self.secrets.seal_value(value);
-                }
-            }
-        }
-    }
-
     pub(crate) fn printable(&self, text: &str) -> String {
         printable(&self.secrets.redact(text), LONGEST_TEXT)
     }
@@ -240,22 +181,20 @@ impl Provisioner {
     }
 }
 
-fn own_result<'o>(outcome: &'o Outcome, change: &PlannedChange) -> Option<&'o ResultSchema> {
+pub(crate) fn own_result<'o>(
+    outcome: &'o Outcome,
+    change: &PlannedChange,
+) -> Option<&'o ResultSchema> {
     let ResourceKey { environment, id, .. } = &change.known_as;
     let mut results = outcome.results.iter();
     results.find(|result| result.id.as_str() == id && result.environment == *environment)
 }
 
-fn outputs_of(result: Option<&ResultSchema>) -> Value {
+pub(crate) fn outputs_of(result: Option<&ResultSchema>) -> Value {
     let outputs = result.and_then(|result| result.outputs.as_ref());
     outputs
         .and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok())
         .unwrap_or_default()
-}
-
-fn values(difference: &mut Difference) -> impl Iterator<Item = &mut Value> {
-    let Difference { from, to, drifted_from, .. } = difference;
-    [from, to, drifted_from].into_iter().flatten()
 }
 
 fn verb(action: Action) -> &'static str {

@@ -176,9 +176,7 @@ fn add_printed_forms(text: &str, forms: &mut Vec<String>) {
 
 /// Has [`mask_secrets`] hide a value that may be a secret.
 pub(crate) fn withhold(value: &mut Value) {
-    if !is_sealed(value) {
-        *value = WITHHELD.into();
-    }
+    *value = WITHHELD.into();
 }
 
 /// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed

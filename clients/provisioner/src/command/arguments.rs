@@ -203,15 +203,6 @@ pub(super) struct PollingFlags {
         value_name = "TIME"
     )]
     operation_limit: humantime::Duration,
-    /// The longest time that a provisioner may take to inspect the resources of a type
-    #[arg(
-        long,
-        global = true,
-        env = "COUNTERPART_INSPECTION_LIMIT",
-        default_value = "6m",
-        value_name = "TIME"
-    )]
-    pub(super) inspection_limit: humantime::Duration,
     /// Keep polling if a provisioner does not respond properly, instead of giving up its operation
     #[arg(long, global = true)]
     keep_polling: bool,

@@ -61,12 +61,10 @@ async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
         .map_err(|error| Failure::usage(error.to_string()))?;
     read.warnings().iter().for_each(|warning| inform(warning));
     let location = files.state(&read)?;
-    let inspection_limit = polling.inspection_limit.into();
     let options =
         Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
     let unknown_effects = read.unknown_effects();
     let control = ControlPlane::new(read, &location, options).await?;
-    let control = control.with_inspection_limit(inspection_limit);
     control.set_lock_wait(LockWait::new(lock, inform)).await;
     let output = Output(json);
     let result = match command {

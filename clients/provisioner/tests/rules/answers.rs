@@ -184,3 +184,37 @@ async fn c_30_texts_of_provisioners_are_shortened_and_printable() {
         assert!(reason.starts_with("[2Jno quota ää") && reason.chars().count() <= 500, "{reason}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_failed_plan_hides_only_what_may_be_sensitive() {
+    let failed = |description: &str| {
+        let result = json!({
+            "id": "db", "environment": "test", "outcome": "failed", "description": description,
+            "outputs": null,
+        });
+        let body = json!({"outcome": "failed", "description": description, "results": [result]});
+        (200, body)
+    };
+    let refused = json!({"type": "about:blank", "title": "", "status": 400, "detail": "no quota"});
+    for ((status, body), shown) in [
+        (failed("no quota"), json!([1, "hunter2"])),
+        ((400, refused), json!([1, "hunter2"])),
+        (failed("[x-sensitive: key, peer] no quota"), json!([1, "(sensitive)"])),
+        (failed("[x-sensitive: *] no quota"), json!(["(not shown)", "(not shown)"])),
+        ((502, json!({})), json!(["(not shown)", "(not shown)"])),
+    ] {
+        let scene = Scene::new(&DATABASE.replace("size: 1", "size: 1, peer: hunter2"));
+        scene.respond(
+            move |request| if request.path == "/plan" { reply(status, &body) } else { None },
+        );
+        let change = scene.plan().await.changes.remove(0);
+
+        let value =
+            |name: &str| &change.differences.iter().find(|it| it.setting == name).unwrap().to;
+        let mut values = json!([value("size"), value("peer")]);
+        control_plane::mask_secrets(&mut values);
+        assert_eq!(values, shown, "{:?}", change.objection);
+        assert!(!json!(change).to_string().contains("x-sensitive"), "{change:?}");
+        assert_eq!(scene.requests_to("/plan").len(), 1);
+    }
+}

@@ -1,5 +1,7 @@
 //! C-40 to C-43: what the responses to `inspect` mean for a plan.
 
+use std::sync::{Arc, Mutex};
+
 use control_plane::{Inspection, Plan};
 use provisioner::types::Action;
 use serde_json::{Value, json};
@@ -134,4 +136,34 @@ async fn drift_is_repaired_by_the_next_apply() {
     scene.forget_requests();
     assert!(scene.apply().await.values().all(control_plane::ChangeOutcome::is_success));
     assert_eq!(scene.requests_to("/apply")[0].body["changes"][0]["spec"], json!({"size": 1}));
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_provisioner_that_announces_its_limit_gets_more_time() {
+    for (reason, waited) in [(None, 30), (Some("x-inspection-limit=300"), 310)] {
+        let scene = Arc::new(Scene::new(DATABASE));
+        scene.apply().await;
+        scene.forget_requests();
+        let control = scene.control().await;
+
+        let arrival = Arc::new(Mutex::new(None));
+        if let Some(reason) = reason {
+            let (weak, arrival) = (Arc::downgrade(&scene), arrival.clone());
+            scene.respond(move |request| {
+                assert_eq!(request.headers["prefer"], "x-inspection-limit");
+                *arrival.lock().unwrap() = Some(weak.upgrade().unwrap().hang_once("/inspect"));
+                let result =
+                    json!({"id": "db", "state": "unknown", "spec": null, "reason": reason});
+                reply(200, &json!({"results": [result]}))
+            });
+        } else {
+            *arrival.lock().unwrap() = Some(scene.hang_once("/inspect"));
+        }
+
+        let inspected = control.inspect().await.unwrap();
+        assert!(matches!(inspected[0].inspection, Inspection::Unknown(_)), "{inspected:?}");
+        let requests = scene.requests_to("/inspect");
+        assert_eq!(requests.len(), 1 + usize::from(reason.is_some()));
+        assert_eq!(requests.last().unwrap().at.elapsed().as_secs(), waited);
+    }
 }

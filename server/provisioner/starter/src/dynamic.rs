@@ -13,6 +13,7 @@ use crate::resource_type::{
     INSPECTION_LIMIT, ResourceType, Step, Success, Work, applied, check_resolved, inspected,
     planned_removal, planned_with_placeholders,
 };
+use crate::sensitive::SENSITIVE;
 use crate::settings::read_settings;
 use crate::target::Target;
 
@@ -80,8 +81,8 @@ pub trait DynamicResource: Send + Sync + 'static {
         target: &Target,
     ) -> impl Future<Output = Result<Option<Inspected>, Failure>> + Send;
 
-    /// The time for all inspections of a request with this type. The default is 20 seconds; a
-    /// longer time needs a control plane that waits as long.
+    /// The time for all inspections of a request with this type. The default is 20 seconds.
+    /// `counterpart-control` learns of a longer time and waits; other control planes may not.
     fn inspection_limit(&self) -> Duration {
         INSPECTION_LIMIT
     }
@@ -148,11 +149,7 @@ impl<D: DynamicResource> Dynamic<D> {
     /// effects.
     async fn name_sensitive(&self, planned: Success) -> Result<Success, Failure> {
         let names = self.0.sensitive_settings().await?;
-        if names.is_empty() {
-            Ok(planned)
-        } else {
-            planned.with_output("x-sensitive", names.into())
-        }
+        if names.is_empty() { Ok(planned) } else { planned.with_output(SENSITIVE, names.into()) }
     }
 
     async fn apply(&self, change: &Change, target: &Target) -> Result<Success, Failure> {
@@ -204,6 +201,10 @@ impl<D: DynamicResource> ResourceType for Dynamic<D> {
             let requested = requested.members().into_iter().map(|(name, _)| name).collect();
             inspected(settings, &requested, &damage).map(Some)
         })
+    }
+
+    fn find_sensitive_settings(self: Arc<Self>) -> Work<Result<Vec<String>, Failure>> {
+        Box::pin(async move { self.0.sensitive_settings().await })
     }
 
     fn run_readiness_check(self: Arc<Self>) -> Work<Result<(), Failure>> {

@@ -44,8 +44,12 @@ impl Effect {
 
 /// Whether the header `Prefer` (RFC 7240) of a request asks for effects.
 pub(crate) fn is_requested(call: &Call) -> bool {
+    prefers(call, EFFECT)
+}
+
+pub(crate) fn prefers(call: &Call, name: &str) -> bool {
     let lists = call.headers().get_all("prefer").iter().filter_map(|value| value.to_str().ok());
     lists
         .flat_map(|list| list.split(','))
-        .any(|preference| preference.trim().eq_ignore_ascii_case(EFFECT))
+        .any(|preference| preference.trim().eq_ignore_ascii_case(name))
 }

@@ -21,6 +21,7 @@ use crate::outcome::{
     change_result, inspect_result, operation_outcome, summarize, without_results,
 };
 use crate::resource_type::{INSPECTION_LIMIT, ResourceType, Step, Success, Work};
+use crate::sensitive;
 use crate::target::{Progress, Target};
 use crate::text::shorten_name;
 use crate::turns::{Turn, Turns};
@@ -28,6 +29,8 @@ use crate::turns::{Turn, Turns};
 /// The control plane stops waiting for an operation after this time. Continuing later could undo
 /// newer changes.
 const OPERATION_LIMIT: Duration = Duration::from_mins(30);
+/// A control plane with this in the header `Prefer` waits as long as it is told to.
+pub(crate) const LIMIT_PREFERENCE: &str = "x-inspection-limit";
 /// Pause before the database is tried again.
 const RETRY: Duration = Duration::from_secs(5);
 
@@ -227,7 +230,7 @@ impl Engine {
             let work: Work<ResultSchema> = Box::pin(async move {
                 let late = || Failure::new("the change did not end within 30 minutes");
                 let work = async {
-                    let resource_type = resource_type.map_err(Failure::new)?;
+                    let resource_type = resource_type.clone().map_err(Failure::new)?;
                     if Instant::now() >= deadline {
                         return Err(late());
                     }
@@ -240,6 +243,16 @@ impl Engine {
                     }
                 };
                 let done = timeout_at(deadline, work).await.unwrap_or_else(|_| Err(late()));
+                let shows_settings = step == Step::Plan && has_outputs && change.spec.is_some();
+                let done = match (done, resource_type) {
+                    (Err(failure), Ok(own)) if shows_settings => {
+                        let names = timeout_at(deadline, own.find_sensitive_settings()).await;
+                        let names = names.ok().and_then(Result::ok);
+                        Err(sensitive::add_to_failure(failure, names.as_deref()))
+                    }
+                    (done, _) => done,
+                };
+
                 let mut result = change_result(&change, done);
                 result.outputs.take_if(|_| !has_outputs);
                 result
@@ -294,6 +307,18 @@ impl Engine {
                 .map(|(resource, result)| result.unwrap_or_else(|| missing(resource)))
                 .collect(),
         }
+    }
+
+    /// If an inspection may take longer than control planes wait, the response that tells them so.
+    pub(crate) fn announce_limit(&self, resources: &[InspectResource]) -> Option<InspectOutcome> {
+        let limit = self.inspection_limit(resources);
+        if limit <= INSPECTION_LIMIT {
+            return None;
+        }
+
+        let reason = format!("{LIMIT_PREFERENCE}={}", limit.as_secs());
+        let unknown = |resource| inspect_result(resource, Err(Failure::new(reason.clone())));
+        Some(InspectOutcome { results: resources.iter().map(unknown).collect() })
     }
 
     /// The longest limit of the types in a request.

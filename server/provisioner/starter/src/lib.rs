@@ -67,6 +67,7 @@ mod readiness;
 mod resource;
 mod resource_type;
 mod secret_url;
+mod sensitive;
 mod settings;
 mod target;
 mod text;

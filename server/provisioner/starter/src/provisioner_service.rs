@@ -16,7 +16,7 @@ use provisioner::version;
 
 use crate::dynamic::{Dynamic, DynamicResource};
 use crate::effect;
-use crate::engine::{Answer, Engine, Job};
+use crate::engine::{Answer, Engine, Job, LIMIT_PREFERENCE};
 use crate::fingerprint::SavedFingerprints;
 use crate::operations::Operations;
 use crate::readiness::Readiness;
@@ -142,9 +142,14 @@ impl provisioner::server::Provisioner for Handlers {
 
     async fn inspect(
         &self,
-        _call: Call,
+        call: Call,
         request: InspectRequest,
     ) -> Result<InspectResponse, Failure<InspectError>> {
+        if effect::prefers(&call, LIMIT_PREFERENCE)
+            && let Some(outcome) = self.0.announce_limit(&request.body.resources)
+        {
+            return Ok(InspectResponse::Ok(outcome));
+        }
         Ok(InspectResponse::Ok(self.0.inspect(request.body).await))
     }
 

@@ -75,6 +75,10 @@ pub(crate) trait ResourceType: Send + Sync {
         target: Target,
     ) -> Work<Result<Option<JsonObject>, Failure>>;
 
+    fn find_sensitive_settings(self: Arc<Self>) -> Work<Result<Vec<String>, Failure>> {
+        Box::pin(async { Ok(Vec::new()) })
+    }
+
     fn run_readiness_check(self: Arc<Self>) -> Work<Result<(), Failure>>;
 }
 

@@ -28,8 +28,7 @@ pub(super) struct ModuleFlags {
     #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "module-states")]
     module_states: PathBuf,
-    /// The time for inspecting all resources of modules in one request, eight at a time. The
-    /// control plane has to wait longer than this
+    /// The time for inspecting all resources of modules in one request, eight at a time
     #[arg(long, env = "COUNTERPART_MODULE_INSPECTION_LIMIT", hide_env_values = true)]
     #[arg(value_name = "TIME", default_value = "5m", value_parser = parse_limit)]
     module_inspection_limit: Duration,

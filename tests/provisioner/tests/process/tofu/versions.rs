@@ -115,7 +115,7 @@ fn a_resource_without_a_snapshot_uses_the_present_module() {
 }
 
 #[test]
-fn the_time_for_an_inspection_has_a_setting_on_both_sides() {
+fn the_time_for_an_inspection_has_a_setting() {
     let Some(mut scene) = Scene::with_note() else { return };
     scene.declare(&[resource("one", &json!({ "note": "a" }))]);
     scene.expect(&["apply"], 0, "");
@@ -125,9 +125,6 @@ fn the_time_for_an_inspection_has_a_setting_on_both_sides() {
     scene.world.write("waiting-tofu", "#!/bin/sh\nwhile [ -e \"$0\" ]; do sleep 0.05; done\n");
     std::fs::set_permissions(&script, std::fs::Permissions::from_mode(0o755)).unwrap();
     scene.tofu.environment.push(("COUNTERPART_TOFU".to_owned(), script.display().to_string()));
-    scene.restart();
-    scene.expect(&["drift", "--inspection-limit=50ms"], 1, "is unknown: the call failed");
-
     let limit = ("COUNTERPART_MODULE_INSPECTION_LIMIT".to_owned(), "50ms".to_owned());
     scene.tofu.environment.push(limit);
     scene.restart();

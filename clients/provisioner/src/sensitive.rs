@@ -1,0 +1,79 @@
+//! Settings that a provisioner calls secrets, whatever the catalogue specifies.
+//!
+//! A successful plan lists them in the output `x-sensitive`. The contract allows no outputs in a
+//! failed plan, so its description begins with them: `[x-sensitive: key, password] the reason`.
+
+use provisioner::types::{Description, WorkOutcome};
+use serde_json::Value;
+
+use crate::call::{self, Outcome};
+use crate::plan::{Difference, PlannedChange};
+use crate::remote::{Provisioner, outputs_of, own_result};
+use crate::secrets::{is_sealed, withhold};
+
+const LIST_START: &str = "[x-sensitive: ";
+const LIST_END: &str = "] ";
+/// The list of a provisioner that cannot tell which settings are sensitive.
+const UNKNOWN: &str = "*";
+
+impl Provisioner {
+    /// Hides the values that this plan or an earlier one has called sensitive.
+    pub(crate) fn hide_sensitive(
+        &self,
+        change: &mut PlannedChange,
+        outcome: &Result<Outcome, String>,
+    ) {
+        let names = match outcome {
+            Ok(outcome) => sensitive_names(outcome, change),
+            Err(reason) => call::is_refusal(reason).then(Vec::new),
+        };
+        let is_unknown = names.is_none();
+        change.sensitive.extend(names.into_iter().flatten());
+
+        for Difference { setting, from, to, drifted_from } in &mut change.differences {
+            let values = [from, to, drifted_from].into_iter().flatten();
+            for value in values.filter(|value| !is_sealed(value)) {
+                if change.sensitive.contains(setting) {
+                    *value = self.secrets.seal_value(value);
+                } else if is_unknown {
+                    withhold(value);
+                }
+            }
+        }
+    }
+}
+
+/// The lists are not meant for people. The description of an outcome can quote that of a result.
+pub(crate) fn remove_lists(outcome: &mut Outcome) {
+    if let Some(text) = without_list(&outcome.description) {
+        outcome.description = text;
+    }
+    for result in &mut outcome.results {
+        let text = without_list(result.description.as_str());
+        if let Some(description) = text.and_then(|text| Description::new(text).ok()) {
+            result.description = description;
+        }
+    }
+}
+
+/// `None` if any setting may be sensitive.
+fn sensitive_names(outcome: &Outcome, change: &PlannedChange) -> Option<Vec<String>> {
+    let own = own_result(outcome, change);
+    let list = own
+        .filter(|result| result.outcome == WorkOutcome::Failed)
+        .and_then(|result| result.description.as_str().strip_prefix(LIST_START))
+        .and_then(|rest| rest.split_once(LIST_END));
+    if let Some((list, _)) = list {
+        return (list != UNKNOWN).then(|| list.split(", ").map(str::to_owned).collect());
+    }
+
+    let outputs = outputs_of(own);
+    let names = outputs["x-sensitive"].as_array().into_iter().flatten();
+    Some(names.filter_map(Value::as_str).map(str::to_owned).collect())
+}
+
+fn without_list(text: &str) -> Option<String> {
+    let (before, rest) = text.split_once(LIST_START)?;
+    let (_, after) = rest.split_once(LIST_END)?;
+    Some(format!("{before}{after}"))
+}

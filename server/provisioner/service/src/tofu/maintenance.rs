@@ -2,7 +2,7 @@
 //!
 //! They take the same locks as `serve`, so they can run next to it.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
@@ -96,9 +96,7 @@ impl Module {
         if let Some((path, _)) = files.iter().find(|(path, _)| path.exists()) {
             return Err(Failure::new(format!("`{}` exists already", path.display())));
         }
-        for (path, content) in files {
-            write_private(path, &content).map_err(|error| Failure::in_file(path, &error))?;
-        }
+        write_all_or_none(&files)?;
 
         if export.releases {
             self.delete_files(&instance).await?;
@@ -118,9 +116,26 @@ impl Module {
     }
 }
 
-/// The file may be the only copy afterwards, so it is on the disk when this returns.
-fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
-    let mut file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
-    file.write_all(content)?;
-    file.sync_all()
+/// A file that stayed behind would contain secrets, and be in the way of the next attempt.
+fn write_all_or_none(files: &[(&Path, Vec<u8>)]) -> Result<(), Failure> {
+    let mut created = Vec::new();
+    for (path, content) in files {
+        let written = create_private(path).and_then(|mut file| {
+            created.push(path);
+            file.write_all(content)?;
+            // The file may be the only copy afterwards.
+            file.sync_all()
+        });
+        if let Err(error) = written {
+            for path in created {
+                let _ = fs::remove_file(path);
+            }
+            return Err(Failure::in_file(path, &error));
+        }
+    }
+    Ok(())
+}
+
+fn create_private(path: &Path) -> io::Result<File> {
+    File::options().write(true).create_new(true).mode(0o600).open(path)
 }

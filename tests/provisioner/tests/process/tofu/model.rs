@@ -91,7 +91,8 @@ fn what_is_applied_is_what_was_shown() {
 
     let mut applied = String::new();
     let mut events = Vec::new();
-    for round in 0..sample_or_all(3, 30) {
+    // `cargo xtask soak` repeats this test with a hundred seeds.
+    for round in 0..sample_or_all(1, 3) {
         let mut disturb = |model: &mut Model, scene: &mut Scene| {
             for _ in 0..2 {
                 let event = *random.one(&EVENTS);

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Map, json};
 
-use super::scene::{NOTE, Scene, assert_contains, protected, resource};
+use super::scene::{NOTE, Scene, assert_contains, is_soak, protected, resource};
 
 #[test]
 fn a_plan_shows_values_warnings_and_what_is_abandoned() {
@@ -101,7 +101,22 @@ fn the_address_of_a_secret_causes_a_warning() {
 }
 
 #[test]
+fn a_named_part_of_a_protected_resource_may_be_replaced() {
+    let Some(scene) = Scene::with_note() else { return };
+    scene.change("/apply", "created", &json!({ "note": "a" })).unwrap();
+    scene.declare(&[protected("one", &json!({ "note": "a", "disk": "large" }))]);
+
+    let apply = |flag| ["apply", "--take-over", "--yes", flag];
+    let way_out = "pass `--allow-loss test/one:terraform_data.note`";
+    scene.expect(&apply("--allow-loss=terraform_data.other"), 1, way_out);
+    scene.expect(&apply("--allow-loss=terraform_data.note"), 0, "is lost, as you have allowed");
+}
+
+#[test]
 fn named_parts_of_a_protected_resource_may_lose_their_data() {
+    if !is_soak() {
+        return;
+    }
     let Some(mut scene) = Scene::new() else { return };
     let module = r#"
         variable "release" {}

@@ -7,7 +7,7 @@ use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu::{database_module, database_variables};
 use serde_json::{Map, json};
 
-use super::scene::{APPLICATION, Scene, assert_contains, protected, resource};
+use super::scene::{APPLICATION, Scene, assert_contains, is_soak, protected, resource};
 
 const OLD_STATE: &str = "module/terraform.tfstate";
 
@@ -30,6 +30,9 @@ fn transfer(scene: &Scene, id: &str, arguments: &[&str], is_success: bool, part:
 
 #[test]
 fn a_database_is_taken_in_changed_and_given_back() {
+    if !is_soak() {
+        return;
+    }
     let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else {
         return;
     };
@@ -95,4 +98,9 @@ fn an_existing_state_is_not_passed_over_silently() {
     std::fs::remove_file(&file).unwrap();
     scene.declare(&[protected("one", &json!({}))]);
     scene.expect(&["apply", "--take-over", "--yes"], 1, "it is protected, and was not found");
+
+    let export = |file| ["export-state", "out", "--release", "--variables-file", file];
+    transfer(&scene, "one", &export("missing/out.json"), false, "No such file");
+    transfer(&scene, "one", &export("out.json"), true, "no longer manages");
+    assert_eq!(scene.world.read("out").trim(), scene.world.read(OLD_STATE).trim());
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::{Map, Value, json};
 
-use super::scene::{NOTE, Scene, assert_contains, protected, resource};
+use super::scene::{NOTE, Scene, assert_contains, is_soak, protected, resource};
 
 fn fixed(name: &str, value: &str) -> Map<String, Value> {
     Map::from_iter([(name.to_owned(), value.into())])
@@ -32,6 +32,9 @@ fn other_variables_upset_neither_an_inspection_nor_a_removal() {
 
 #[test]
 fn an_edit_repairs_an_applied_module_that_no_longer_works() {
+    if !is_soak() {
+        return;
+    }
     let Some(scene) = Scene::with_note() else { return };
     scene.world.write("input", "a");
     let reader = format!("output \"read\" {{ value = file({:?}) }}", scene.world.file("input"));
@@ -74,6 +77,9 @@ fn outputs_that_are_out_of_date_are_drift_and_ephemeral_values_are_not_kept() {
 
 #[test]
 fn all_resources_use_one_commit_until_it_is_renewed() {
+    if !is_soak() {
+        return;
+    }
     let Some(scene) = Scene::with_note() else { return };
     let commit = |value: &str| scene.commit(&format!("output \"value\" {{ value = {value:?} }}"));
     let call = commit("first");

@@ -204,14 +204,11 @@ async fn a_failed_plan_hides_only_what_may_be_sensitive() {
         ((502, json!({})), json!(["(not shown)", "(not shown)"])),
     ] {
         let scene = Scene::new(&DATABASE.replace("size: 1", "size: 1, peer: hunter2"));
-        scene.respond(
-            move |request| if request.path == "/plan" { reply(status, &body) } else { None },
-        );
+        scene.respond(move |request| reply(status, &body).filter(|_| request.path == "/plan"));
         let change = scene.plan().await.changes.remove(0);
 
-        let value =
-            |name: &str| &change.differences.iter().find(|it| it.setting == name).unwrap().to;
-        let mut values = json!([value("size"), value("peer")]);
+        let value = |name: &str| change.differences.iter().find(|it| it.setting == name).unwrap();
+        let mut values = json!([value("size").to, value("peer").to]);
         control_plane::mask_secrets(&mut values);
         assert_eq!(values, shown, "{:?}", change.objection);
         assert!(!json!(change).to_string().contains("x-sensitive"), "{change:?}");

@@ -148,7 +148,8 @@ async fn only_a_provisioner_that_announces_its_limit_gets_more_time() {
 
         let arrival = Arc::new(Mutex::new(None));
         if let Some(reason) = reason {
-            let (weak, arrival) = (Arc::downgrade(&scene), arrival.clone());
+            let weak = Arc::downgrade(&scene);
+            let arrival = arrival.clone();
             scene.respond(move |request| {
                 assert_eq!(request.headers["prefer"], "x-inspection-limit");
                 *arrival.lock().unwrap() = Some(weak.upgrade().unwrap().hang_once("/inspect"));

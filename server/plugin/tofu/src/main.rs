@@ -18,7 +18,6 @@ mod planning;
 mod previews;
 mod provider;
 mod reports;
-mod secret_settings;
 mod settings;
 mod stack;
 mod teardown;

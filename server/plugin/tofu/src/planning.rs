@@ -6,11 +6,11 @@ use counterpart_plugin_sdk::problem::Invalid;
 use counterpart_plugin_sdk::settings::{invalid, read, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use counterpart_plugin_sdk::{Call, Outcome, State};
+use counterpart_tofu::SecretSettings;
 use counterpart_tofu::State as TofuState;
 
 use crate::ephemeral::{Supplied, Withheld};
 use crate::folder::{Folder, WORK};
-use crate::secret_settings::SecretSettings;
 use crate::settings;
 use crate::stack::StackState;
 

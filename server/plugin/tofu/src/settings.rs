@@ -5,11 +5,10 @@ use std::path::{Path, PathBuf};
 use counterpart_formats::json_pointer;
 use counterpart_plugin_sdk::settings::{error, read, warning};
 use counterpart_plugin_sdk::types::{Problem, TargetBlock};
-use counterpart_tofu::{Commands, Error, Snapshot, Tofu, Variable, Variables};
+use counterpart_tofu::{Commands, Error, SecretSettings, Snapshot, Tofu, Variable, Variables};
 use serde::{Deserialize, Serialize};
 
 use crate::ephemeral::Withheld;
-use crate::secret_settings::SecretSettings;
 use crate::stack::StackState;
 
 #[derive(Serialize, Deserialize)]

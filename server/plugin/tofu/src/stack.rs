@@ -9,7 +9,8 @@ use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_plugin_sdk::{Call, Outcome, State};
 use counterpart_tofu::{
-    Error, Import, Outputs, Plan, Snapshot, State as TofuState, Tofu, Variables, Workspace,
+    Error, Import, Outputs, Plan, SecretSettings, Snapshot, State as TofuState, Tofu, Variables,
+    Workspace,
 };
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
@@ -19,7 +20,6 @@ use crate::failure::{StackError, unchanged};
 use crate::folder::{Folder, LOCK_WAIT, MODULE, WORK};
 use crate::outputs::keep_secret;
 use crate::provider::PROFILE;
-use crate::secret_settings::SecretSettings;
 use crate::settings::Settings;
 
 /// What the host stores.

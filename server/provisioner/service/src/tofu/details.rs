@@ -1,15 +1,24 @@
 //! What a reviewer sees of a plan besides its description.
 
 use counterpart_provisioner_starter::{Details, Failure};
-use counterpart_tofu::{Plan, State, Variables, Workspace};
+use counterpart_tofu::{Plan, SecretSettings, State, Variables, Workspace};
 
 use super::Module;
 use super::instance::Instance;
 
-/// OpenTofu's own text and warnings.
-pub(super) async fn of_plan(workspace: &mut Workspace, plan: &Plan) -> Result<Details, Failure> {
+/// OpenTofu's own text and warnings. `variables` are those that the plan is about to set.
+pub(super) async fn of_plan(
+    workspace: &mut Workspace,
+    plan: &Plan,
+    variables: &Variables,
+) -> Result<Details, Failure> {
+    // Users read this text, and the module need not mark the credentials of the operator.
+    let unmarked = SecretSettings::default();
+    let mut secrets = unmarked.texts(variables);
+    secrets.extend(unmarked.texts(&workspace.applied_variables()?.unwrap_or_default()));
+
     let mut details = Details::default();
-    details.text = workspace.describe(plan).await?;
+    details.text = workspace.describe_without(plan, secrets).await?;
     details.warnings = plan.warnings().to_vec();
     Ok(details)
 }

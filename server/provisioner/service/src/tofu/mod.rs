@@ -71,7 +71,7 @@ impl DynamicResource for Module {
         target.report_fingerprint(&fingerprint.with_key(self.instances.key()));
 
         let review = Review::new(&plan, action, &instance);
-        let mut details = details::of_plan(&mut workspace, &plan).await?;
+        let mut details = details::of_plan(&mut workspace, &plan, &variables).await?;
         review.name_parts(&mut details);
         self.warn_of_inputs(&mut details, &mut workspace, &instance, &variables).await?;
         target.report_details(details);
@@ -115,7 +115,8 @@ impl DynamicResource for Module {
         let Replanned { mut workspace, plan, .. } =
             self.plan_applied(&instance, target, Purpose::Removal).await?;
         target.report_fingerprint(&self.plan_fingerprint(&workspace, &plan)?);
-        target.report_details(details::of_plan(&mut workspace, &plan).await?);
+        let fixed = self.declaration.fixed(&instance.name);
+        target.report_details(details::of_plan(&mut workspace, &plan, &fixed).await?);
         Ok(Some(format!("{}; all their data is deleted", plan.summary())))
     }
 

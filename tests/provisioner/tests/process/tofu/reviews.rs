@@ -42,6 +42,26 @@ fn a_plan_shows_values_warnings_and_what_is_abandoned() {
 }
 
 #[test]
+fn a_plan_hides_a_password_of_the_operator_that_the_module_does_not_mark() {
+    let Some(mut scene) = Scene::new() else { return };
+    let module = r#"
+        variable "note" {}
+        variable "admin_password" {}
+        resource "terraform_data" "login" { input = "${var.note} ${var.admin_password}" }
+    "#;
+    scene.world.write("module/main.tf", module);
+
+    for (note, password, shown) in [("a", "hunter4", r#"= "a "#), ("b", "hunter5", r#"-> "b "#)] {
+        let fixed = json!({ "admin_password": password });
+        scene.configure(Path::new("module"), "", fixed.as_object().unwrap());
+        scene.declare(&[resource("one", &json!({ "note": note }))]);
+
+        let text = scene.expect(&["apply"], 0, shown);
+        assert!(!text.contains("hunter"), "{text}");
+    }
+}
+
+#[test]
 fn what_the_module_calls_sensitive_is_hidden_after_any_failure() {
     let Some(scene) = Scene::with_note() else { return };
     let hides = |arguments: &[&str], code: i32, part: &str| {

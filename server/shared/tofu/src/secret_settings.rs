@@ -1,21 +1,26 @@
-//! The variables that the host treats as secrets, although the module may not mark them.
+//! The variables that are treated as secrets, although the module may not mark them.
 //!
-//! The host removes their present values from what it prints, and that is not enough for the text
-//! of a plan. OpenTofu also shows the values that they replace, and it rearranges a text with JSON.
+//! To remove their present values from the text of a plan is not enough. OpenTofu also shows the
+//! values that they replace, and it rearranges a text with JSON.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
 use counterpart_formats::json_pointer;
 use counterpart_secret_names::is_secret_name;
-use counterpart_tofu::Variables;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::outputs::MIN_SECRET;
+use crate::Variables;
 
+/// A shorter text would also be hidden inside of ordinary words.
+const MIN_SECRET: usize = 4;
+
+/// Finds the texts for [`describe_without`](crate::Workspace::describe_without): private keys, and
+/// the values with the name of a secret or from a reference.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct SecretSettings {
+pub struct SecretSettings {
     /// The JSON pointers of the values from `!env` and `!file`.
     references: BTreeSet<String>,
     /// Earlier values. Resources can have them until an apply has succeeded.
@@ -23,28 +28,35 @@ pub(crate) struct SecretSettings {
 }
 
 impl SecretSettings {
-    pub(crate) fn new(references: BTreeSet<String>) -> Self {
+    /// `references` are JSON pointers such as `/variables/admin`, of values that are secrets
+    /// whatever their name.
+    #[must_use]
+    pub fn new(references: BTreeSet<String>) -> Self {
         Self { references, replaced: BTreeSet::new() }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    /// Returns true if there is nothing to store.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
         self.references.is_empty() && self.replaced.is_empty()
     }
 
     /// Remembers those of the earlier [texts](Self::texts) that the variables no longer have.
-    pub(crate) fn note_replaced(&mut self, mut earlier: BTreeSet<String>, present: &Variables) {
+    pub fn note_replaced(&mut self, mut earlier: BTreeSet<String>, present: &Variables) {
         self.forget_replaced();
         let present = self.texts(present);
         earlier.retain(|text| !present.contains(text));
         self.replaced = earlier;
     }
 
-    pub(crate) fn forget_replaced(&mut self) {
+    /// Call it once an apply has succeeded.
+    pub fn forget_replaced(&mut self) {
         self.replaced.clear();
     }
 
     /// The texts that a plan must not show.
-    pub(crate) fn texts(&self, variables: &Variables) -> BTreeSet<String> {
+    #[must_use]
+    pub fn texts(&self, variables: &Variables) -> BTreeSet<String> {
         let mut texts = self.replaced.clone();
         for (name, value) in variables {
             self.search(&below("/variables", name), value, &mut texts);
@@ -70,6 +82,13 @@ impl SecretSettings {
             }
             _ => {}
         }
+    }
+}
+
+/// Shows no values.
+impl fmt::Debug for SecretSettings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SecretSettings").finish_non_exhaustive()
     }
 }
 

@@ -87,6 +87,7 @@ fn parse_required_claims(texts: &[String]) -> Result<Vec<RequiredClaim>, String>
     let mut values = BTreeMap::new();
 
     // An empty text is a mistake too: a variable that was not expanded must not let everyone in.
+    #[expect(clippy::str_split_at_newline, reason = "`lines` would skip an empty text")]
     for line in texts.iter().flat_map(|text| text.trim().split('\n')) {
         let (name, value) = line.split_once('=').unwrap_or_default();
         let name = name.trim();

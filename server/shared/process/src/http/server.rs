@@ -47,8 +47,8 @@ impl HttpServer {
         limits: Limits,
     ) -> Self {
         // `with_state` builds the services of the routes once, instead of for each request.
-        let routes = Routes { router: router.with_state(()), metrics, limits };
-        Self::builder().start_site(listener, routes)
+        let site = Routes { router: router.with_state(()), metrics, limits };
+        Self::builder().start_site(listener, site)
     }
 
     /// Stops accepting connections, ends event streams, and waits for running requests, up to

@@ -177,6 +177,41 @@ fn the_resources_below_an_existing_one_are_read_and_get_no_new_ones() {
     assert!(!sent.iter().any(|line| line.starts_with("POST /pets/7/")), "{sent:?}");
 }
 
+/// The pet 7 exists, and no keeper does.
+fn respond_without_keepers(request: &Received) -> Reply {
+    match request.segments().as_slice() {
+        ["shelter", "pets"] => Reply::json(200, &json!([{ "id": 7 }])),
+        ["pets", _, "keepers", _] => Reply::empty(404),
+        _ => respond(request),
+    }
+}
+
+#[test]
+fn an_unknown_id_is_only_written_below_an_existing_parent_if_none_can_be_created() {
+    let paths = "  /pets/{id}/keepers/{keeperId}:
+    parameters: [*id, { name: keeperId, in: path, required: true, schema: { type: integer } }]
+    put: { responses: { '204': *done } }
+    delete: { responses: { '204': *done } }
+  /shelter/pets: { get: { responses: { '200': *done } } }";
+    let writes_below = |sent: &BTreeSet<String>, pet: &str| {
+        let starts = ["PUT", "DELETE"].map(|method| format!("{method} /pets/{pet}/keepers/"));
+        starts.map(|start| sent.iter().any(|line| line.starts_with(&start)))
+    };
+
+    let sent = lines(&record(&pets(paths), all(), respond_without_keepers).requests);
+    assert_eq!(writes_below(&sent, "50"), [true, true], "{sent:?}");
+    for pet in SMALL_IDS.into_iter().chain(["7"]) {
+        assert_eq!(writes_below(&sent, pet), [false, false], "{sent:?}");
+    }
+
+    let refuse_new_pets = |request: &Received| match request.method.as_str() {
+        "POST" => Reply::empty(403),
+        _ => respond_without_keepers(request),
+    };
+    let sent = lines(&record(&pets(paths), all(), refuse_new_pets).requests);
+    assert_eq!(writes_below(&sent, "7"), [true, true], "{sent:?}");
+}
+
 #[test]
 fn a_resource_that_a_post_creates_at_its_own_path_is_deleted() {
     let paths = "  /variables/{name}:

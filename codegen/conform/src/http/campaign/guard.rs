@@ -337,7 +337,10 @@ impl<'c> Knowledge<'c> {
             return Continue(true);
         }
 
-        if self.provenance.is_supplied(id) || self.may_be_hidden(draft, path, id) {
+        if self.provenance.is_supplied(id)
+            || self.may_be_hidden(draft, path, id)
+            || self.has_avoidable_parent(draft, path)
+        {
             return Continue(false);
         }
 
@@ -345,6 +348,39 @@ impl<'c> Knowledge<'c> {
         let can_look_up = self.operations[at].path_key.is_none();
         let is_absent = if can_look_up { self.is_target_absent(address)? } else { None };
         Continue(is_absent.unwrap_or_else(|| self.is_invented(operation, path, id)))
+    }
+
+    /// Whether a path leads through a resource that may exist, although the run can create one.
+    ///
+    /// It is not enough that nothing is at the path itself. `PUT /tasks/1/assignees/4` may replace
+    /// the assignee of the task, and a faulty `DELETE` may remove another one for an unknown id.
+    fn has_avoidable_parent(&self, draft: &Draft<'c>, path: &ItemPath) -> bool {
+        let ids = draft.ids();
+        let mut is_avoidable = false;
+
+        for outer in item_paths(draft.layout.operation) {
+            let address = Address::new(&outer, &ids);
+            let Some(id) = address.ids.last().filter(|_| outer.depth < path.depth) else {
+                continue;
+            };
+            let state = self.resources.state(&address);
+            if state == Some(State::Own) || self.plan.value(&outer.parameter) == Some(id) {
+                return false;
+            }
+
+            let may_exist = state.map_or_else(|| self.is_likely_id(id), |one| one == State::Found);
+            is_avoidable |= may_exist && self.creators.contains_key(&outer.template);
+        }
+        is_avoidable
+    }
+
+    /// Whether a counter or a person may have given an id to a resource: `1` or `a`, but not `-1`.
+    fn is_likely_id(&self, id: &str) -> bool {
+        if id.parse::<f64>().is_ok() {
+            serial_number(id).is_some() || self.provenance.is_borrowed(id)
+        } else {
+            !self.provenance.is_unique_name(id)
+        }
     }
 
     /// Whether a resource may exist although it cannot be read, as an unpublished post with a small

@@ -187,7 +187,7 @@ fn respond_without_keepers(request: &Received) -> Reply {
 }
 
 #[test]
-fn an_unknown_id_is_only_written_below_an_existing_parent_if_none_can_be_created() {
+fn an_unknown_id_is_not_written_below_an_existing_parent() {
     let paths = "  /pets/{id}/keepers/{keeperId}:
     parameters: [*id, { name: keeperId, in: path, required: true, schema: { type: integer } }]
     put: { responses: { '204': *done } }
@@ -209,7 +209,7 @@ fn an_unknown_id_is_only_written_below_an_existing_parent_if_none_can_be_created
         _ => respond_without_keepers(request),
     };
     let sent = lines(&record(&pets(paths), all(), refuse_new_pets).requests);
-    assert_eq!(writes_below(&sent, "7"), [true, true], "{sent:?}");
+    assert_eq!(writes_below(&sent, "7"), [false, false], "{sent:?}");
 }
 
 #[test]

@@ -339,7 +339,7 @@ impl<'c> Knowledge<'c> {
 
         if self.provenance.is_supplied(id)
             || self.may_be_hidden(draft, path, id)
-            || self.has_avoidable_parent(draft, path)
+            || self.has_foreign_parent(draft, path)
         {
             return Continue(false);
         }
@@ -350,13 +350,13 @@ impl<'c> Knowledge<'c> {
         Continue(is_absent.unwrap_or_else(|| self.is_invented(operation, path, id)))
     }
 
-    /// Whether a path leads through a resource that may exist, although the run can create one.
+    /// Whether a path leads through a resource that may exist, and that the user has not named.
     ///
     /// It is not enough that nothing is at the path itself. `PUT /tasks/1/assignees/4` may replace
     /// the assignee of the task, and a faulty `DELETE` may remove another one for an unknown id.
-    fn has_avoidable_parent(&self, draft: &Draft<'c>, path: &ItemPath) -> bool {
+    fn has_foreign_parent(&self, draft: &Draft<'c>, path: &ItemPath) -> bool {
         let ids = draft.ids();
-        let mut is_avoidable = false;
+        let mut is_foreign = false;
 
         for outer in item_paths(draft.layout.operation) {
             let address = Address::new(&outer, &ids);
@@ -368,10 +368,9 @@ impl<'c> Knowledge<'c> {
                 return false;
             }
 
-            let may_exist = state.map_or_else(|| self.is_likely_id(id), |one| one == State::Found);
-            is_avoidable |= may_exist && self.creators.contains_key(&outer.template);
+            is_foreign |= state.map_or_else(|| self.is_likely_id(id), |one| one == State::Found);
         }
-        is_avoidable
+        is_foreign
     }
 
     /// Whether a counter or a person may have given an id to a resource: `1` or `a`, but not `-1`.

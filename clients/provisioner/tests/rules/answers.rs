@@ -195,7 +195,11 @@ async fn a_failed_plan_hides_only_what_may_be_sensitive() {
         let body = json!({"outcome": "failed", "description": description, "results": [result]});
         (200, body)
     };
-    let refused = json!({"type": "about:blank", "title": "", "status": 400, "detail": "no quota"});
+    let refused = json!({
+        "type": "https://joomiz.example.invalid/problems/provisioner/malformed-change-set",
+        "title": "Malformed change set", "status": 400, "detail": "no quota", "instance": "/plan",
+        "violations": ["no quota"],
+    });
     for ((status, body), shown) in [
         (failed("no quota"), json!([1, "hunter2"])),
         ((400, refused), json!([1, "hunter2"])),

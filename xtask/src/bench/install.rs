@@ -5,14 +5,12 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::baseline::{BASELINE, Pair, print_heading, print_row};
 use super::{Arguments, megabytes};
 use crate::cost::Cost;
 use crate::release::export_release;
 use crate::workspace::{self, Outcome, cargo, root, target};
 
-/// The aims and the figures in `docs/measurements.md` are ratios to this release, also after later
-/// ones.
-const BASELINE: &str = "29a69570";
 const INSTALLATION_AIM: f64 = 1.0;
 const SIZE_AIM: f64 = 0.5;
 const GENERATION_AIM: f64 = 1.2;
@@ -40,7 +38,7 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         Installation::create(&export_release(BASELINE, &folder)?, &folder.join("released"))?;
     let current = Installation::create(&root(), &folder.join("current"))?;
 
-    println!("\n{:<48} {:>9} {BASELINE:>9} {:>6}  aim", "CPU seconds, or size", "now", "ratio");
+    print_heading("CPU seconds, or size");
     print_row(
         "size of the program in MB",
         Pair { current: megabytes(&current.program())?, released: megabytes(&released.program())? },
@@ -68,29 +66,6 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         );
     }
     Ok(())
-}
-
-/// The same figure for this checkout and for the release.
-#[derive(Clone, Copy)]
-struct Pair {
-    current: f64,
-    released: f64,
-}
-
-impl Pair {
-    fn ratio(self) -> f64 {
-        self.current / self.released
-    }
-}
-
-fn print_row(subject: &str, pair: Pair, aim: f64) {
-    let verdict = if pair.ratio() <= aim { "met" } else { "not met" };
-    println!(
-        "{subject:<48} {:>9.2} {:>9.2} {:>6.2}  {aim}: {verdict}",
-        pair.current,
-        pair.released,
-        pair.ratio()
-    );
 }
 
 struct Installation {

@@ -1,9 +1,11 @@
 //! `cargo xtask bench`: measures generated code against handwritten code, and how long generating
 //! and compiling take.
 
+mod baseline;
 mod clients;
 mod commands;
 mod compile;
+mod first_run;
 mod generation;
 mod install;
 mod interfaces;
@@ -72,6 +74,9 @@ enum Part {
     /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust.
     /// Runs only if it is named.
     Clients,
+    /// `cargo xtask demo` and `cargo xtask test` in fresh clones of the last commit, the tests
+    /// compared with an earlier release. Runs only if it is named.
+    FirstRun,
 }
 
 /// `cargo xtask bench`
@@ -108,6 +113,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     // The release builds of the peers take even longer.
     if arguments.part == Some(Part::Clients) {
         clients::run(arguments)?;
+    }
+    if arguments.part == Some(Part::FirstRun) {
+        first_run::run(arguments)?;
     }
     Ok(())
 }

@@ -8,6 +8,8 @@ use std::fs::File;
 use std::io::Write;
 use std::path::PathBuf;
 
+use crate::random::sample_or_all;
+
 /// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test
 /// is [skipped](skip).
 ///
@@ -33,6 +35,23 @@ pub fn slow_tests() -> bool {
     enabled
 }
 
+/// Returns true under `cargo xtask soak`. In every other run, also in CI, the running test is listed
+/// as skipped.
+#[must_use]
+pub fn soak_tests() -> bool {
+    let enabled = sample_or_all(false, true);
+    if !enabled {
+        list_as_skipped("`cargo xtask soak`");
+    }
+    enabled
+}
+
+/// A [`component`] for a test that [only a soak run](soak_tests) includes.
+#[must_use]
+pub fn soak_component(variable: &str) -> Option<PathBuf> {
+    soak_tests().then(|| component(variable)).flatten()
+}
+
 /// Reports that the running test lacks something. Call it on the thread of the test, which has the
 /// test's name.
 ///
@@ -44,6 +63,10 @@ pub fn skip(needs: &str) {
         std::env::var_os("COUNTERPART_REQUIRED").is_none(),
         "no test may be skipped, and this one needs {needs}"
     );
+    list_as_skipped(needs);
+}
+
+fn list_as_skipped(needs: &str) {
     let thread = std::thread::current();
     let test = thread.name().unwrap_or("a test");
     let written = match std::env::var_os("COUNTERPART_SKIPPED") {

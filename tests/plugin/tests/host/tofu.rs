@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::process::Child;
 use std::sync::LazyLock;
 
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_tests};
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::random::sample_or_all;
@@ -115,12 +115,6 @@ impl Project {
         let is_explained = reasons.iter().all(|reason| failed.text().contains(reason));
         assert!(failed.code != Some(0) && is_explained, "{arguments:?}: {}", failed.text());
     }
-}
-
-/// Each run of OpenTofu takes much CPU time, so further cases of a kind are left to
-/// `cargo xtask soak`.
-fn is_soak() -> bool {
-    sample_or_all(false, true)
 }
 
 /// The ID of the provider's process. The other child of a host is the shell that guards it.
@@ -242,7 +236,7 @@ fn the_state_reaches_the_host_after_an_interrupt_or_a_kill() {
 
 #[test]
 fn a_vanished_resource_is_not_forgotten_but_an_added_one_is_not_missing() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(project) = Project::new() else { return };

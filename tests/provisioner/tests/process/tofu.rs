@@ -9,9 +9,10 @@ mod transfer;
 mod versions;
 
 use counterpart_provisioner_tests::Report;
+use counterpart_test_support::components::soak_tests;
 use serde_json::{Value, json};
 
-use self::scene::{NOTE, Scene, assert_contains, is_soak};
+use self::scene::{NOTE, Scene, assert_contains};
 
 #[test]
 fn settings_are_variables_and_secrets_stay_secret() {
@@ -111,7 +112,7 @@ fn a_lost_state_is_neither_made_anew_nor_forgotten() {
 /// All rules need thousands of runs of OpenTofu.
 #[test]
 fn a_module_passes_the_kit() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(scene) = Scene::with_note() else { return };

@@ -8,10 +8,9 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::Program;
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -32,9 +31,7 @@ pub(crate) const ARGUMENTS: [&str; 10] = [
 
 #[test]
 fn a_client_in_chromium_calls_a_server() {
-    let Some(toolchain) =
-        sample_or_all(false, true).then(|| component("COUNTERPART_WASM_RUST")).flatten()
-    else {
+    let Some(toolchain) = soak_component("COUNTERPART_WASM_RUST") else {
         return;
     };
     let Some(chromium) = component("COUNTERPART_CHROMIUM") else { return };

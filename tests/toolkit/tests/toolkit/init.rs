@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_test_support::cargo::nested_cargo;
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::corpus::documents_with_operations_up_to;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::{programs, root};
 
 const HEAD: &str = "openapi: 3.1.0
@@ -133,7 +133,7 @@ fn projects_compile_before_and_after_a_change() {
 /// Only `cargo xtask soak` runs it, because it takes minutes.
 #[test]
 fn the_project_of_each_public_document_compiles() {
-    if sample_or_all(true, false) {
+    if !soak_tests() {
         return;
     }
 

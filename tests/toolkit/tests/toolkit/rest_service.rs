@@ -9,11 +9,10 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use counterpart_test_support::cargo::shared_target;
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::soak_component;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::{Program, program};
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 use crate::browser::ARGUMENTS;
@@ -64,8 +63,7 @@ await fetch("/report", { method: "POST", body: JSON.stringify({ name: results.jo
 
 #[test]
 fn conform_and_chromium_call_a_new_service() {
-    let is_soak = sample_or_all(false, true);
-    let Some(chromium) = is_soak.then(|| component("COUNTERPART_CHROMIUM")).flatten() else {
+    let Some(chromium) = soak_component("COUNTERPART_CHROMIUM") else {
         return;
     };
     let project = Path::new(env!("CARGO_TARGET_TMPDIR")).join("rest-notes");

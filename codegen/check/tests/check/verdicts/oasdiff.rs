@@ -9,8 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_document::load::Disk;
-use counterpart_test_support::components::component;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::components::soak_component;
 use serde_json::Value;
 
 use super::Loaded;
@@ -97,9 +96,7 @@ fn breaking_for_us(data: &Path, pair: &[String; 2]) -> Option<BTreeSet<String>> 
 
 #[test]
 fn each_disagreement_with_oasdiff_has_a_reason() {
-    let Some(program) =
-        sample_or_all(false, true).then(|| component("COUNTERPART_OASDIFF")).flatten()
-    else {
+    let Some(program) = soak_component("COUNTERPART_OASDIFF") else {
         return;
     };
     let module = download();

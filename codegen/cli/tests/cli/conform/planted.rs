@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_tests};
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_or_all;
 use serde_json::Value;
@@ -120,7 +120,7 @@ fn each_fault_is_found() {
 
 #[test]
 fn a_soak_run_finds_all_that_schemathesis_finds() {
-    if !sample_or_all(false, true) {
+    if !soak_tests() {
         return;
     }
     let (Some(python), Some(peer)) =

@@ -8,7 +8,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use counterpart_conform::http::{Client, Request};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::gitea::Gitea;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
@@ -118,9 +118,7 @@ fn remove_derived(value: &mut Value) {
 #[test]
 fn most_operations_of_chroma_succeed_and_its_data_stays() {
     const DATABASES: &str = "/api/v2/tenants/default_tenant/databases";
-    let Some(program) =
-        sample_or_all(false, true).then(|| component("COUNTERPART_CHROMA")).flatten()
-    else {
+    let Some(program) = soak_component("COUNTERPART_CHROMA") else {
         return;
     };
     let folder = empty_folder("chroma");

@@ -8,12 +8,11 @@ use std::process::Command;
 use std::time::Duration;
 
 use counterpart_conform::http::{Client, Request};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::gitea::Gitea;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
@@ -29,7 +28,7 @@ const ITEMS: usize = 56;
 
 #[test]
 fn gitea() {
-    let Some(program) = for_soak("COUNTERPART_GITEA") else { return };
+    let Some(program) = soak_component("COUNTERPART_GITEA") else { return };
     let gitea = Gitea::start(&program, &empty("pages-gitea-data"));
     let server = Server::new(format!("{}/api/v1", gitea.url()), format!("token {}", gitea.token()));
     server.post("/user/repos", &json!({ "name": "notes" }));
@@ -49,7 +48,7 @@ fn gitea() {
 
 #[test]
 fn meilisearch() {
-    let Some(program) = for_soak("COUNTERPART_MEILISEARCH") else { return };
+    let Some(program) = soak_component("COUNTERPART_MEILISEARCH") else { return };
     let Some(corpus) = component("COUNTERPART_CORPUS") else { return };
     let address = reserve_address();
     let mut command = Command::new(program);
@@ -86,7 +85,7 @@ fn meilisearch() {
 
 #[test]
 fn chroma() {
-    let Some(program) = for_soak("COUNTERPART_CHROMA") else { return };
+    let Some(program) = soak_component("COUNTERPART_CHROMA") else { return };
     let (url, _process) = start_chroma(&program, &empty("pages-chroma-data"));
     let server = Server::new(url, String::new());
     let collections = "/api/v2/tenants/default_tenant/databases/default_database/collections";
@@ -126,7 +125,7 @@ use = egg:waitress#main
 
 #[test]
 fn kinto() {
-    let Some(program) = for_soak("COUNTERPART_KINTO") else { return };
+    let Some(program) = soak_component("COUNTERPART_KINTO") else { return };
     let folder = empty("pages-kinto-data");
     let address = reserve_address();
     fs::write(folder.join("kinto.ini"), format!("{KINTO_SETTINGS}listen = {address}\n")).unwrap();
@@ -144,10 +143,6 @@ fn kinto() {
     response["headers"]["Next-Page"] = json!({ "type": "string", "format": "uri" });
     let lists = [("get_buckets", "get_buckets().limit(size)", "id")];
     server.check(&Api { name: "kinto", document, lists: &lists, first_page: 0, values: &[] });
-}
-
-fn for_soak(variable: &str) -> Option<PathBuf> {
-    sample_or_all(false, true).then(|| component(variable)).flatten()
 }
 
 fn names() -> Vec<String> {

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use counterpart_conform::http::Request;
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::soak_component;
 use counterpart_test_support::gitea::Gitea;
 use counterpart_test_support::programs::Program;
-use counterpart_test_support::random::{sample_or_all, seed};
+use counterpart_test_support::random::seed;
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ use super::real::{OUTGOING, Run, Server, add_to_gitea, empty_folder, read_from_g
 /// In a soak run, calls `check` with a program, an empty folder, and the flag for each of ten
 /// seeds.
 fn for_ten_seeds(variable: &str, check: impl Fn(&Path, &Path, &str) -> Run) {
-    let Some(program) = sample_or_all(false, true).then(|| component(variable)).flatten() else {
+    let Some(program) = soak_component(variable) else {
         return;
     };
     for seed in (1..=10).map(|number| seed() * 10 + number) {

@@ -5,7 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::components::soak_tests;
 use counterpart_tofu::{Effect, Pins, Snapshot, Variables, Workspace};
 use serde_json::json;
 
@@ -45,7 +45,7 @@ pub(crate) async fn apply(mut workspace: Workspace) -> (String, Pins) {
 #[tokio::test]
 async fn all_folders_use_the_pinned_commits_until_an_upgrade() {
     // The tests of the plugin host cover the plain case in every run.
-    if !sample_or_all(false, true) {
+    if !soak_tests() {
         return;
     }
     let Some(fixture) = Fixture::new("") else { return };

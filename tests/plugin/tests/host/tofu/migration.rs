@@ -3,11 +3,12 @@
 use std::fs;
 use std::process::Command;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu::offline;
 use serde_json::Value;
 
-use super::{DATA, Project, is_soak, use_database_module};
+use super::{DATA, Project, use_database_module};
 use crate::world::PASSWORD;
 
 #[test]
@@ -33,7 +34,7 @@ fn a_state_comes_in_is_changed_and_goes_back() {
 
 #[test]
 fn a_database_comes_in_is_changed_and_goes_back() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(mut project) = Project::new() else { return };

@@ -2,18 +2,19 @@
 
 use std::fs;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu::database_variables;
 use serde_json::json;
 
-use super::{DATA, Project, is_soak, use_database_module};
+use super::{DATA, Project, use_database_module};
 
 const PROTECTED: &str = "{protected: true}";
 const FLAG: &str = "`--allow-missing`";
 
 #[test]
 fn a_database_is_not_created_on_another_server_without_the_flag() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(mut project) = Project::new() else { return };

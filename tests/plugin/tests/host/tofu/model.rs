@@ -4,9 +4,10 @@
 use std::fs;
 use std::process::Command;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::random::{Random, seed};
 
-use super::{Project, is_soak};
+use super::Project;
 
 #[test]
 fn machines_use_one_commit_until_it_is_upgraded() {
@@ -24,7 +25,7 @@ fn machines_use_one_commit_until_it_is_upgraded() {
 
 #[test]
 fn what_is_applied_is_what_was_shown() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(mut run) = Run::new() else { return };

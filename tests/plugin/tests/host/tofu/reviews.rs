@@ -1,8 +1,9 @@
 //! What a plan shows, and the agreement to named losses.
 
+use counterpart_test_support::components::soak_tests;
 use serde_json::json;
 
-use super::{DATA, Project, is_soak};
+use super::{DATA, Project};
 use crate::world::PASSWORD;
 
 #[test]
@@ -84,7 +85,7 @@ fn protection_admits_only_the_named_replacements() {
 
 #[test]
 fn protection_admits_only_the_named_missing_resources() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(project) = Project::new() else { return };

@@ -2,9 +2,10 @@
 
 use std::fs;
 
+use counterpart_test_support::components::soak_tests;
 use serde_json::Value;
 
-use super::{Project, is_soak};
+use super::Project;
 
 const SAVE: &[&str] = &["plan", "staging", "--out", "next.plan"];
 const APPLY_SAVED: &[&str] = &["apply", "staging", "next.plan"];
@@ -177,7 +178,7 @@ fn an_edit_between_the_check_and_the_apply_is_refused() {
 
 #[test]
 fn the_limits_of_a_saved_plan_are_explained() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(project) = Project::new() else { return };

@@ -5,10 +5,11 @@
 
 use std::fs;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::random::{Random, seed};
 use serde_json::json;
 
-use super::scene::{Scene, is_soak, resource};
+use super::scene::{Scene, resource};
 
 #[derive(Debug, Clone, Copy)]
 enum Event {
@@ -83,7 +84,7 @@ fn delete_downloads(folder: &std::path::Path) {
 
 #[test]
 fn what_is_applied_is_what_was_shown() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(mut scene) = Scene::with_note() else { return };

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use counterpart_test_support::components::soak_tests;
 use serde_json::{Map, json};
 
-use super::scene::{NOTE, Scene, assert_contains, is_soak, protected, resource};
+use super::scene::{NOTE, Scene, assert_contains, protected, resource};
 
 #[test]
 fn a_plan_shows_values_warnings_and_what_is_abandoned() {
@@ -134,7 +135,7 @@ fn a_named_part_of_a_protected_resource_may_be_replaced() {
 
 #[test]
 fn named_parts_of_a_protected_resource_may_lose_their_data() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(mut scene) = Scene::new() else { return };

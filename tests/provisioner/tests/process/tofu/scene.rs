@@ -5,7 +5,6 @@ use std::process::Command;
 
 use counterpart_conform::http::{Client, Request};
 use counterpart_provisioner_tests::{Provisioner, World, provisioner};
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::tofu::{OfflineTofu, offline};
 use counterpart_test_support::wait::{PATIENCE, eventually_blocking};
 use serde_json::{Map, Value, json};
@@ -204,11 +203,6 @@ impl Scene {
         let client = Client::new(&format!("http://{}", self.address()), headers, PATIENCE).unwrap();
         client.send(request).unwrap().json().unwrap_or_default()
     }
-}
-
-/// Each run of OpenTofu takes much CPU time, so some tests are left to `cargo xtask soak`.
-pub(super) fn is_soak() -> bool {
-    sample_or_all(false, true)
 }
 
 #[track_caller]

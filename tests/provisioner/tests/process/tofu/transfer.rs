@@ -3,11 +3,12 @@
 use std::path::Path;
 use std::process::Command;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::tofu::{database_module, database_variables};
 use serde_json::{Map, json};
 
-use super::scene::{APPLICATION, Scene, assert_contains, is_soak, protected, resource};
+use super::scene::{APPLICATION, Scene, assert_contains, protected, resource};
 
 const OLD_STATE: &str = "module/terraform.tfstate";
 
@@ -30,7 +31,7 @@ fn transfer(scene: &Scene, id: &str, arguments: &[&str], is_success: bool, part:
 
 #[test]
 fn a_database_is_taken_in_changed_and_given_back() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else {

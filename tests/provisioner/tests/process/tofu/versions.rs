@@ -3,9 +3,10 @@
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
+use counterpart_test_support::components::soak_tests;
 use serde_json::{Map, Value, json};
 
-use super::scene::{NOTE, Scene, assert_contains, is_soak, protected, resource};
+use super::scene::{NOTE, Scene, assert_contains, protected, resource};
 
 fn fixed(name: &str, value: &str) -> Map<String, Value> {
     Map::from_iter([(name.to_owned(), value.into())])
@@ -32,7 +33,7 @@ fn other_variables_upset_neither_an_inspection_nor_a_removal() {
 
 #[test]
 fn an_edit_repairs_an_applied_module_that_no_longer_works() {
-    if !is_soak() {
+    if !soak_tests() {
         return;
     }
     let Some(scene) = Scene::with_note() else { return };

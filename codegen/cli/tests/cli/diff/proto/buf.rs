@@ -7,8 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use counterpart_test_support::components::component;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::components::{component, soak_tests};
 use serde_json::{Value, json};
 
 use super::super::{folder_with, report};
@@ -26,7 +25,7 @@ const CATEGORIES: [(&str, &[&str]); 4] = [
 
 #[test]
 fn each_disagreement_with_buf_is_explained() {
-    if sample_or_all(true, false) {
+    if !soak_tests() {
         return;
     }
     let Some(buf) = component("COUNTERPART_BUF") else { return };

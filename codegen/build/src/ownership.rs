@@ -38,8 +38,10 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
 
 /// Returns true if the user's own `openapi.json` is where that of protos would be written.
 pub(crate) fn is_displaced(folder: &Path, file: &File) -> bool {
-    is_rest_document(file)
+    // Searching the text comes last, since a document can have many megabytes.
+    file.path == "openapi.json"
         && fs::symlink_metadata(folder.join(&file.path)).is_ok()
+        && is_rest_document(file)
         && !is_replaceable(folder, file)
 }
 

@@ -183,7 +183,8 @@ impl<'a> Node<'a> {
             });
             return sorted.get(at.ok()?).map(|id| Self::new(self.document, *id));
         }
-        self.members().find(|member| member.name == name).map(|member| member.value)
+        // Only the values, since `Member` also looks up the position of each name.
+        self.members().0.find(|value| value.key().unwrap_or_default() == name)
     }
 
     pub fn item(self, index: usize) -> Option<Self> {

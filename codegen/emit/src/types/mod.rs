@@ -71,13 +71,15 @@ pub(crate) fn type_files(contract: &Contract, around: Around<'_>) -> Vec<File> {
     if definitions.is_empty() {
         return Vec::new();
     }
+
+    let scope = Scope::within_types(contract);
     if let Some(features) = around.features {
-        return grouped_files(contract, around, features);
+        return grouped_files(&scope, around, features);
     }
     if definitions.iter().map(|definition| entries(definition)).sum::<usize>() > MOST_ENTRIES {
-        return split_files(contract, around, &definitions);
+        return split_files(&scope, around, &definitions);
     }
-    vec![File { path: "types.rs".to_owned(), text: file_text(contract, around, &definitions) }]
+    vec![File { path: "types.rs".to_owned(), text: file_text(&scope, around, &definitions) }]
 }
 
 /// The length of a declaration: one for the type, and one for each property or variant.
@@ -96,8 +98,8 @@ fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
         .and_line(around.header)
 }
 
-fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> String {
-    let mut scope = Scope::within_types(contract);
+fn file_text(module: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]) -> String {
+    let mut scope = module.for_another_file();
     scope.interface = around.interface;
     scope.sides = around.sides;
     scope.is_sdk = around.is_sdk;
@@ -124,7 +126,7 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     if scope.names().any(|name| !own.contains(name)) {
         scope.glob("super");
     }
-    scope.file_text(&file_docs(contract, around), sheet)
+    scope.file_text(&file_docs(module.contract, around), sheet)
 }
 
 /// Returns true if a definition becomes a type alias. One with assertions needs a type of its own,
@@ -136,7 +138,7 @@ pub(crate) fn is_alias(definition: &Definition) -> bool {
 
 /// A file for each first letter, or several if there are many types. Within a file types are in the
 /// order of the contract, so that a new type moves few others.
-fn split_files(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> Vec<File> {
+fn split_files(scope: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]) -> Vec<File> {
     let mut modules: BTreeMap<String, Vec<&Definition>> = BTreeMap::new();
     // The last module of each letter: its number, and the entries in it.
     let mut filled: BTreeMap<String, (usize, usize)> = BTreeMap::new();
@@ -151,20 +153,21 @@ fn split_files(contract: &Contract, around: Around<'_>, definitions: &[&Definiti
         modules.entry(module).or_default().push(definition);
     }
     let mut sheet = Sheet::default();
-    sheet.file_docs(&file_docs(contract, around));
+    sheet.file_docs(&file_docs(scope.contract, around));
     modules.keys().for_each(|module| sheet.line(format!("mod {module};")));
     sheet.blank();
     modules.keys().for_each(|module| sheet.line(format!("pub use self::{module}::*;")));
     let root = File { path: "types.rs".to_owned(), text: sheet.finish() };
     let files = modules.iter().map(|(module, definitions)| File {
         path: format!("types/{module}.rs"),
-        text: file_text(contract, around, definitions),
+        text: file_text(scope, around, definitions),
     });
     std::iter::once(root).chain(files).collect()
 }
 
 /// A file for the types that the same features enable, or several if there are many.
-fn grouped_files(contract: &Contract, around: Around<'_>, features: &Features) -> Vec<File> {
+fn grouped_files(scope: &Scope<'_>, around: Around<'_>, features: &Features) -> Vec<File> {
+    let contract = scope.contract;
     let grouping: Grouping<&Definition> =
         Grouping { most: MOST_ENTRIES, size: |one| entries(one), name: |one| &one.name.rust };
     let groups =
@@ -177,7 +180,7 @@ fn grouped_files(contract: &Contract, around: Around<'_>, features: &Features) -
 
     let files = groups.iter().map(|group| File {
         path: format!("types/{}.rs", group.module),
-        text: file_text(contract, around, &group.items),
+        text: file_text(scope, around, &group.items),
     });
     std::iter::once(root).chain(files).collect()
 }

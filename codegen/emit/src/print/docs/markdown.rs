@@ -60,6 +60,12 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
 
 /// Returns the leaves, and the ranges that must not be escaped.
 fn find_parts(source: &str) -> (Vec<Leaf>, Vec<Range<usize>>) {
+    // Most descriptions are one plain line. Not parsing them saves 7 % of the instructions for
+    // generating from Svix's document.
+    if source.starts_with(char::is_alphabetic) && !source.contains(['\n', '`', '[', '<']) {
+        return (vec![Leaf { range: 0..source.len(), kind: Kind::Paragraph }], Vec::new());
+    }
+
     // HTML is going to be text, so the parser must not take it for blocks and tags either.
     let hide_tag = |(at, character): (usize, char)| {
         if source.get(at..).is_some_and(begins_html) { '?' } else { character }

@@ -10,6 +10,7 @@ use std::path::Path;
 
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
 use counterpart_diagnostic::render;
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::drift::{Row, VersionError, Workspace, write_if_changed};
 use counterpart_test_support::root;
 use rows::{ROWS, V1_ROWS};
@@ -38,6 +39,10 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
 
 #[test]
 fn they_do_so_with_an_earlier_interface() {
+    if !slow_tests() {
+        return;
+    }
+
     check(&Table {
         prefix: "openapi-v1",
         interface: Interface::V1,

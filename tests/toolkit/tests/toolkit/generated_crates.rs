@@ -10,6 +10,7 @@ use counterpart_build::{
     Build, Interface, Layout, Membership, Package, Runtime, RustType, Severity,
 };
 use counterpart_test_support::cargo::{check, nested_cargo};
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::root;
 
 use crate::seeded::Seeded;
@@ -430,6 +431,10 @@ fn write_including_crate(folder: &Path) {
 
 #[test]
 fn they_compile_without_warnings_and_calls_arrive() {
+    if !slow_tests() {
+        return;
+    }
+
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("generated-crates");
     let seeded = Seeded::new();
     write_workspace(&folder, &seeded);

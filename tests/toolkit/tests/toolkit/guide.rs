@@ -16,6 +16,7 @@ use std::process::Command;
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides, write};
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_test_support::cargo::shared_target;
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
@@ -25,6 +26,10 @@ const OPTIONS: &str = "api/counterpart.toml";
 
 #[test]
 fn the_code_of_all_pages_works() {
+    if std::env::var_os("GUIDE_PAGES").is_none() && !slow_tests() {
+        return;
+    }
+
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide");
     let files =
         std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());

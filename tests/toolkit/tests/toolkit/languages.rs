@@ -3,6 +3,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::sandbox::Sandbox;
 
 struct Language {
@@ -116,6 +117,10 @@ const SCRIPT: &str = env!("CARGO_BIN_EXE_build-script-with-inputs");
 
 #[test]
 fn every_language_has_every_use() {
+    if !slow_tests() {
+        return;
+    }
+
     let sandbox = Sandbox::with_counterpart();
     for language in &LANGUAGES {
         language.files.iter().for_each(|(file, text)| sandbox.write(file, text));

@@ -8,6 +8,7 @@
 use std::fs;
 use std::process::{Command, Stdio};
 
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::root;
@@ -26,6 +27,10 @@ tokio = { version = "1", features = ["macros", "rt-multi-thread"] }
 
 #[test]
 fn an_sdk_is_packaged_and_its_example_calls_a_server() {
+    if !slow_tests() {
+        return;
+    }
+
     let reader = Sandbox::with_counterpart();
     reader.run(&format!("rm -f {ARCHIVE}"));
     for block in blocks(&fs::read_to_string(root().join("docs/guide/sdk.md")).unwrap()) {

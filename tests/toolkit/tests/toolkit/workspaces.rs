@@ -10,6 +10,7 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_test_support::cargo::cargo;
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
@@ -17,6 +18,10 @@ use counterpart_test_support::{programs, root};
 
 #[test]
 fn the_page_works() {
+    if !slow_tests() {
+        return;
+    }
+
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide-workspaces");
     let _ = fs::remove_dir_all(&workspace);
     write_if_changed(

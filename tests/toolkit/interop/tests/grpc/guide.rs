@@ -3,6 +3,7 @@
 
 use std::process::Command;
 
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
@@ -13,6 +14,10 @@ use crate::projects::folder;
 
 #[test]
 fn the_code_of_the_page_works() {
+    if !slow_tests() {
+        return;
+    }
+
     let project = folder("guide");
     let codegen = root().join("codegen");
     let page = std::fs::read_to_string(root().join("docs/guide/grpc.md")).unwrap();

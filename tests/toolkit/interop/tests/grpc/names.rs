@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_build::{Build, Severity};
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 
@@ -177,6 +178,10 @@ fn contract(random: &mut Random) -> Vec<(String, String)> {
 
 #[test]
 fn valid_protos_compile_whatever_their_names_are() {
+    if !slow_tests() {
+        return;
+    }
+
     let workspace = folder("names");
     let rounds = sample_or_all(20, 200);
     let mut random = Random::new(seed());

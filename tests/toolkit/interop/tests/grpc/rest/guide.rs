@@ -3,6 +3,7 @@
 
 use std::process::Command;
 
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
@@ -30,6 +31,10 @@ async fn main() {
 
 #[test]
 fn the_code_of_the_page_works() {
+    if !slow_tests() {
+        return;
+    }
+
     let project = folder("rest-guide");
     let codegen = root().join("codegen");
     let page = std::fs::read_to_string(root().join("docs/guide/rest.md")).unwrap();

@@ -6,6 +6,7 @@ use super::Arguments;
 use super::compile::Generated;
 use super::step::step;
 use crate::cost::Cost;
+use crate::tidy::build_script;
 use crate::workspace::{Outcome, root};
 
 /// A document, and the most that `cargo check` of its crate should take.
@@ -29,6 +30,12 @@ const SELECTED: [&str; 5] =
 const SELECTED_SHARE: f64 = 0.1;
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
+    println!(
+        "\ncrates of a build script: {}; the aim is at most {}",
+        build_script::crates()?.len(),
+        build_script::MOST_CRATES
+    );
+
     println!("\nCPU seconds and peak of memory, each step in a process of its own; {}", load());
     println!(
         "{:<18} {:>7} {:>14} {:>16} {:>16}  aim of check",

@@ -1,5 +1,6 @@
 //! `cargo xtask tidy`: rules of this repository that neither the compiler nor clippy knows.
 
+pub(crate) mod build_script;
 mod edges;
 mod files;
 mod layers;
@@ -13,6 +14,7 @@ pub(crate) fn run() -> Outcome {
     let packages = packages::all()?;
     let mut findings = edges::check(&packages);
     findings.extend(packages::check_counts(packages.iter().map(|package| package.folder.as_str())));
+    findings.extend(build_script::check(&build_script::crates()?));
     findings.extend(files::check());
     findings.extend(layers::check());
     findings.extend(matches::check());

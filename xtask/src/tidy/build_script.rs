@@ -1,0 +1,60 @@
+//! The crates that a user's build script compiles to generate code from an OpenAPI document.
+
+use std::collections::BTreeSet;
+
+use crate::workspace::{self, Outcome, cargo};
+
+pub(crate) const MOST_CRATES: usize = 79;
+
+/// Only generated code needs these, and each takes long to compile.
+const RUN_TIME_CRATES: [&str; 3] = ["hyper", "tokio", "tonic"];
+
+/// The name and version of `counterpart-build` and of each crate that it needs.
+pub(crate) fn crates() -> Outcome<BTreeSet<String>> {
+    let tree = workspace::output(cargo().args([
+        "tree",
+        "--package=counterpart-build",
+        "--edges=normal,build",
+        "--target=x86_64-unknown-linux-gnu",
+        "--prefix=none",
+    ]))?;
+    // A folder or a remark such as `(*)` follows the version.
+    let without_remark = |line: &str| line.split(" (").next().unwrap_or(line).to_owned();
+    Ok(tree.lines().map(without_remark).collect())
+}
+
+pub(super) fn check(crates: &BTreeSet<String>) -> Vec<String> {
+    let names = crates.iter().filter_map(|one| one.split(' ').next());
+    let mut findings: Vec<String> = names
+        .filter(|name| RUN_TIME_CRATES.contains(name))
+        .map(|name| format!("counterpart-build: each build script would compile `{name}`"))
+        .collect();
+    if crates.len() > MOST_CRATES {
+        findings.push(format!(
+            "counterpart-build: {} crates, but {MOST_CRATES} are allowed: make one optional",
+            crates.len()
+        ));
+    }
+    findings
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_more_crate_or_a_runtime_is_a_finding() {
+        let mut crates: BTreeSet<String> =
+            (0..MOST_CRATES).map(|number| format!("tonic-build v0.{number}.0")).collect();
+        assert_eq!(check(&crates), [""; 0]);
+
+        crates.insert("tonic v0.14.0".to_owned());
+        assert_eq!(
+            check(&crates),
+            [
+                "counterpart-build: each build script would compile `tonic`",
+                "counterpart-build: 80 crates, but 79 are allowed: make one optional"
+            ]
+        );
+    }
+}

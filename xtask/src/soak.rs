@@ -53,7 +53,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 
 fn repeat(part: Part, least_time: Duration) -> Outcome {
     let Some(Campaign { filters, least_rounds }) = Campaign::of_part(part) else { return Ok(()) };
-    let mut tests = test::Arguments { part: Some(part), ..test::Arguments::default() };
+    let mut tests = test::Arguments { all: true, part: Some(part), ..test::Arguments::default() };
     tests.variables.insert("COUNTERPART_SOAK", "1".into());
     let begun = Instant::now();
     let mut rounds = 0;

@@ -44,9 +44,8 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     );
     println!(
         "{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}",
-        "", "", "CPU time", "ours / this", "median", "99 %"
+        "", "", "CPU time", "init's / this", "median", "99 %"
     );
-    // Ours is the first.
     let mut programs = Program::in_rust(arguments)?;
     programs.extend(arguments.ogen.clone().map(|path| Program::external("ogen", path)));
     let starts = if arguments.quick { 1 } else { 25 };
@@ -55,7 +54,9 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         for _ in 0..starts {
             take_turns(&programs, case, &mut results)?;
         }
-        let ours = results.first().ok_or("there is no server")?;
+        // Ratios refer to the service that a new user gets.
+        let from_init = programs.iter().position(|program| program.name == Program::FROM_INIT);
+        let ours = from_init.and_then(|index| results.get(index)).ok_or("our server is missing")?;
         for (program, samples) in programs.iter().zip(&results) {
             samples.print(case.name, program.name, ours);
         }

@@ -21,9 +21,9 @@ pub enum Interface {
     /// have more traits, webhooks are generated, and a caller whose scopes the authenticator does
     /// not report has none. For protos it equals `V1`.
     V2,
-    /// For clients of other people's APIs. With open enumerations, unions keep unknown variants.
-    /// Events are typed, types are plainer, and deprecated operations have `#[deprecated]`. The
-    /// handlers of a gRPC service can be in an `Arc`. For CustomResourceDefinitions it equals `V2`.
+    /// With open enumerations, unions keep unknown variants. Events are typed, types are plainer,
+    /// and deprecated operations have `#[deprecated]`. The handlers of a gRPC service can be in an
+    /// `Arc`. For CustomResourceDefinitions it equals `V2`.
     V3,
     /// The interface for new programs, on both sides. Handlers return the body of their response,
     /// and a client has a call with setters for each operation. Its defaults are the recommended

@@ -35,8 +35,8 @@ pub fn slow_tests() -> bool {
     enabled
 }
 
-/// Returns true under `cargo xtask soak`. In every other run, also in CI, the running test is listed
-/// as skipped.
+/// Returns true under `cargo xtask soak`. In every other run, also in CI, the running test is
+/// listed as skipped.
 #[must_use]
 pub fn soak_tests() -> bool {
     let enabled = sample_or_all(false, true);

@@ -35,7 +35,7 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 
 /// Runs a task in a new clone of the commit. Downloading is not measured.
 ///
-/// All runs use one folder, since each fills many gigabytes.
+/// All runs use one folder, since each fills many gigabytes. The last clone stays, with its logs.
 fn cpu_minutes(clone: &Path, commit: &str, task: &str) -> Outcome<f64> {
     let _ = std::fs::remove_dir_all(clone);
     workspace::run(git().args(["clone", "--quiet"]).arg(root()).arg(clone))?;
@@ -44,12 +44,13 @@ fn cpu_minutes(clone: &Path, commit: &str, task: &str) -> Outcome<f64> {
     workspace::run(cargo().args(["fetch", "--locked", "--manifest-path"]).arg(manifest))?;
 
     let mut command = cargo();
-    command.arg("xtask").args(task.split(' ')).current_dir(clone).env_remove("CARGO_TARGET_DIR");
+    command.arg("xtask").args(task.split(' ')).current_dir(clone);
+    command.env_remove("CARGO_TARGET_DIR").env_remove("CARGO_BUILD_BUILD_DIR");
     let (status, cost) = Cost::children(|| command.status())?;
     let status = status.map_err(|error| format!("cargo cannot be started: {error}"))?;
-    // One test that fails on a busy machine should not discard hours of measuring.
     if !status.success() {
-        println!("\n`cargo xtask {task}` failed at {commit}, so its time may be too short");
+        // A failure on a busy machine should not discard the other hours of measuring.
+        println!("\n`cargo xtask {task}` failed at {commit}, so its time and ratio are not valid");
     }
     Ok(cost.seconds / 60.0)
 }

@@ -24,8 +24,8 @@ use crate::workspace::{Outcome, PROGRAMS, root, target};
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Arguments {
-    /// Also run the tests that need external programs and documents; with `CI=true`, fail if one of
-    /// those is missing.
+    /// Also run the slow tests, and those that need external programs and documents; with
+    /// `CI=true`, fail if one of those is missing.
     #[arg(long)]
     pub(crate) all: bool,
     /// Only run tests whose name contains this text.

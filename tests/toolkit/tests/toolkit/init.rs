@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_test_support::cargo::nested_cargo;
-use counterpart_test_support::components::{slow_tests, soak_tests};
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::corpus::documents_with_operations_up_to;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
@@ -63,10 +63,6 @@ fn document(tags: &[&str]) -> String {
 
 #[test]
 fn projects_compile_before_and_after_a_change() {
-    if !slow_tests() {
-        return;
-    }
-
     let workspace = empty_workspace("init");
     let member = |name: &str, file: &str, text: &str| -> PathBuf {
         let folder = workspace.join("members").join(name);

@@ -84,8 +84,9 @@ pub(crate) fn warn_unless_published() {
         anstream::eprintln!(
             "warning: the runtime is named by its version {}, which may not be on crates.io: \
              {reason}\n  \
-             help: name its source with `--runtime URL#COMMIT` or `--runtime FOLDER`, or as \
-             `runtime` in `counterpart.toml`; the folder is `codegen/runtime` in a clone",
+             help: write `runtime = \"URL#COMMIT\"` or `runtime = \"FOLDER\"` in the crate's \
+             `counterpart.toml` and generate again, or pass that value to `init` as `--runtime`; \
+             the folder is `codegen/runtime` in a clone",
             env!("CARGO_PKG_VERSION")
         );
     });

@@ -92,6 +92,12 @@ fn replacement(folder: &Path, generator: &RuntimeSource) -> String {
             "write `git = \"{url}\", rev = \"{revision}\"` for it in `{}`",
             folder.join("Cargo.toml").display()
         ),
+        // A copy of the command knows only its version, which crates.io may not have.
+        RuntimeSource::Version(_) => format!(
+            "name the source of version {OWN_VERSION} in `{}`, as `runtime = \"URL#COMMIT\"` or \
+             `runtime = \"FOLDER\"`, and generate again",
+            folder.join(FILE).display()
+        ),
         source => format!(
             "write `runtime = {}` in `{}`, and generate again",
             toml::Value::from(String::from(source)),

@@ -149,6 +149,11 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     write_if_changed(&root.join("api/counterpart.toml"), &pinned);
     let printed = command.run(&root, "generate --output api");
     assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
+
+    // A command that does not know its source must not recommend crates.io.
+    fs::remove_file(command.home.join(".crates.toml")).unwrap();
+    let printed = command.run(&root, "generate --output api");
+    assert!(printed.contains("as `runtime = \"URL#COMMIT\"`"), "{printed}");
 }
 
 #[test]

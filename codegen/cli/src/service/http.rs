@@ -1,7 +1,6 @@
 //! The code of a new service for an OpenAPI document.
 
 use counterpart_build::Generation;
-use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
 use super::base_path::base_path;
@@ -23,10 +22,9 @@ const FOR_CLIENT: [&str; 2] = [
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
 
-/// The lines of `main` that start the server, and the URL in the example. They are for documents
-/// without a base path, and without an operation at `/healthz`.
+/// The line of `main` that starts the server, and the URL in the example. They are for documents
+/// without a base path.
 const SERVER: &str = "serve(listener, service)\n";
-const HEALTH: &str = "        .with_health(\"/healthz\")\n";
 const URL: &str = "\"http://127.0.0.1:8080\"";
 
 /// The operations in the router of [`LEGACY_SERVER`].
@@ -91,7 +89,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     let mut templates = TEMPLATES.to_vec();
     if is_present {
         templates.extend(SERVER_FILES);
-        parts.extend(server_parts(product.contract.as_ref(), &path));
+        parts.extend(server_parts(&path));
     } else {
         templates.extend(LEGACY_SERVER);
         let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
@@ -116,20 +114,15 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
 }
 
-/// The replacements that fit [`SERVER_FILES`] to a contract and its base path.
-fn server_parts(contract: Option<&Contract>, base_path: &str) -> Vec<(&'static str, String)> {
+/// The replacements that fit [`SERVER_FILES`] to a base path.
+fn server_parts(base_path: &str) -> Vec<(&'static str, String)> {
     let mut parts = vec![(FOR_LEGACY_TEST, String::new())];
-    let mut operations = contract.iter().flat_map(|contract| &contract.operations);
-
     if !base_path.is_empty() {
         let router = format!("axum::Router::new().nest_service(\"{base_path}\", service.clone())");
         let server = format!(
             "let router = {router};\n    serve(listener, router)\n        .with_refusals_of(service)\n"
         );
         parts.push((SERVER, server));
-    } else if operations.any(|operation| operation.path.text == "/healthz") {
-        // The server's own page would hide that operation.
-        parts.push((HEALTH, String::new()));
     }
     parts
 }

@@ -400,7 +400,7 @@ fn a_proto_with_routes_is_served_as_rest() {
 }
 
 #[test]
-fn a_new_service_has_a_health_page_unless_that_would_hide_an_operation() {
+fn a_new_service_has_a_health_page_outside_its_base_path() {
     let main_of = |name: &str, server: &str, path: &str| {
         let root = empty(name);
         let document = format!(
@@ -416,6 +416,5 @@ fn a_new_service_has_a_health_page_unless_that_would_hide_an_operation() {
     };
 
     assert_eq!(main_of("init-health", "/", "/orders"), [true, false, false]);
-    assert_eq!(main_of("init-own-health", "/", "/healthz"), [false; 3]);
     assert_eq!(main_of("init-nested-health", "/v1", "/healthz"), [true; 3]);
 }

@@ -16,7 +16,7 @@ async fn main() -> std::io::Result<()> {
     // For layers or routes of your own, serve an `axum::Router` with a clone of the service, and
     // add `.with_refusals_of(service)`, so that refusals under overload follow the contract.
     // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())`, or it loses
-    // requests when a connection closes.
+    // requests when a connection closes. That type is in the same module as `serve`.
     serve(listener, service)
         .with_health("/healthz")
         .with_docs(include_str!("../api/openapi.json"))

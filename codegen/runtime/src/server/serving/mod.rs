@@ -76,7 +76,7 @@ pub use viewer::{DocsPage, ViewerFile};
 use self::acceptor::accept_until;
 use self::head::HeaderLimit;
 use self::signals::Signals;
-use self::site::{Docs, Site};
+use self::site::{Docs, Health, Site};
 use super::Service;
 use super::shortcut::App;
 use std::pin::Pin;
@@ -109,7 +109,7 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// It fails only if it cannot listen for signals.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
     let (app, contract) = App::new(app);
-    let site = Site { app, contract, health_path: None, docs: None, metrics: None };
+    let site = Site { app, contract, health: None, docs: None, metrics: None };
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 
@@ -152,8 +152,12 @@ impl Serve {
     ///
     /// The application does not see these requests, so that an operation such as `GET /{name}`
     /// cannot fail a probe. Like all requests, they are refused while the server is overloaded.
+    ///
+    /// Only a `GET` operation with exactly this path takes precedence. In a router, that needs
+    /// [`with_refusals_of`](Self::with_refusals_of), which names the service.
     pub fn with_health(mut self, path: impl Into<String>) -> Self {
-        self.site.health_path = Some(path.into());
+        let path = format!("/{}", path.into().trim_start_matches('/'));
+        self.site.health = Some(Health { path, is_declared: false });
         self
     }
 
@@ -168,7 +172,8 @@ impl Serve {
         Self { shutdown: Some(Box::pin(shutdown)), ..self }
     }
 
-    async fn run(self) -> io::Result<()> {
+    async fn run(mut self) -> io::Result<()> {
+        self.site.prefer_declared_health();
         let site = Arc::new(self.site);
         let limits = open_files::fit(self.limits);
         let header_limit = HeaderLimit::accepted(&limits).with_margin();

@@ -16,9 +16,22 @@ pub(super) struct Site {
     pub(super) app: App,
     /// The service whose responses refuse requests beyond the limits.
     pub(super) contract: Option<Service>,
-    pub(super) health_path: Option<String>,
+    pub(super) health: Option<Health>,
     pub(super) docs: Option<Docs>,
     pub(super) metrics: Option<RequestMetrics>,
+}
+
+pub(super) struct Health {
+    pub(super) path: String,
+    /// The contract has an operation with this path. The page then only replaces a 404, which a
+    /// probe gets if the service is nested under a prefix.
+    pub(super) is_declared: bool,
+}
+
+impl Health {
+    fn response() -> Response<Body> {
+        uncached("text/plain; charset=utf-8", "ok")
+    }
 }
 
 pub(super) struct Docs {
@@ -28,6 +41,14 @@ pub(super) struct Docs {
 }
 
 impl Site {
+    /// Lets an operation of the contract take precedence over a health page with the same path.
+    pub(super) fn prefer_declared_health(&mut self) {
+        let (Some(health), Some(contract)) = (&mut self.health, &self.contract) else { return };
+        let mut requests = contract.surface().operations.iter().map(|operation| operation.request);
+        health.is_declared =
+            requests.any(|request| request.method == "GET" && request.path == health.path);
+    }
+
     // An `async fn` would keep the request in its future, which is copied to the heap.
     pub(super) fn respond(
         self: Arc<Self>,
@@ -37,10 +58,12 @@ impl Site {
         let since = Instant::now();
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {
             Some(refusal) => (None, AppFuture::ready(refusal)),
-            None if self.is_probe(&request) => {
-                (None, AppFuture::ready(uncached("text/plain; charset=utf-8", "ok")))
-            }
-            None => (self.find_page(&request), self.app.call(request, peer)),
+            None => match self.find_page(&request) {
+                Some(Page::Health { is_declared: false }) => {
+                    (None, AppFuture::ready(Health::response()))
+                }
+                page => (page, self.app.call(request, peer)),
+            },
         };
         let operation = pending.operation();
         let page = page.filter(|_| operation.is_none());
@@ -53,11 +76,6 @@ impl Site {
         }
     }
 
-    fn is_probe(&self, request: &Request<Body>) -> bool {
-        matches!(*request.method(), Method::GET | Method::HEAD)
-            && self.health_path.as_ref().is_some_and(|path| path == request.uri().path())
-    }
-
     /// The response of a page, unless the application knows its path.
     fn replace_unknown(&self, response: &Response<Body>, page: Page) -> Option<Response<Body>> {
         if response.status() != StatusCode::NOT_FOUND
@@ -66,18 +84,23 @@ impl Site {
             return None;
         }
         match page {
+            Page::Health { .. } => Some(Health::response()),
             Page::Metrics => self.metrics.as_ref().map(|metrics| metrics.response("")),
             Page::Docs(page) => self.docs.as_ref().map(|docs| page.response(docs.document)),
         }
     }
 
-    /// The page that replaces a 404. It is found before the request is routed, so that no request
-    /// needs a copy of its path.
+    /// The page is found before the request is routed, so that no request needs a copy of its path.
     fn find_page(&self, request: &Request<Body>) -> Option<Page> {
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
             return None;
         }
-        match request.uri().path() {
+
+        let path = request.uri().path();
+        if let Some(health) = self.health.as_ref().filter(|health| health.path == path) {
+            return Some(Page::Health { is_declared: health.is_declared });
+        }
+        match path {
             "/metrics" => Some(Page::Metrics),
             path => self.docs.as_ref().and_then(|docs| (docs.find_page)(path)).map(Page::Docs),
         }
@@ -86,6 +109,7 @@ impl Site {
 
 #[derive(Clone, Copy)]
 enum Page {
+    Health { is_declared: bool },
     Metrics,
     Docs(DocsPage),
 }

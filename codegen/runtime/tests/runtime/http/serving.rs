@@ -394,6 +394,25 @@ async fn pages_are_optional_and_yield_to_the_application() {
 }
 
 #[tokio::test]
+async fn an_operation_with_the_path_of_the_health_page_takes_precedence() {
+    let service = Shop::default().service();
+    let declared = Running::with(service.clone(), |server| server.with_health("/v1/pets")).await;
+    assert!(declared.get("/v1/pets").await.starts_with("HTTP/1.1 401 "));
+
+    let router = Router::new().nest_service("/shop", service.clone());
+    let nested =
+        Running::with(router, |server| server.with_health("/v1/pets").with_refusals_of(service))
+            .await;
+    assert!(nested.get("/v1/pets").await.ends_with("\r\n\r\nok"));
+}
+
+#[tokio::test]
+async fn the_path_of_the_health_page_needs_no_leading_slash() {
+    let running = Running::with(Router::new(), |server| server.with_health("live")).await;
+    assert!(running.get("/live").await.ends_with("\r\n\r\nok"));
+}
+
+#[tokio::test]
 async fn a_probe_does_not_reach_the_application() {
     let app = || Router::new().fallback(|| async { http::StatusCode::UNAUTHORIZED });
     let plain = Running::with(app(), |server| server).await;

@@ -17,6 +17,7 @@ pub(crate) fn crates() -> Outcome<BTreeSet<String>> {
         "--edges=normal,build",
         "--target=x86_64-unknown-linux-gnu",
         "--prefix=none",
+        "--color=never",
     ]))?;
     // A folder or a remark such as `(*)` follows the version.
     let without_remark = |line: &str| line.split(" (").next().unwrap_or(line).to_owned();

@@ -1,11 +1,11 @@
 //! The parts of a request that are known before its body arrives.
 
 use super::budget::{ConnectionUsage, Reservation};
-use super::captures::Captures;
 use super::phase_groups::Plan;
-use super::policy::{Canonical, GateId};
+use super::policies::policy::{Canonical, GateId};
 use super::request_id::RequestId;
-use super::router::SkippedRouter;
+use super::routing::captures::Captures;
+use super::routing::router::SkippedRouter;
 use super::surface::Operation;
 use crate::json::decoding::meter::Room;
 use crate::json::{Mode, Tape, Value};
@@ -113,7 +113,7 @@ impl Context {
     /// The reservation of the request in the memory of its server; `None` in other servers than
     /// `serve`.
     pub(super) fn reservation(&self) -> Option<&Arc<Reservation>> {
-        super::receive::reservation(&self.parts.extensions).or_else(|| {
+        super::content::receive::reservation(&self.parts.extensions).or_else(|| {
             let usage = self.usage()?;
             Some(self.reservation.get_or_init(|| Arc::new(Reservation::empty(usage.clone()))))
         })

@@ -8,90 +8,53 @@
 // How the files fit together, in the order in which a request meets them:
 //
 // - `serving/` is `serve`: connections, their timeouts, and the shutdown. `budget.rs` bounds their
-//   memory. Any other server can call the service as well, directly or through `router.rs`.
-// - `service.rs` is the tower service, with the limits of `options.rs`. `route.rs` finds the
-//   operation among the tables of generated code, whose types are in `surface.rs` and `policy.rs`.
+//   memory. Any other server can call the service as well.
+// - `service.rs` is the tower service, with the limits of `options.rs`. `routing/` finds the
+//   operation among the tables of generated code, whose types are in `surface.rs` and `policies/`.
 //   `request_id.rs` takes the caller's id for the request, or makes one.
-// - `pipeline.rs` runs the checks of `phase_groups.rs`: credentials (`security.rs`), permissions
-//   (`authorization.rs`), `Accept` (`accept.rs`), and the body (`receive.rs`, `upload.rs`,
-//   `content_check.rs`).
-// - A failed check is a `rejection.rs`. `error_response.rs` gives it the form of the contract, with
-//   the texts of `response_text.rs`. `challenge.rs` adds `WWW-Authenticate` to a 401 that has none.
-// - `exchange.rs` decodes the request, and calls the generated `handler.rs` with a `call.rs`.
-// - The handler's error is a `failure.rs`. `error_mapping.rs` may turn an internal one into a
-//   problem, and `widening.rs` lets another handler pass it on.
-// - `completion.rs` filters rows, seals cursors and writes audit entries. `response_check.rs`
-//   compares the result with the contract, and `response.rs` turns it into HTTP.
+// - `pipeline.rs` runs the checks of `phase_groups.rs`: credentials and permissions (`access/`),
+//   and `Accept` and the body (`content/`).
+// - `refusals/` responds if a check fails.
+// - Otherwise, `handling/` calls the handler, and `responses/` turns its result into HTTP.
 
-mod accept;
-mod audit;
-mod authorization;
-#[cfg_attr(not(feature = "serve"), allow(dead_code, reason = "only `serve` creates a budget"))]
+mod access;
 mod budget;
-mod call;
-mod caller;
-mod captures;
-mod challenge;
-mod completion;
-mod content_check;
+mod content;
 mod context;
-#[cfg(feature = "cursors")]
-mod cursor_keys;
-mod error_mapping;
-mod error_response;
-mod error_value;
-mod exchange;
-mod failure;
-mod guard;
-mod handler;
-mod layers;
+mod handling;
 mod options;
 mod phase_groups;
 mod pipeline;
-mod policy;
-mod receive;
+mod policies;
 pub(crate) mod receiver;
-mod record;
-mod refusal;
-mod rejection;
+mod refusals;
 mod request_id;
-mod response;
-mod response_check;
-mod response_stream;
-mod response_text;
-mod route;
-mod router;
-mod security;
+mod responses;
+mod routing;
 mod service;
 #[cfg(feature = "serve")]
 mod serving;
-#[cfg(feature = "serve")]
-mod shortcut;
-mod signature;
 mod span;
-mod spanning;
-mod spool;
 pub mod status;
 mod surface;
-mod upload;
-mod widening;
 
-pub use audit::{AuditEntry, AuditOutcome, EventEntry};
-pub use authorization::{Check, RowCheck, Unavailable};
-pub use call::{Call, Granted, Permission};
-pub use caller::Caller;
-#[cfg(feature = "cursors")]
-pub use cursor_keys::{CursorKeys, InvalidKeys};
-pub use error_mapping::MappedRouter;
-pub use exchange::{OriginalRequest, Unimplemented};
-pub use failure::{Failure, Internal};
+pub use access::authorization::{Check, RowCheck, Unavailable};
+pub use access::caller::Caller;
+pub use access::security::{Basic, SecurityRequirement, Token, Unauthenticated};
+pub use handling::call::{Call, Granted, Permission};
+pub use handling::error_mapping::MappedRouter;
+pub use handling::exchange::{OriginalRequest, Unimplemented};
+pub use handling::failure::{Failure, Internal};
+pub use handling::widening::Widen;
 pub use options::Options;
-pub use record::{Nothing, Record, Recorded, Transaction};
-pub use refusal::{Refusal, RefusalReason};
-pub use rejection::RequestViolation;
+pub use policies::audit::{AuditEntry, AuditOutcome, EventEntry};
+#[cfg(feature = "cursors")]
+pub use policies::cursor_keys::{CursorKeys, InvalidKeys};
+pub use policies::record::{Nothing, Record, Recorded, Transaction};
+pub use refusals::refusal::{Refusal, RefusalReason};
+pub use refusals::rejection::RequestViolation;
 pub use request_id::{NAME as REQUEST_ID, is_request_id};
-pub use response::ProblemCode;
-pub use security::{Basic, SecurityRequirement, Token, Unauthenticated};
+pub use responses::response::ProblemCode;
 pub use service::{ResponseFuture, Service};
 #[cfg(feature = "serve")]
 pub use serving::{
@@ -99,26 +62,27 @@ pub use serving::{
     log_response, serve, serve_connections,
 };
 pub use surface::{Fault, Operation, ServiceError, Surface};
-pub use widening::Widen;
 
 // only generated code uses these
 #[doc(hidden)]
 pub use {
-    audit::AuditFuture,
-    authorization::{CheckFuture, Denial, RowCheckFuture, deny},
-    call::Witness,
-    completion::{Completion, CompletionError},
-    exchange::Exchange,
-    handler::Handler,
+    access::authorization::{CheckFuture, Denial, RowCheckFuture, deny},
+    access::security::{
+        ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind,
+    },
+    handling::call::Witness,
+    handling::exchange::Exchange,
+    handling::handler::Handler,
+    handling::widening::{HasVariant, variant_key},
     phase_groups::Phase,
-    policy::{
+    policies::audit::AuditFuture,
+    policies::policy::{
         Aggregate, AuditPlace, AuditRule, AuditWhen, Bind, Canonical, CursorRule, EventRule,
         GateId, GateRule, RowsRule, canonical,
     },
-    response::{HandlerFuture, HandlerResponse},
-    security::{ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind},
+    responses::completion::{Completion, CompletionError},
+    responses::response::{HandlerFuture, HandlerResponse},
     surface::{Form, Members, Precheck, PreparedResponse, Reject, Source, joined},
-    widening::{HasVariant, variant_key},
 };
 
 #[doc(hidden)]

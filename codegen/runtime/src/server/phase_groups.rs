@@ -3,8 +3,8 @@
 //! The order comes from the contract, so that a request with several faults always receives the
 //! same response. `pipeline.rs` runs the phases.
 
-use super::error_mapping::ErrorMappings;
-use super::security::{Access, access};
+use super::access::security::{Access, access};
+use super::handling::error_mapping::ErrorMappings;
 use super::surface::{Fault, Operation, Surface};
 use crate::message::Format;
 use crate::message::fields::Layout;
@@ -109,7 +109,7 @@ impl Plan {
                     access,
                     layout,
                     is_pass_through,
-                    is_negotiated: super::accept::is_negotiated(operation),
+                    is_negotiated: super::content::accept::is_negotiated(operation),
                     groups,
                     last: content,
                     postpones_parameters,

@@ -6,23 +6,23 @@
 //! precedence, as if it had been checked in its phase. With six parameters, that saves 3,400
 //! instructions.
 
-use super::audit::{AuditEntry, AuditOutcome};
-use super::authorization::{Check, Denial};
-use super::caller::Caller;
-use super::content_check::{check_content, check_parameters};
+use super::access::authorization::{Check, Denial};
+use super::access::caller::Caller;
+use super::access::security::{Need, PresentedCredentials, presented_credentials};
+use super::content::content_check::{check_content, check_parameters};
+use super::content::receive::{self, ChosenMedia};
+use super::content::upload::receive_parts;
 use super::context::Context;
-use super::exchange::Exchange;
-use super::guard::{Panicked, guarded};
+use super::handling::exchange::Exchange;
+use super::handling::guard::{Panicked, guarded};
 use super::phase_groups::Phase;
-use super::policy::{AuditPlace, AuditWhen};
-use super::receive::{self, ChosenMedia};
-use super::rejection::{Rejection, RejectionKind, Stage};
-use super::response::{HandlerResponse, write_response};
-use super::response_text;
-use super::security::{Need, PresentedCredentials, presented_credentials};
+use super::policies::audit::{AuditEntry, AuditOutcome};
+use super::policies::policy::{AuditPlace, AuditWhen};
+use super::refusals::rejection::{Rejection, RejectionKind, Stage};
+use super::refusals::response_text;
+use super::responses::response::{HandlerResponse, write_response};
 use super::service::Inner;
 use super::surface::Fault;
-use super::upload::receive_parts;
 use crate::json::decoding::meter::Meter;
 use crate::message::fields::Fields;
 use crate::message::received::{Message, Received};
@@ -290,7 +290,7 @@ impl<'a> Pipeline<'a> {
             operation.request.fields.iter().position(|field| field.name == rule.parameter);
         let Some(index) = parameter else { return Ok(()) };
         let Some(json) = self.parameters().json(index).map(str::to_owned) else { return Ok(()) };
-        let binding = super::cursor_keys::Binding::of(self.context, &rule, &self.caller);
+        let binding = super::policies::cursor_keys::Binding::of(self.context, &rule, &self.caller);
         let keys = self.inner.handler.cursors().ok_or_else(Rejection::internal)?;
         let position = keys.open(json.trim_matches('"'), &binding)?;
         self.parameters().open(index, &position);
@@ -342,7 +342,7 @@ impl<'a> Pipeline<'a> {
 
     fn check_accept(&self) -> Result<(), Rejection> {
         let operation = self.context.operation();
-        if super::accept::is_acceptable(&self.context.parts.headers, operation) {
+        if super::content::accept::is_acceptable(&self.context.parts.headers, operation) {
             return Ok(());
         }
         let media = operation.responses.iter().flat_map(ResponseSpec::media);

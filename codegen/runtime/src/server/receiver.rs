@@ -1,9 +1,9 @@
 //! The service of webhooks at a URL that the subscriber has chosen.
 
-use super::rejection::Rejection;
-use super::response_text;
+use super::access::signature::{SignatureCheck, inspect, with_raw_body, wrong_signature};
+use super::refusals::rejection::Rejection;
+use super::refusals::response_text;
 use super::service::Service;
-use super::signature::{SignatureCheck, inspect, with_raw_body, wrong_signature};
 use super::surface::{Fault, Operation, ServiceError};
 use crate::message;
 use crate::message::percent::{Plus, decode};

@@ -1,25 +1,25 @@
 //! The tower service of a contract.
 
-use super::captures::Captures;
-use super::challenge::add_challenges;
+use super::access::challenge::add_challenges;
 use super::context::{Context, sent_path};
-use super::error_mapping::ErrorMappings;
-use super::error_response::ErrorContext;
-use super::guard::{Guarded, guarded};
-use super::handler::Handler;
-use super::layers::{self, Entered, Layers};
+use super::handling::error_mapping::ErrorMappings;
+use super::handling::guard::{Guarded, guarded};
+use super::handling::handler::Handler;
 use super::options::{DECODED_LIMIT, Options};
 use super::phase_groups::Plan;
 use super::pipeline::Pipeline;
 use super::receiver::SelectedPath;
-use super::refusal::{Refusal, RefusalHook};
-use super::rejection::Rejection;
+use super::refusals::error_response::ErrorContext;
+use super::refusals::refusal::{Refusal, RefusalHook};
+use super::refusals::rejection::Rejection;
+use super::refusals::response_text;
 use super::request_id::{self, RequestId};
-use super::response::{HandlerResponse, ProblemCode, header};
-use super::response_stream::prepare_stream;
-use super::response_text;
-use super::route::{Found, Routes};
-use super::router::SkippedRouter;
+use super::responses::response::{HandlerResponse, ProblemCode, header};
+use super::responses::response_stream::prepare_stream;
+use super::routing::captures::Captures;
+use super::routing::layers::{self, Entered, Layers};
+use super::routing::route::{Found, Routes};
+use super::routing::router::SkippedRouter;
 use super::surface::{Operation, ServiceError, Surface};
 use crate::json::Mode;
 use crate::message::draft::correct_length;
@@ -515,7 +515,7 @@ impl Running {
                 let mut response = response.into_http_with(request);
                 add_challenges(&mut response, self.inner.surface, Some(operation));
                 if self.context.plan.is_negotiated {
-                    super::accept::add_vary(response.headers_mut());
+                    super::content::accept::add_vary(response.headers_mut());
                 }
                 response
             }

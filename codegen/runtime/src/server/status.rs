@@ -26,7 +26,7 @@
 //! A response with header fields or several media types has no such conversion. An error with a
 //! code has its own type in the generated module `problem`, which serves the same purpose.
 
-use super::failure::Failure;
+use super::handling::failure::Failure;
 
 macro_rules! statuses {
     ($($name:ident = $text:literal,)*) => {$(

@@ -1,8 +1,8 @@
 //! The description of a contract that drives its server. Generated code provides it as constants.
 
+use super::access::security::Scheme;
 use super::phase_groups::Phase;
-use super::policy::{AuditRule, CursorRule, EventRule, GateRule, RowsRule};
-use super::security::Scheme;
+use super::policies::policy::{AuditRule, CursorRule, EventRule, GateRule, RowsRule};
 use crate::message::{Read, Reader, Request, RequestSpec, Response, ResponseSpec};
 
 /// A fault that the runtime detects before, during or after the call of a handler.

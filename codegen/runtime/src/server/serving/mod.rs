@@ -78,7 +78,7 @@ use self::head::HeaderLimit;
 use self::signals::Signals;
 use self::site::{Docs, Health, Site};
 use super::Service;
-use super::shortcut::App;
+use super::routing::shortcut::App;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};

@@ -2,9 +2,9 @@
 
 use super::acceptor::Overloaded;
 use crate::json::Writer;
-use crate::server::rejection::Rejection;
+use crate::server::refusals::rejection::Rejection;
 use crate::server::request_id::RequestId;
-use crate::server::{Service, ServiceError, request_id, response_text};
+use crate::server::{Service, ServiceError, refusals::response_text, request_id};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::{CONNECTION, CONTENT_TYPE, RETRY_AFTER};

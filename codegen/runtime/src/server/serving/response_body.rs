@@ -10,7 +10,7 @@ use super::unsent::{Chunk, Progress, UnsentFrame};
 use super::work::Summary;
 use crate::message::media::essence;
 use crate::server::budget::{ALLOWANCE, Reservation};
-use crate::server::failure::log_panic;
+use crate::server::handling::failure::log_panic;
 use axum::body::Body;
 use bytes::Bytes;
 use http::Response;

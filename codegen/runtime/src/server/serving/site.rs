@@ -5,7 +5,7 @@ use super::refusal::refuse;
 use super::reply::{Reply, Report};
 use super::viewer::{DocsPage, uncached};
 use crate::server::budget::Peer;
-use crate::server::shortcut::{App, AppFuture};
+use crate::server::routing::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
 use axum::body::Body;
 use http::{Method, Request, Response, StatusCode};

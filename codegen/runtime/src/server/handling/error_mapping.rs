@@ -1,0 +1,211 @@
+//! Turning the errors of an application into problems of the contract.
+//!
+//! A function of the application returns the generated `Problem`, which belongs to no operation.
+//! The problem is written as a response, and read back as the error enum of the operation. So an
+//! operation accepts it exactly if the contract allows that response, and needs no generated
+//! conversion.
+
+use crate::message::draft::Draft;
+use crate::message::{Reader, ResponseSpec, Write};
+use crate::server::context::Context;
+use crate::server::responses::response::write_response;
+use crate::server::responses::response_check::as_message;
+use crate::server::service::Service;
+use std::error::Error;
+use std::fmt;
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+/// A router with functions that turn errors of the application into the problems `P` of the
+/// contract. The method `map_error` of a generated router returns it.
+#[must_use = "`into_service` returns the service"]
+pub struct MappedRouter<P> {
+    service: Service,
+    mappings: ErrorMappings,
+    problem: PhantomData<fn() -> P>,
+}
+
+impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
+    #[doc(hidden)]
+    pub fn new(service: Service) -> Self {
+        Self { service, mappings: ErrorMappings::default(), problem: PhantomData }
+    }
+
+    /// Adds a function for the errors of type `E` that handlers return with `?`.
+    ///
+    /// It also gets an `E` that is the [`source`](Error::source) of such an error, unless an error
+    /// further out has a function. With `None`, the error stays internal.
+    ///
+    /// A type can have several functions. The response is the first problem that the operation
+    /// declares, preferably with all its properties. If it declares none, the error stays internal,
+    /// and the log names the problem.
+    pub fn map_error<E: Error + 'static>(
+        mut self,
+        map: impl Fn(&E) -> Option<P> + Send + Sync + 'static,
+    ) -> Self {
+        self.mappings.0.push(Arc::new(Typed { map, error: PhantomData }));
+        self
+    }
+
+    /// Returns a tower service, which also converts into an `axum::Router`.
+    pub fn into_service(self) -> Service {
+        self.service.with_error_mappings(&self.mappings)
+    }
+}
+
+impl<P> fmt::Debug for MappedRouter<P> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("MappedRouter").field(&self.service).finish()
+    }
+}
+
+/// The functions of a service, in the order in which they were added.
+#[derive(Clone, Default)]
+pub(crate) struct ErrorMappings(Vec<Arc<dyn Mapping>>);
+
+/// The error enum of an operation, without its type.
+pub(crate) struct DeclaredErrors<'a> {
+    pub(crate) specs: &'static [ResponseSpec],
+    /// Reads the enum, keeps it, and returns whether that has succeeded.
+    pub(crate) read: &'a mut dyn FnMut(&mut Reader<'_>) -> bool,
+}
+
+/// What the functions have made of an error.
+pub(crate) enum Mapped {
+    /// The operation's error was read, and has this status.
+    Problem(u16),
+    /// The error stays internal. The text names the problems that the operation does not declare.
+    Internal(Option<String>),
+}
+
+/// Whether the operation's type for the body has all properties of a problem.
+enum Fit {
+    Whole,
+    Partial,
+}
+
+impl ErrorMappings {
+    pub(crate) fn apply(
+        &self,
+        cause: &(dyn Error + 'static),
+        context: &Context,
+        declared: &mut DeclaredErrors<'_>,
+    ) -> Mapped {
+        // The outermost error with a function decides. If that returns `None` for a failed disk,
+        // the function for `io::Error` must not make a 404 of it.
+        let mut chain = std::iter::successors(Some(cause), |&error| error.source());
+        let known = chain.find(|error| self.0.iter().any(|mapping| mapping.applies_to(*error)));
+        let Some(error) = known else { return Mapped::Internal(None) };
+
+        let mut undeclared = Vec::new();
+        let mut partial = None;
+        for problem in self.0.iter().filter_map(|mapping| mapping.problem_of(error)) {
+            let mut draft = write_response(context, &*problem, false).draft;
+            match declared.accept(&mut draft) {
+                Ok(Fit::Whole) => return Mapped::Problem(draft.status),
+                Ok(Fit::Partial) => partial = partial.or(Some(problem)),
+                Err(reasons) if reasons.is_empty() => undeclared.push(problem.to_string()),
+                Err(reasons) => {
+                    undeclared.push(format!("{problem} in this form ({})", reasons.join("; ")));
+                }
+            }
+        }
+
+        // A type without required properties accepts any body, so a later function may fit better.
+        if let Some(problem) = partial {
+            let mut draft = write_response(context, &*problem, false).draft;
+            if declared.accept(&mut draft).is_ok() {
+                return Mapped::Problem(draft.status);
+            }
+        }
+
+        let operation = context.operation().id;
+        let text = || format!("{operation} does not declare {}", undeclared.join(" or "));
+        Mapped::Internal((!undeclared.is_empty()).then(text))
+    }
+}
+
+impl fmt::Debug for ErrorMappings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "ErrorMappings({})", self.0.len())
+    }
+}
+
+impl DeclaredErrors<'_> {
+    /// Reads a problem as an error of the operation. If the operation has a response for its status
+    /// and code, the error says why the problem does not fit it.
+    fn accept(&mut self, draft: &mut Draft) -> Result<Fit, Vec<String>> {
+        let (variant, spec) = self.response_for(draft).ok_or_else(Vec::new)?;
+        if !draft.faults.is_empty() {
+            return Err(std::mem::take(&mut draft.faults));
+        }
+
+        let payload = std::mem::take(&mut draft.payload);
+        let message = as_message(draft, payload, variant, spec).map_err(|reason| vec![reason])?;
+        let mut is_read = false;
+        let mut dropped = 0;
+        let faults = message.visit(&mut |reader| {
+            is_read = (self.read)(reader);
+            dropped = reader.take_undeclared();
+        });
+        if !faults.is_empty() {
+            return Err(faults.sentences(spec.fields));
+        }
+        if !is_read {
+            return Err(vec!["the body is missing, or has another media type".to_owned()]);
+        }
+        Ok(if dropped == 0 { Fit::Whole } else { Fit::Partial })
+    }
+
+    /// The response that a client would take the problem for, and its index: one with the closest
+    /// status, and with the same code or none.
+    fn response_for(&self, draft: &Draft) -> Option<(usize, &'static ResponseSpec)> {
+        let fit = |spec: &ResponseSpec| spec.statuses.fit(draft.status);
+        let closest = self.specs.iter().map(fit).max().filter(|closest| *closest > 0)?;
+        let with_code = |code: Option<&str>| {
+            let mut specs = self.specs.iter().enumerate();
+            specs.find(|(_, spec)| fit(spec) == closest && spec.code == code)
+        };
+        with_code(draft.code).or_else(|| with_code(None))
+    }
+}
+
+/// The result of a function, without its type.
+trait MappedProblem: Write + fmt::Display {}
+
+impl<P: Write + fmt::Display> MappedProblem for P {}
+
+/// A function of the application, without its types.
+trait Mapping: Send + Sync {
+    fn applies_to(&self, error: &(dyn Error + 'static)) -> bool;
+
+    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>>;
+}
+
+struct Typed<E, F> {
+    map: F,
+    error: PhantomData<fn(&E)>,
+}
+
+impl<E, P, F> Mapping for Typed<E, F>
+where
+    E: Error + 'static,
+    P: MappedProblem + 'static,
+    F: Fn(&E) -> Option<P> + Send + Sync,
+{
+    fn applies_to(&self, error: &(dyn Error + 'static)) -> bool {
+        downcast::<E>(error).is_some()
+    }
+
+    fn problem_of(&self, error: &(dyn Error + 'static)) -> Option<Box<dyn MappedProblem>> {
+        Some(Box::new((self.map)(downcast(error)?)?))
+    }
+}
+
+/// A `Box` or an `Arc` is an error of its own, and its `source` skips what it contains.
+fn downcast<'a, E: Error + 'static>(error: &'a (dyn Error + 'static)) -> Option<&'a E> {
+    error
+        .downcast_ref::<E>()
+        .or_else(|| error.downcast_ref::<Box<E>>().map(AsRef::as_ref))
+        .or_else(|| error.downcast_ref::<Arc<E>>().map(AsRef::as_ref))
+}

@@ -1,0 +1,223 @@
+//! Errors of handlers: problems of the contract, and internal failures.
+
+use super::error_mapping::{DeclaredErrors, Mapped};
+use super::widening::Widen;
+use crate::message::{InternalCause, Read, Reader, Response};
+use crate::server::context::Context;
+use crate::server::refusals::rejection::{Rejection, RejectionKind, RequestViolation};
+use crate::server::surface::Fault;
+use crate::types::ConstraintError;
+use std::any::Any;
+use std::error::Error;
+use std::fmt;
+use std::panic::Location;
+
+/// Users' filters of logs name this target, so it does not follow the path of the module.
+const LOG_TARGET: &str = "counterpart::server::failure";
+
+type Cause = Box<dyn Error + Send + Sync>;
+
+/// The reason why a handler did not succeed. `E` is the error enum of the operation.
+///
+/// `?` creates it from a problem that the operation documents, from the error enum of an operation
+/// that documents no others, and from any other error, such as one of a database. The last
+/// becomes [`Failure::Internal`]: the cause is logged together with its location, and the caller
+/// receives the contract's response to internal errors, or status 500. But if reading the body of
+/// the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
+/// [`map_error`](crate::server::MappedRouter::map_error) turns errors of the application into problems.
+/// The failure of another handler needs [`widen`](Self::widen) before the `?`.
+///
+/// ```
+/// use api::prelude::*;
+/// use api::types::{Refusal, Repository};
+/// # fn create(_: &str) -> std::io::Result<Option<Repository>> { Ok(None) }
+///
+/// async fn order_repository(_: Call, request: OrderRepositoryRequest) -> OrderRepositoryResult {
+///     let created = create(&request.body.name)?;
+///     Ok(created.ok_or(Refusal::new("the name is taken"))?)
+/// }
+/// ```
+///
+/// A function that several handlers call names the problems that it needs, by their type or their
+/// [`status`](crate::server::status). It can be used in every operation that documents them:
+///
+/// ```
+/// # use api::prelude::*;
+/// # use api::types::Refusal;
+/// fn read<E: From<Refusal>>(path: &str) -> Result<String, Failure<E>> {
+///     if !std::fs::exists(path)? {
+///         return Err(Refusal::new("there is no such template").into());
+///     }
+///     Ok(std::fs::read_to_string(path)?)
+/// }
+/// ```
+#[derive(Debug)]
+pub enum Failure<E> {
+    /// A problem that the operation documents.
+    Problem(E),
+    /// The request violates constraints that the contract leaves to the handler.
+    Invalid(ConstraintError),
+    /// Any other failure.
+    Internal(Internal),
+}
+
+impl<E, C: Into<Cause>> From<C> for Failure<E> {
+    #[track_caller]
+    fn from(cause: C) -> Self {
+        Self::Internal(Internal::from(cause))
+    }
+}
+
+impl<E> From<Internal> for Failure<E> {
+    fn from(failure: Internal) -> Self {
+        Self::Internal(failure)
+    }
+}
+
+impl<E> From<ConstraintError> for Failure<E> {
+    fn from(error: ConstraintError) -> Self {
+        Self::Invalid(error)
+    }
+}
+
+impl<E> Failure<E> {
+    /// Turns the failure of one handler into that of another, whose operation documents all of its
+    /// problems too: `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
+    ///
+    /// If it lacks one, or gives it another body, use [`map_problem`](Self::map_problem).
+    pub fn widen<F>(self) -> Failure<F>
+    where
+        E: Widen<F>,
+    {
+        self.map_problem(E::into_wider)
+    }
+
+    /// Converts a problem, and keeps any other failure with its cause and its location.
+    pub fn map_problem<F>(self, convert: impl FnOnce(E) -> F) -> Failure<F> {
+        match self {
+            Self::Problem(problem) => Failure::Problem(convert(problem)),
+            Self::Invalid(error) => Failure::Invalid(error),
+            Self::Internal(failure) => Failure::Internal(failure),
+        }
+    }
+
+    /// The problem of the contract that a handler's failure is or is mapped to, or the rejection
+    /// that leads to another response.
+    pub(crate) fn into_problem(self, context: &Context) -> Result<E, Rejection>
+    where
+        E: Response + Read,
+    {
+        let Self::Internal(failure) = self else { return self.into_unmapped_problem(context) };
+        let mut problem = None;
+        let read = &mut |reader: &mut Reader<'_>| {
+            problem = E::read(reader);
+            problem.is_some()
+        };
+        failure.map(context, &mut DeclaredErrors { specs: E::SPECS, read })?;
+        problem.ok_or_else(Rejection::internal)
+    }
+
+    /// Like [`into_problem`](Self::into_problem), for an authenticator. The mappings are written
+    /// for handlers: a missing row of a session must not become the 404 of the operation.
+    pub(crate) fn into_unmapped_problem(self, context: &Context) -> Result<E, Rejection> {
+        match self {
+            Self::Problem(problem) => Ok(problem),
+            Self::Invalid(error) => {
+                let violations = RequestViolation::all(&error.into_invalid(), None);
+                Err(Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations)
+                    .after_call())
+            }
+            Self::Internal(failure) => {
+                failure.blame_request_body(context)?;
+                Err(failure.reject(None))
+            }
+        }
+    }
+}
+
+/// An internal failure: its cause, and the line that returned it. Functions that document no
+/// problems return it.
+pub struct Internal {
+    cause: Cause,
+    place: &'static Location<'static>,
+}
+
+impl<C: Into<Cause>> From<C> for Internal {
+    #[track_caller]
+    fn from(cause: C) -> Self {
+        Self { cause: cause.into(), place: Location::caller() }
+    }
+}
+
+impl Internal {
+    /// The cause.
+    pub fn cause(&self) -> &(dyn Error + Send + Sync + 'static) {
+        &*self.cause
+    }
+
+    /// Succeeds if a function of the application makes one of the `declared` errors of the cause.
+    fn map(self, context: &Context, declared: &mut DeclaredErrors<'_>) -> Result<(), Rejection> {
+        self.blame_request_body(context)?;
+        match context.plan.error_mappings.apply(self.cause(), context, declared) {
+            Mapped::Problem(500..) => self.log(),
+            Mapped::Problem(status) => {
+                let cause = self.cause() as &dyn Error;
+                tracing::debug!(target: LOG_TARGET, cause, place = %self.place, status, "the error is mapped");
+            }
+            Mapped::Internal(undeclared) => return Err(self.reject(undeclared.as_deref())),
+        }
+        Ok(())
+    }
+
+    /// If reading the body of the request has failed, that is the real cause.
+    fn blame_request_body(&self, context: &Context) -> Result<(), Rejection> {
+        let failed = context.body_watch.get().and_then(|watch| watch.take_error());
+        let Some(error) = failed else { return Ok(()) };
+        tracing::info!(target: LOG_TARGET, cause = self.cause() as &dyn Error, "the request body has failed");
+        Err(crate::server::content::receive::rejection(error).after_call())
+    }
+
+    /// Logs the failure. `undeclared` names the problems that it was mapped to in vain.
+    fn reject(&self, undeclared: Option<&str>) -> Rejection {
+        let cause = self.cause() as &dyn Error;
+        let chain = std::iter::successors(Some(cause), |&error| error.source());
+        let causes = chain.map(ToString::to_string).collect::<Vec<_>>().join(": ");
+        let mut text = format!("{causes}, at {}", self.place);
+        if let Some(undeclared) = undeclared {
+            tracing::error!(target: LOG_TARGET, cause, place = %self.place, "{undeclared}, to which the error is mapped");
+            text = format!("{undeclared}, the mapping of: {text}");
+        } else {
+            self.log();
+        }
+        Rejection::internal().caused_by(InternalCause::new(text)).after_call()
+    }
+
+    pub(crate) fn log(&self) {
+        tracing::error!(target: LOG_TARGET, cause = self.cause() as &dyn Error, place = %self.place, "the operation failed");
+    }
+}
+
+impl fmt::Debug for Internal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Internal({:?} at {})", self.cause, self.place)
+    }
+}
+
+impl fmt::Display for Internal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.cause.fmt(f)
+    }
+}
+
+/// Logs the message of a panic.
+pub(crate) fn log_panic(payload: &(dyn Any + Send)) {
+    tracing::error!(target: LOG_TARGET, panic = panic_message(payload), "the operation panicked");
+}
+
+pub(crate) fn panic_message(payload: &(dyn Any + Send)) -> &str {
+    payload
+        .downcast_ref::<&str>()
+        .copied()
+        .or_else(|| payload.downcast_ref::<String>().map(String::as_str))
+        .unwrap_or("a panic without a message")
+}

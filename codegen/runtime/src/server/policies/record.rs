@@ -1,0 +1,72 @@
+//! Responses that may only be sent after their audit entry and event are stored.
+
+use super::audit::{AuditEntry, EventEntry};
+use crate::json::Encode;
+use crate::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
+
+/// A response whose audit entry and event are part of the transaction of the change. It can only be
+/// created by [`Call::record`](crate::server::Call::record).
+#[derive(Debug)]
+pub struct Recorded<R>(R);
+
+impl<R> Recorded<R> {
+    pub(crate) fn new(response: R) -> Self {
+        Self(response)
+    }
+
+    /// The response.
+    pub fn response(&self) -> &R {
+        &self.0
+    }
+}
+
+impl<R: Write> Write for Recorded<R> {
+    fn write(&self, w: &mut Draft) {
+        self.0.write(w);
+    }
+}
+
+// only the check of responses reads it
+impl<R: Read> Read for Recorded<R> {
+    fn read(r: &mut Reader<'_>) -> Option<Self> {
+        R::read(r).map(Self)
+    }
+}
+
+impl<R: Response> Response for Recorded<R> {
+    const SPECS: &'static [ResponseSpec] = R::SPECS;
+}
+
+/// The audit context and the event that belong to a response. [`Nothing`] stands for those that the
+/// contract does not ask for.
+pub trait Record {
+    /// The context of the audit entry.
+    type Audit: Encode + Send;
+    /// The event.
+    type Event: Encode + Send;
+}
+
+/// No audit context, or no event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Nothing;
+
+impl Encode for Nothing {
+    fn encode(&self, w: &mut crate::json::Writer) {
+        w.begin();
+        w.end();
+    }
+}
+
+/// The transaction of a change. Applications implement it for the transaction type of their
+/// database.
+pub trait Transaction: Send {
+    /// The error of the database.
+    type Error;
+
+    /// Adds the audit entry and the event, if the contract asks for them.
+    fn append(
+        &mut self,
+        audit: Option<AuditEntry>,
+        event: Option<EventEntry>,
+    ) -> impl Future<Output = Result<(), Self::Error>> + Send;
+}

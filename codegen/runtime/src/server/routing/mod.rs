@@ -1,0 +1,13 @@
+//! Finds the operation of a request.
+//!
+//! `route.rs` matches a path against the tables of generated code, and `spanning.rs` does so for
+//! parameters with slashes. `captures.rs` has the values that they find. `router.rs`, `layers.rs` and
+//! `shortcut.rs` connect the service to axum.
+
+pub(super) mod captures;
+pub(super) mod layers;
+pub(super) mod route;
+pub(super) mod router;
+#[cfg(feature = "serve")]
+pub(super) mod shortcut;
+pub(super) mod spanning;

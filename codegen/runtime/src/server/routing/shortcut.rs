@@ -1,0 +1,103 @@
+//! The application of [`serve`](crate::server::serve). If it is a plain [`Service`], most requests skip
+//! axum's router.
+//!
+//! The router searches the path a second time, clones its route, and adds three extensions to the
+//! request. That takes about 7,000 instructions. A request skips it only if it would have led
+//! straight to the service, so the responses are the same. Handlers that ask for the router's
+//! extensions still get them, from [`SkippedRouter`].
+//!
+//! No layer can see such a request or its response. They therefore get no extensions for the peer
+//! and the operation, which saves four allocations.
+
+use super::router::{SkippedRouter, convert};
+use crate::server::budget::Peer;
+use crate::server::service::{ResponseFuture, Service};
+use crate::server::surface::Operation;
+use axum::body::Body;
+use http::header::CONTENT_LENGTH;
+use http::{HeaderValue, Method, Request, Response};
+use std::any::TypeId;
+use std::convert::Infallible;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+use tower_service::Service as _;
+
+pub(crate) struct App {
+    router: Arc<axum::Router>,
+    /// The service, if the router has nothing else.
+    service: Option<Service>,
+}
+
+impl App {
+    /// Also returns the service that the conversion has come across, even if the router has more
+    /// than that.
+    pub(crate) fn new<A: Into<axum::Router>>(app: A) -> (Self, Option<Service>) {
+        let (router, converted) = convert(app);
+        // Another type may convert a service and then add layers. `TypeId::of` would require `A` to
+        // be `'static`.
+        let service = converted.clone().filter(|_| typeid::of::<A>() == TypeId::of::<Service>());
+        // With its state, a router builds its layers once instead of for each request.
+        (Self { router: Arc::new(router.with_state(())), service }, converted)
+    }
+
+    #[inline]
+    pub(crate) fn call(&self, mut request: Request<Body>, peer: Peer) -> AppFuture {
+        // axum has rules of its own for `HEAD`, `CONNECT` and methods that it does not know.
+        let is_usual = matches!(
+            *request.method(),
+            Method::GET | Method::POST | Method::PUT | Method::PATCH | Method::DELETE
+        );
+        if let Some(service) = self.service.as_ref().filter(|_| is_usual)
+            && let Some(target) = service.find_straight(request.method(), request.uri())
+        {
+            let (parts, body) = request.into_parts();
+            let skipped = SkippedRouter::new(&self.router, peer);
+            return AppFuture::Straight(service.start(target, parts, body, Some(skipped)));
+        }
+        peer.add_to(request.extensions_mut());
+        // A router is always ready, so it needs no `poll_ready`.
+        AppFuture::Routed(Box::pin(axum::Router::clone(&self.router).call(request)))
+    }
+}
+
+pub(crate) enum AppFuture {
+    Straight(ResponseFuture),
+    /// Without the box, each request would copy this large future several times.
+    Routed(Pin<Box<axum::routing::future::RouteFuture<Infallible>>>),
+}
+
+impl AppFuture {
+    pub(crate) fn ready(response: Response<Body>) -> Self {
+        Self::Straight(ResponseFuture::ready(response))
+    }
+
+    /// The operation of a request that has skipped the router. Other responses have theirs among
+    /// their extensions.
+    pub(crate) fn operation(&self) -> Option<&'static Operation> {
+        if let Self::Straight(response) = self { response.operation() } else { None }
+    }
+}
+
+impl Future for AppFuture {
+    type Output = Response<Body>;
+
+    #[inline]
+    fn poll(mut self: Pin<&mut Self>, task: &mut Context<'_>) -> Poll<Response<Body>> {
+        match &mut *self {
+            Self::Routed(response) => response.as_mut().poll(task).map(|Ok(response)| response),
+            Self::Straight(response) => {
+                let Ok(mut response) = ready!(Pin::new(response).poll(task));
+                // axum announces every known length. hyper does that too, except for an empty body
+                // in HTTP/2.
+                if http_body::Body::size_hint(response.body()).exact() == Some(0) {
+                    response
+                        .headers_mut()
+                        .entry(CONTENT_LENGTH)
+                        .or_insert(const { HeaderValue::from_static("0") });
+                }
+                Poll::Ready(response)
+            }
+        }
+    }
+}

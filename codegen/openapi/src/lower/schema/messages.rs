@@ -1,10 +1,10 @@
 //! Messages about schemas.
 
 use super::SchemaReader;
-use super::facts::Facts;
-use super::keywords::Keyword;
-use super::type_set::TypeSet;
-use super::values::quoted;
+use super::reading::facts::Facts;
+use super::reading::keywords::Keyword;
+use super::reading::type_set::TypeSet;
+use super::reading::values::quoted;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};

@@ -43,52 +43,29 @@
 //! - A format applies only if the schema also has the matching `type`.
 //! - Recursive types are boxed, and so are types with more than 32 values inside other types.
 
-mod accept;
-mod array;
-mod assert;
-mod assert_object;
 mod budget;
-mod conjunction;
-mod define;
-mod enumeration;
-mod facts;
+mod checks;
 mod finish;
-mod format;
-mod gather;
 mod hint;
-mod keywords;
-mod lenient;
-mod limits;
-mod literal;
-mod members;
 mod messages;
 mod naming;
-mod null;
-mod object;
-mod pointed;
 #[cfg(test)]
 pub(super) mod print;
-mod read;
-mod reader;
+mod reading;
 mod report;
-mod sample;
-mod scalar;
-mod shape;
-mod share;
+mod shapes;
 #[cfg(test)]
 mod tests;
-mod type_set;
 mod union;
-mod values;
 
 pub(crate) use hint::Hint;
-pub use literal::literal;
-pub(crate) use members::name_fields;
+pub use reading::literal::literal;
+pub(crate) use shapes::members::name_fields;
 
 use crate::lower::Options;
 use crate::lower::pattern::Patterns;
-use assert::Inlining;
 use budget::{Budget, MOST};
+use checks::assert::Inlining;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
@@ -97,10 +74,10 @@ use counterpart_model::{
     Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId,
     Types,
 };
-use facts::All;
 use naming::TypeNames;
-use reader::SchemaReader;
-use share::Sharing;
+use reading::facts::All;
+use reading::reader::SchemaReader;
+use shapes::share::Sharing;
 use std::collections::{HashMap, HashSet, VecDeque};
 
 /// Lowers all schemas of a document.
@@ -268,7 +245,7 @@ impl<'a> Schemas<'a> {
         let unenforced = self.reader.report.unenforced();
         for node in std::mem::take(&mut self.reader.xml) {
             if !self.modelled.contains(&node.identity()) {
-                self.reader.report_unsupported(keywords::Keyword::Xml, node);
+                self.reader.report_unsupported(reading::keywords::Keyword::Xml, node);
             }
         }
         self.reader.report.finish(diagnostics);

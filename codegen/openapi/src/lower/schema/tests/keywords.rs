@@ -1,6 +1,6 @@
 //! Checks that each keyword has the effect that the table of keywords specifies.
 
-use super::super::keywords::{Keyword, Treatment};
+use super::super::reading::keywords::{Keyword, Treatment};
 use super::{check, lower, lower_30};
 use counterpart_document::load::Version;
 

@@ -1,6 +1,6 @@
 //! Unions that only the data of server-sent events has.
 
-use super::super::facts::Facts;
+use super::super::reading::facts::Facts;
 use super::super::{Hint, Schemas};
 use counterpart_document::load::Node;
 use counterpart_model::{Direction, Shape, Type, UnionRule, UnionVariant, UntaggedUnion};

@@ -1,12 +1,12 @@
 //! Unions whose schemas have the same Rust type.
 
-use super::super::enumeration::enum_of;
-use super::super::facts::{Facts, Union, Value};
-use super::super::format;
-use super::super::limits::range;
-use super::super::literal::key;
-use super::super::shape::LoweredSchema;
-use super::super::type_set::TypeSet;
+use super::super::reading::facts::{Facts, Union, Value};
+use super::super::reading::literal::key;
+use super::super::reading::type_set::TypeSet;
+use super::super::shapes::enumeration::enum_of;
+use super::super::shapes::format;
+use super::super::shapes::limits::range;
+use super::super::shapes::shape::LoweredSchema;
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;

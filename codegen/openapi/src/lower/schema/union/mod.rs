@@ -11,9 +11,9 @@ mod variants;
 
 pub(super) use subtypes::Subtypes;
 
-use super::facts::{Facts, Union};
-use super::shape::LoweredSchema;
-use super::type_set::TypeSet;
+use super::reading::facts::{Facts, Union};
+use super::reading::type_set::TypeSet;
+use super::shapes::shape::LoweredSchema;
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_document::load::Node;
 use counterpart_model::{Shape, TaggedUnion, Type, UnionRule, UntaggedUnion};

@@ -1,9 +1,9 @@
 //! The order in which the variants of a union are tried.
 
 use super::super::SchemaReader;
-use super::super::facts::Facts;
-use super::super::format;
-use super::super::type_set::TypeSet;
+use super::super::reading::facts::Facts;
+use super::super::reading::type_set::TypeSet;
+use super::super::shapes::format;
 use super::variants::VariantFacts;
 
 /// Returns `true` if all variants have different JSON types.

@@ -1,8 +1,8 @@
 //! Finds schemas of `oneOf` that accept the same value.
 
 use super::super::SchemaReader;
-use super::super::facts::Union;
-use super::super::values::quoted;
+use super::super::reading::facts::Union;
+use super::super::reading::values::quoted;
 use super::variants::VariantFacts;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_model::Literal;

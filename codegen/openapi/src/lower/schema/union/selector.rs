@@ -2,8 +2,8 @@
 //! those whose values are no strings. They stay properties of the variants, and select one of them.
 
 use super::super::SchemaReader;
-use super::super::facts::{Facts, Union};
-use super::super::type_set::TypeSet;
+use super::super::reading::facts::{Facts, Union};
+use super::super::reading::type_set::TypeSet;
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
 use counterpart_model::{Literal, Selector};

@@ -4,7 +4,7 @@
 //! `allOf`, it is the object that it describes. The same holds for a base schema that lists the
 //! others in `oneOf` or `anyOf`.
 
-use super::super::facts::{Facts, Union};
+use super::super::reading::facts::{Facts, Union};
 use super::super::{Hint, SchemaReader, Schemas, docs};
 use crate::lower::names::{Claim, Scope};
 use counterpart_document::load::{Identity, Node};

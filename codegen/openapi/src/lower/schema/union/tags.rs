@@ -1,8 +1,8 @@
 //! Finds the property that distinguishes the variants of a union.
 
 use super::super::SchemaReader;
-use super::super::facts::{Cover, Facts};
-use super::super::type_set::TypeSet;
+use super::super::reading::facts::{Cover, Facts};
+use super::super::reading::type_set::TypeSet;
 use super::variants::VariantFacts;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;

@@ -1,10 +1,10 @@
 //! The variants of a union, combined with the keywords next to it.
 
-use super::super::facts::{Cover, Facts, Union};
-use super::super::format;
 use super::super::naming::content;
-use super::super::pointed::Pointed;
-use super::super::type_set::TypeSet;
+use super::super::reading::facts::{Cover, Facts, Union};
+use super::super::reading::pointed::Pointed;
+use super::super::reading::type_set::TypeSet;
+use super::super::shapes::format;
 use super::super::{Hint, SchemaReader, Schemas, docs};
 use crate::lower::names::{Claim, Scope, pascal};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
@@ -172,7 +172,7 @@ impl<'a> SchemaReader<'a> {
         let mut both = Facts::clone(&facts);
         let mut beside = rest.clone();
         // The documentation of the union is not repeated for each variant.
-        beside.notes = super::super::facts::Notes::default();
+        beside.notes = super::super::reading::facts::Notes::default();
         both.base = None;
         let place = both.sources.first().copied();
         both = merge(beside, &both);

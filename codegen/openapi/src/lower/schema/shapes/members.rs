@@ -1,11 +1,11 @@
 //! Lowers the properties of objects.
 
-use super::accept::formats_accept;
-use super::facts::{All, Cover, Facts, ObjectPart};
-use super::type_set::TypeSet;
-use super::values::{quoted, quoting_advice};
-use super::{Hint, SchemaReader, Schemas, docs, origin};
 use crate::lower::names::{Claim, Scope};
+use crate::lower::schema::checks::accept::formats_accept;
+use crate::lower::schema::reading::facts::{All, Cover, Facts, ObjectPart};
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::reading::values::{quoted, quoting_advice};
+use crate::lower::schema::{Hint, SchemaReader, Schemas, docs, origin};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
@@ -16,17 +16,17 @@ use std::collections::HashSet;
 
 /// A property and all schemas that apply to it.
 #[derive(Debug, Clone)]
-pub(super) struct FoundProperty<'a> {
-    pub(super) name: &'a str,
-    pub(super) node: Node<'a>,
-    pub(super) all: All<'a>,
-    pub(super) required: bool,
+pub(crate) struct FoundProperty<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) node: Node<'a>,
+    pub(crate) all: All<'a>,
+    pub(crate) required: bool,
     /// The `additionalProperties: false` of another schema that forbids the property.
-    pub(super) forbidden_by: Option<Node<'a>>,
+    pub(crate) forbidden_by: Option<Node<'a>>,
 }
 
 /// The result of lowering a property.
-pub(super) enum LoweredProperty {
+pub(crate) enum LoweredProperty {
     Member(Box<Member>),
     Pin(Pin),
     /// No value is valid.
@@ -35,7 +35,7 @@ pub(super) enum LoweredProperty {
 
 impl<'a> Schemas<'a> {
     /// Lowers a property. Its field gets a name in [`name_fields`].
-    pub(super) fn member(&mut self, found: &FoundProperty<'a>, hint: &Hint) -> LoweredProperty {
+    pub(crate) fn member(&mut self, found: &FoundProperty<'a>, hint: &Hint) -> LoweredProperty {
         let reconciled = self.reader.reconciled(found);
         let reconciled = reconciled.map(|all| FoundProperty { all, ..found.clone() });
         let found = reconciled.as_ref().unwrap_or(found);
@@ -95,7 +95,7 @@ impl<'a> Schemas<'a> {
 
 impl<'a> SchemaReader<'a> {
     /// All properties in `properties` and `required`, in document order.
-    pub(super) fn members(&mut self, facts: &Facts<'a>) -> Vec<FoundProperty<'a>> {
+    pub(crate) fn members(&mut self, facts: &Facts<'a>) -> Vec<FoundProperty<'a>> {
         let required: HashSet<&str> =
             facts.object.required.iter().filter_map(|node| node.as_str()).collect();
         let mut found: Vec<FoundProperty<'a>> = Vec::new();
@@ -116,7 +116,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Collects the schemas that apply to a property.
-    pub(super) fn found(
+    pub(crate) fn found(
         &mut self,
         facts: &Facts<'a>,
         name: &'a str,
@@ -176,9 +176,9 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// The default value. Reports it and returns `None` if it does not satisfy the schemas.
-    pub(super) fn checked_default(&mut self, all: &All<'a>, facts: &Facts<'a>) -> Option<Literal> {
+    pub(crate) fn checked_default(&mut self, all: &All<'a>, facts: &Facts<'a>) -> Option<Literal> {
         let node = facts.notes.default?;
-        let value = super::literal(node);
+        let value = crate::lower::schema::literal(node);
         let null = value == Literal::Null && self.admits_null(facts);
         // A schema with `properties` and without `type` allows a number, but its struct does not.
         let has_type = facts.effective().meets(TypeSet::of(&value));

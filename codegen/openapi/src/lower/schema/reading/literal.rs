@@ -29,7 +29,7 @@ fn number(node: Node<'_>, text: &str) -> Literal {
 
 /// Returns `true` if two values are equal according to JSON Schema: `1.0` equals `1`, and the order
 /// of properties does not matter.
-pub(super) fn equal(left: &Literal, right: &Literal) -> bool {
+pub(crate) fn equal(left: &Literal, right: &Literal) -> bool {
     match (left, right) {
         (Literal::Number(left), Literal::Number(right)) => {
             left == right
@@ -54,7 +54,7 @@ pub(super) fn equal(left: &Literal, right: &Literal) -> bool {
 }
 
 /// A text that is identical for equal scalars.
-pub(super) fn key(value: &Literal) -> String {
+pub(crate) fn key(value: &Literal) -> String {
     match value {
         Literal::Number(text) => {
             text.parse::<f64>().map_or_else(|_| text.clone(), |value| format!("{value:e}"))

@@ -5,7 +5,7 @@ use counterpart_document::load::Version;
 
 /// How a keyword is lowered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Treatment {
+pub(crate) enum Treatment {
     /// To a Rust type.
     Modelled,
     /// To an assertion.
@@ -18,7 +18,7 @@ pub(super) enum Treatment {
 
 /// The first version of OpenAPI with a keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Since {
+pub(crate) enum Since {
     Always,
     From31,
 }
@@ -26,27 +26,27 @@ pub(super) enum Since {
 macro_rules! keywords {
     ($($variant:ident = $name:literal, $since:ident, $treatment:ident;)*) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-        pub(super) enum Keyword {
+        pub(crate) enum Keyword {
             $(#[doc = $name] $variant,)*
         }
 
         impl Keyword {
-            pub(super) const ALL: &[Self] = &[$(Self::$variant),*];
+            pub(crate) const ALL: &[Self] = &[$(Self::$variant),*];
 
-            pub(super) fn named(name: &str) -> Option<Self> {
+            pub(crate) fn named(name: &str) -> Option<Self> {
                 Some(match name {
                     $($name => Self::$variant,)*
                     _ => return None,
                 })
             }
 
-            pub(super) fn name(self) -> &'static str {
+            pub(crate) fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*
                 }
             }
 
-            pub(super) fn treatment(self) -> Treatment {
+            pub(crate) fn treatment(self) -> Treatment {
                 match self {
                     $(Self::$variant => Treatment::$treatment,)*
                 }
@@ -151,7 +151,7 @@ pub(super) mod extension {
 }
 
 impl Keyword {
-    pub(super) fn exists_in(self, version: Version) -> bool {
+    pub(crate) fn exists_in(self, version: Version) -> bool {
         match self.since() {
             Since::Always => true,
             Since::From31 => version != Version::V3_0,
@@ -159,7 +159,7 @@ impl Keyword {
     }
 
     /// The types whose values the keyword restricts; `None` if it applies to all types.
-    pub(super) fn restricts(self) -> Option<TypeSet> {
+    pub(crate) fn restricts(self) -> Option<TypeSet> {
         match self {
             Self::Minimum
             | Self::Maximum
@@ -186,7 +186,7 @@ impl Keyword {
     }
 
     /// Returns `true` if the keyword neither restricts values nor changes the type.
-    pub(super) fn is_annotation(self) -> bool {
+    pub(crate) fn is_annotation(self) -> bool {
         self.treatment() == Treatment::Annotation
             || matches!(self, Self::Default | Self::ReadOnly | Self::WriteOnly | Self::Xml)
     }

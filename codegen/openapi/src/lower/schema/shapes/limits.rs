@@ -1,15 +1,15 @@
 //! Lowers numbers.
 
-use super::SchemaReader;
-use super::facts::{End, Facts};
 use super::shape::LoweredSchema;
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::reading::facts::{End, Facts};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
 
 /// The range of a Rust type.
-pub(super) fn range(repr: IntegerRepr) -> (i128, i128) {
+pub(crate) fn range(repr: IntegerRepr) -> (i128, i128) {
     match repr {
         IntegerRepr::I32 => (i32::MIN.into(), i32::MAX.into()),
         IntegerRepr::I64 => (i64::MIN.into(), i64::MAX.into()),
@@ -19,7 +19,7 @@ pub(super) fn range(repr: IntegerRepr) -> (i128, i128) {
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn integer(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+    pub(crate) fn integer(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let stated_least = facts.number.minimum.map_or(i128::MIN, least);
         let stated_greatest = facts.number.maximum.map_or(i128::MAX, greatest);
         let own = self.own_type(facts);
@@ -55,7 +55,7 @@ impl<'a> SchemaReader<'a> {
 
     /// The Rust type and range of an integer. With several formats, the one with the smallest range
     /// is used.
-    pub(super) fn representation(&self, facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
+    pub(crate) fn representation(&self, facts: &Facts<'_>) -> (IntegerRepr, i128, i128) {
         let is_natural = facts.number.minimum.is_some_and(|end| least(end) >= 0);
         let unsigned = is_natural && !self.has(Difference::SignedIntegers);
         let known = facts.formats.iter().filter_map(|node| by_format(node.as_str()?, unsigned));
@@ -89,7 +89,7 @@ impl<'a> SchemaReader<'a> {
         all.filter(|factor| *factor != 1)
     }
 
-    pub(super) fn number(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+    pub(crate) fn number(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let mut own = self.own_type(facts);
         let mut single = false;
         for format in &facts.formats {
@@ -146,7 +146,7 @@ impl<'a> SchemaReader<'a> {
         );
     }
 
-    pub(super) fn report_empty_range(&mut self, facts: &Facts<'a>, reason: &str) {
+    pub(crate) fn report_empty_range(&mut self, facts: &Facts<'a>, reason: &str) {
         let Some(place) = facts.place() else { return };
         self.report.push_once(
             place,
@@ -209,7 +209,7 @@ fn by_format(name: &str, unsigned: bool) -> Option<(IntegerRepr, i128, i128)> {
 }
 
 /// The range of an integer format, as assertions.
-pub(super) fn range_of(format: &str) -> Option<[Assertion; 2]> {
+pub(crate) fn range_of(format: &str) -> Option<[Assertion; 2]> {
     let (_, least, greatest) = by_format(format, false)?;
     #[expect(
         clippy::cast_precision_loss,
@@ -250,7 +250,7 @@ fn rounded(node: Node<'_>, round: fn(f64) -> f64) -> i128 {
     }
 }
 
-pub(super) fn bound(end: End<'_>) -> Bound {
+pub(crate) fn bound(end: End<'_>) -> Bound {
     let value = end.node.as_f64().unwrap_or_default().clamp(f64::MIN, f64::MAX);
     Bound { value, exclusive: end.exclusive }
 }

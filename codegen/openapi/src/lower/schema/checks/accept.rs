@@ -3,12 +3,12 @@
 //! The verdicts decide what the types are, so `counterpart-values`, which needs finished types,
 //! cannot give them. The module `agreement` of the toolkit's tests compares the two.
 
-use super::facts::{End, Facts, Unevaluated};
-use super::format::{self, Known};
-use super::keywords::Keyword;
-use super::literal::equal;
-use super::reader::SchemaReader;
-use super::type_set::TypeSet;
+use crate::lower::schema::reading::facts::{End, Facts, Unevaluated};
+use crate::lower::schema::reading::keywords::Keyword;
+use crate::lower::schema::reading::literal::equal;
+use crate::lower::schema::reading::reader::SchemaReader;
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::shapes::format::{self, Known};
 use counterpart_document::load::{Kind, Node};
 use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
@@ -23,18 +23,18 @@ const FUEL: usize = 50_000;
 impl<'a> SchemaReader<'a> {
     /// Returns `true` if a value satisfies all schemas, and the Rust types that are generated for
     /// them can represent it.
-    pub(super) fn all_hold(&mut self, all: &[Node<'a>], value: &Literal) -> bool {
+    pub(crate) fn all_hold(&mut self, all: &[Node<'a>], value: &Literal) -> bool {
         all.iter().all(|schema| ValueCheck::typed(self, FUEL).accepts(*schema, value))
     }
 
     /// Returns `true` if a value satisfies a schema, except for its `allOf` and `$ref`.
-    pub(super) fn source_accepts(&mut self, source: &Facts<'a>, value: &Literal) -> bool {
+    pub(crate) fn source_accepts(&mut self, source: &Facts<'a>, value: &Literal) -> bool {
         source.nullable && *value == Literal::Null
             || ValueCheck::new(self).facts_accept(source, value)
     }
 
     /// Returns `true` if a value satisfies `not` or `if`. Other keywords are not checked.
-    pub(super) fn keyword_accepts(
+    pub(crate) fn keyword_accepts(
         &mut self,
         node: Node<'a>,
         keyword: Keyword,
@@ -59,7 +59,7 @@ enum Key<'v> {
 }
 
 /// Checks one value.
-pub(super) struct ValueCheck<'r, 'a> {
+pub(crate) struct ValueCheck<'r, 'a> {
     reader: &'r mut SchemaReader<'a>,
     /// Whether the value must also fit the generated Rust types.
     typed: bool,
@@ -75,12 +75,12 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
     }
 
     /// Also checks whether the generated Rust types can represent the value.
-    pub(super) fn typed(reader: &'r mut SchemaReader<'a>, fuel: usize) -> Self {
+    pub(crate) fn typed(reader: &'r mut SchemaReader<'a>, fuel: usize) -> Self {
         Self { typed: true, fuel, ..Self::new(reader) }
     }
 
     /// If zero, some schemas were not checked.
-    pub(super) fn fuel_left(&self) -> usize {
+    pub(crate) fn fuel_left(&self) -> usize {
         self.fuel
     }
 
@@ -101,7 +101,7 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
         accepts
     }
 
-    pub(super) fn facts_accept(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
+    pub(crate) fn facts_accept(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
         facts.types.meets(TypeSet::of(value))
             && facts
                 .values
@@ -339,7 +339,7 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
 }
 
 /// Returns `true` if a value satisfies the formats of its schema.
-pub(super) fn formats_accept(
+pub(crate) fn formats_accept(
     reader: &SchemaReader<'_>,
     facts: &Facts<'_>,
     value: &Literal,

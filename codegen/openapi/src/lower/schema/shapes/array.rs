@@ -1,15 +1,15 @@
 //! Lowers arrays.
 
-use super::facts::{All, Facts};
 use super::shape::LoweredSchema;
-use super::{Hint, Schemas};
+use crate::lower::schema::reading::facts::{All, Facts};
+use crate::lower::schema::{Hint, Schemas};
 use counterpart_model::{Array, Assertion, Shape, Tuple, Type};
 
 /// Arrays with more items in `prefixItems` become a `Vec` of JSON values instead of a tuple.
 const LONGEST: usize = 64;
 
 impl<'a> Schemas<'a> {
-    pub(super) fn array(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
+    pub(crate) fn array(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
         let array = &facts.array;
         if array.min.zip(array.max).is_some_and(|(min, max)| min > max) {
             self.reader.report_empty_range(facts, "`minItems` is greater than `maxItems`");
@@ -84,7 +84,7 @@ impl<'a> Schemas<'a> {
 
 /// The schemas that apply to the item at an index.
 fn items_at<'a>(facts: &Facts<'a>, at: usize) -> All<'a> {
-    let of_part = |part: &super::facts::ArrayPart<'a>| {
+    let of_part = |part: &crate::lower::schema::reading::facts::ArrayPart<'a>| {
         if at < part.skip {
             return None;
         }

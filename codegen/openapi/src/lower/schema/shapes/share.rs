@@ -1,7 +1,7 @@
 //! Finds inline schemas with the same content. They become one type, with a name for each place.
 
-use super::facts::Facts;
-use super::{Hint, Schemas};
+use crate::lower::schema::reading::facts::Facts;
+use crate::lower::schema::{Hint, Schemas};
 use counterpart_model::references::{in_assertions, in_shape, in_type};
 use counterpart_model::{
     Additional, Assertion, Member, Object, Shape, Type, TypeId, UnionRule, UnionVariant,
@@ -16,7 +16,7 @@ use std::mem::{Discriminant, discriminant};
 /// While schemas are lowered, each place has a definition of its own. At the end one definition of
 /// each content stays, and the others become aliases of it.
 #[derive(Debug, Default)]
-pub(super) struct Sharing {
+pub(crate) struct Sharing {
     /// The first definition of each content, by a hash of the content.
     first: HashMap<u64, Vec<Content>>,
     /// Each later definition, with the first one of the same content.
@@ -42,7 +42,7 @@ impl Sharing {
 
 impl<'a> Schemas<'a> {
     /// The definition of an inline schema. A place that is lowered again has the same one.
-    pub(super) fn share(
+    pub(crate) fn share(
         &mut self,
         shape: Shape,
         assertions: Vec<Assertion>,
@@ -76,7 +76,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Keeps the definition with the best name for each content, and makes aliases of the others.
-    pub(super) fn unify(&mut self) -> Vec<(TypeId, TypeId)> {
+    pub(crate) fn unify(&mut self) -> Vec<(TypeId, TypeId)> {
         let mut groups: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
         for (later, first) in &self.sharing.later {
             groups.entry(*first).or_insert_with(|| vec![*first]).push(*later);

@@ -1,16 +1,16 @@
 //! Lowers `enum` and `const`.
 
-use super::SchemaReader;
-use super::facts::{Facts, Value};
 use super::shape::LoweredSchema;
-use super::type_set::TypeSet;
-use super::values::{quoted, quoting_advice};
 use crate::lower::names::{Claim, Scope};
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::reading::facts::{Facts, Value};
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::reading::values::{quoted, quoting_advice};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_model::{Assertion, Docs, Enum, Literal, Shape, Type, Variant};
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn enumeration(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+    pub(crate) fn enumeration(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let values = self.fitting_values(facts);
         let only_null =
             !values.is_empty() && values.iter().all(|value| value.literal == Literal::Null);
@@ -77,7 +77,7 @@ impl<'a> SchemaReader<'a> {
         fitting
     }
 
-    pub(super) fn report_impossible_value(&mut self, value: &Value<'a>, by: &str) {
+    pub(crate) fn report_impossible_value(&mut self, value: &Value<'a>, by: &str) {
         let message = format!("{} in `enum` is excluded by {by}", quoted(&value.literal));
         self.report.push_once(
             value.node,
@@ -88,7 +88,7 @@ impl<'a> SchemaReader<'a> {
     }
 }
 
-pub(super) fn enum_of(values: &[Value<'_>]) -> Enum {
+pub(crate) fn enum_of(values: &[Value<'_>]) -> Enum {
     let names = Scope::new().assign(&values.iter().map(claim).collect::<Vec<_>>());
     let variants = values
         .iter()

@@ -1,11 +1,11 @@
 //! Lowers objects.
 
-use super::facts::{All, Cover, Facts};
 use super::members::{FoundProperty, LoweredProperty, name_fields};
 use super::shape::LoweredSchema;
-use super::type_set::TypeSet;
-use super::union::is_constraint;
-use super::{Hint, SchemaReader, Schemas};
+use crate::lower::schema::reading::facts::{All, Cover, Facts};
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::union::is_constraint;
+use crate::lower::schema::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Additional, Assertion, Map, Object, PatternMembers, Shape, Text, Type};
@@ -22,7 +22,7 @@ enum Others<'a> {
 
 impl<'a> Schemas<'a> {
     /// Lowers a schema to an object without creating a definition.
-    pub(super) fn lower_object(
+    pub(crate) fn lower_object(
         &mut self,
         schema: Node<'a>,
         hint: &Hint,
@@ -50,7 +50,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Creates a struct or, without named properties, a map.
-    pub(super) fn object_or_map(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
+    pub(crate) fn object_or_map(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
         let any_named = facts.object.own().any(|cover| cover.named().next().is_some());
         if any_named || !facts.object.required.is_empty() {
             return self.object_shape(facts, hint);
@@ -93,7 +93,7 @@ impl<'a> Schemas<'a> {
         Some(LoweredSchema { assertions, ..LoweredSchema::ty(Type::Map(Box::new(map))) })
     }
 
-    pub(super) fn object_shape(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
+    pub(crate) fn object_shape(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
         let mut object = Object {
             members: Vec::new(),
             pins: Vec::new(),
@@ -198,7 +198,7 @@ impl<'a> Schemas<'a> {
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn pattern_of_name(
+    pub(crate) fn pattern_of_name(
         &mut self,
         value: Node<'a>,
     ) -> Option<counterpart_model::Pattern> {

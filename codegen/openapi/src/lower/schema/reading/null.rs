@@ -1,15 +1,15 @@
 //! Determines whether a schema allows `null` in addition to other values.
 
-use super::SchemaReader;
 use super::facts::{Facts, Union};
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Literal, UnionRule};
 
 impl<'a> SchemaReader<'a> {
     /// Returns `true` if the type needs an `Option` for `null`. Schemas that accept any JSON value
     /// do not, since `null` is one.
-    pub(super) fn admits_null(&mut self, facts: &Facts<'a>) -> bool {
+    pub(crate) fn admits_null(&mut self, facts: &Facts<'a>) -> bool {
         if !facts.types.meets(TypeSet::NULL) {
             return false;
         }

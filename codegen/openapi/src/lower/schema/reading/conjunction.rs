@@ -9,7 +9,7 @@ use std::collections::HashSet;
 
 impl<'a> Facts<'a> {
     /// Adds the restrictions of another schema. Annotations are only added if they are missing.
-    pub(super) fn absorb(&mut self, other: &Self) {
+    pub(crate) fn absorb(&mut self, other: &Self) {
         self.nullable = self.nullable_with(other);
         self.types = self.types.both(other.types);
         self.typed |= other.typed;
@@ -39,7 +39,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Restricts the allowed values to this list.
-    pub(super) fn narrow(&mut self, values: Vec<Value<'a>>) {
+    pub(crate) fn narrow(&mut self, values: Vec<Value<'a>>) {
         self.values = match self.values.take() {
             None => Some(values),
             known => both_values(known, Some(&values)),
@@ -98,7 +98,7 @@ fn lower(left: Option<u64>, right: Option<u64>) -> Option<u64> {
     }
 }
 
-pub(super) fn compare(left: Node<'_>, right: Node<'_>) -> Ordering {
+pub(crate) fn compare(left: Node<'_>, right: Node<'_>) -> Ordering {
     if let (Some(left), Some(right)) = (left.as_i128(), right.as_i128()) {
         return left.cmp(&right);
     }
@@ -118,7 +118,7 @@ impl<'a> Limits<'a> {
     }
 
     /// Replaces the minimum if `end` is stricter.
-    pub(super) fn raise_minimum(&mut self, end: End<'a>) {
+    pub(crate) fn raise_minimum(&mut self, end: End<'a>) {
         let stricter = self.minimum.is_none_or(|known| match compare(end.node, known.node) {
             Ordering::Greater => true,
             Ordering::Equal => end.exclusive,
@@ -130,7 +130,7 @@ impl<'a> Limits<'a> {
     }
 
     /// Replaces the maximum if `end` is stricter.
-    pub(super) fn lower_maximum(&mut self, end: End<'a>) {
+    pub(crate) fn lower_maximum(&mut self, end: End<'a>) {
         let stricter = self.maximum.is_none_or(|known| match compare(end.node, known.node) {
             Ordering::Less => true,
             Ordering::Equal => end.exclusive,

@@ -1,26 +1,26 @@
 //! Finds schemas that only refer to another one, directly or through a list with a single entry.
 
-use super::SchemaReader;
 use super::facts::All;
 use super::gather::makes_list_nullable;
 use super::keywords::{Keyword, extension};
 use super::literal::{key, literal};
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
 use counterpart_document::load::{Kind, Node, Version};
 use counterpart_model::Literal;
 use counterpart_model::interface::Difference;
 use std::collections::HashSet;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Pointed<'a> {
-    pub(super) target: Node<'a>,
+pub(crate) struct Pointed<'a> {
+    pub(crate) target: Node<'a>,
     /// Whether `nullable: true` was found next to the reference.
-    pub(super) nullable: bool,
+    pub(crate) nullable: bool,
 }
 
 impl<'a> SchemaReader<'a> {
     /// The schema to which all of these refer.
-    pub(super) fn pointed_by_all(&mut self, all: &All<'a>) -> Option<Pointed<'a>> {
+    pub(crate) fn pointed_by_all(&mut self, all: &All<'a>) -> Option<Pointed<'a>> {
         self.pointed_by_parts(all, 16)
     }
 
@@ -43,7 +43,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// The schema to which this one refers.
-    pub(super) fn pointed(&mut self, node: Node<'a>) -> Option<Pointed<'a>> {
+    pub(crate) fn pointed(&mut self, node: Node<'a>) -> Option<Pointed<'a>> {
         self.pointed_within(node, 16)
     }
 
@@ -112,7 +112,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Returns `true` if a schema has no restrictions.
-    pub(super) fn is_unrestricted(&self, node: Node<'a>) -> bool {
+    pub(crate) fn is_unrestricted(&self, node: Node<'a>) -> bool {
         self.is_unrestricted_except(node, None)
     }
 

@@ -1,9 +1,9 @@
 //! Makes small values that a schema accepts.
 
-use super::SchemaReader;
 use super::accept::ValueCheck;
-use super::facts::{End, Facts};
-use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::reading::facts::{End, Facts};
+use crate::lower::schema::reading::type_set::TypeSet;
 use counterpart_model::Literal;
 
 /// Maximum depth of a sample.
@@ -16,7 +16,7 @@ const MAX_MEMBERS: usize = 64;
 const FUEL: usize = 1_000;
 
 /// Maximum number of schemas to check for all samples of a document.
-pub(super) const MOST_CHECKED: usize = 200_000;
+pub(crate) const MOST_CHECKED: usize = 200_000;
 
 /// A string for each format.
 const STRINGS: &[&str] = &[
@@ -43,7 +43,7 @@ enum Extent {
 impl<'a> SchemaReader<'a> {
     /// Up to two values that the schema accepts: with the required properties only, and with all
     /// properties.
-    pub(super) fn samples(&mut self, facts: &Facts<'a>) -> Vec<Literal> {
+    pub(crate) fn samples(&mut self, facts: &Facts<'a>) -> Vec<Literal> {
         let mut samples: Vec<Literal> = [Extent::Required, Extent::All]
             .into_iter()
             .filter_map(|extent| self.sample(facts, extent, 0))
@@ -54,7 +54,7 @@ impl<'a> SchemaReader<'a> {
 
     /// Returns `true` if a value satisfies a schema. Schemas that are too large to be checked
     /// accept nothing.
-    pub(super) fn surely_accepts(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
+    pub(crate) fn surely_accepts(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
         let fuel = self.checks_left.min(FUEL);
         let mut check = ValueCheck::typed(self, fuel);
         let accepts = check.facts_accept(facts, value);
@@ -116,7 +116,7 @@ fn scalars(facts: &Facts<'_>) -> Vec<Literal> {
         Literal::Integer(1),
         Literal::Integer(0),
     ]);
-    let limit = |end: Option<End<'_>>| end.map(|end| super::literal(end.node));
+    let limit = |end: Option<End<'_>>| end.map(|end| crate::lower::schema::literal(end.node));
     values.extend(limit(facts.number.minimum).into_iter().chain(limit(facts.number.maximum)));
     values.extend([Literal::Boolean(true), Literal::Array(Vec::new())]);
     values

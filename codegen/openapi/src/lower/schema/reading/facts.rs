@@ -6,162 +6,162 @@ use counterpart_document::load::{Member, Node};
 use counterpart_model::{Literal, UnionRule};
 
 /// Schemas that must all be satisfied by a value. An empty list accepts any value.
-pub(super) type All<'a> = Vec<Node<'a>>;
+pub(crate) type All<'a> = Vec<Node<'a>>;
 
 /// The combined keywords of a schema, its `allOf` and the targets of its references.
 #[derive(Debug, Clone)]
-pub(super) struct Facts<'a> {
+pub(crate) struct Facts<'a> {
     /// The schemas that were combined. The first one determines the position in diagnostics.
-    pub(super) sources: Vec<Node<'a>>,
+    pub(crate) sources: Vec<Node<'a>>,
     /// The allowed JSON types.
-    pub(super) types: TypeSet,
+    pub(crate) types: TypeSet,
     /// Whether there is a `type`. Otherwise, the type can only be guessed from other keywords.
-    pub(super) typed: bool,
+    pub(crate) typed: bool,
     /// Whether `nullable: true` allows `null`, even if other keywords exclude it.
-    pub(super) nullable: bool,
+    pub(crate) nullable: bool,
     /// The values of `enum` and `const`.
-    pub(super) values: Option<Vec<Value<'a>>>,
-    pub(super) formats: Vec<Node<'a>>,
-    pub(super) number: Limits<'a>,
-    pub(super) text: TextFacts<'a>,
-    pub(super) array: ArrayFacts<'a>,
-    pub(super) object: ObjectFacts<'a>,
+    pub(crate) values: Option<Vec<Value<'a>>>,
+    pub(crate) formats: Vec<Node<'a>>,
+    pub(crate) number: Limits<'a>,
+    pub(crate) text: TextFacts<'a>,
+    pub(crate) array: ArrayFacts<'a>,
+    pub(crate) object: ObjectFacts<'a>,
     /// The `oneOf` and `anyOf` keywords.
-    pub(super) unions: Vec<Union<'a>>,
+    pub(crate) unions: Vec<Union<'a>>,
     /// The arrays of the unions in which this schema is one variant. A variant can lead back to its
     /// union, which is then satisfied already.
-    pub(super) decided: Vec<Node<'a>>,
+    pub(crate) decided: Vec<Node<'a>>,
     /// Keywords that can only be lowered to assertions, with the schemas that contain them.
-    pub(super) asserted: Vec<(Node<'a>, Keyword)>,
+    pub(crate) asserted: Vec<(Node<'a>, Keyword)>,
     /// `unevaluatedProperties` and `unevaluatedItems` next to a union, which must be resolved in
     /// each variant.
-    pub(super) unevaluated: Vec<Unevaluated<'a>>,
+    pub(crate) unevaluated: Vec<Unevaluated<'a>>,
     /// The schema with a `discriminator` but without a union, which is the base of other schemas.
-    pub(super) base: Option<Node<'a>>,
-    pub(super) notes: Notes<'a>,
+    pub(crate) base: Option<Node<'a>>,
+    pub(crate) notes: Notes<'a>,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Value<'a> {
-    pub(super) literal: Literal,
-    pub(super) node: Node<'a>,
+pub(crate) struct Value<'a> {
+    pub(crate) literal: Literal,
+    pub(crate) node: Node<'a>,
     /// The name from an extension such as `x-enum-varnames`.
-    pub(super) name: Option<&'a str>,
-    pub(super) description: Option<&'a str>,
+    pub(crate) name: Option<&'a str>,
+    pub(crate) description: Option<&'a str>,
 }
 
 /// A limit of a range.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct End<'a> {
-    pub(super) node: Node<'a>,
-    pub(super) exclusive: bool,
+pub(crate) struct End<'a> {
+    pub(crate) node: Node<'a>,
+    pub(crate) exclusive: bool,
 }
 
 /// Restrictions of numbers.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Limits<'a> {
-    pub(super) minimum: Option<End<'a>>,
-    pub(super) maximum: Option<End<'a>>,
-    pub(super) multiples: Vec<Node<'a>>,
+pub(crate) struct Limits<'a> {
+    pub(crate) minimum: Option<End<'a>>,
+    pub(crate) maximum: Option<End<'a>>,
+    pub(crate) multiples: Vec<Node<'a>>,
 }
 
 /// Restrictions of strings.
 #[derive(Debug, Clone, Default)]
-pub(super) struct TextFacts<'a> {
-    pub(super) min: Option<u64>,
-    pub(super) max: Option<u64>,
-    pub(super) patterns: Vec<Node<'a>>,
+pub(crate) struct TextFacts<'a> {
+    pub(crate) min: Option<u64>,
+    pub(crate) max: Option<u64>,
+    pub(crate) patterns: Vec<Node<'a>>,
     /// Whether there is `contentEncoding: base64`.
-    pub(super) base64: bool,
+    pub(crate) base64: bool,
     /// Whether there is `x-counterpart: { trim: true }`.
-    pub(super) trim: bool,
+    pub(crate) trim: bool,
 }
 
 /// Restrictions that one schema defines for the items of an array.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct ArrayPart<'a> {
+pub(crate) struct ArrayPart<'a> {
     /// False for `unevaluatedItems`, which depends on the parts of other schemas.
-    pub(super) own: bool,
+    pub(crate) own: bool,
     /// The number of first items to which this part does not apply. Only `unevaluatedItems` skips
     /// items.
-    pub(super) skip: usize,
+    pub(crate) skip: usize,
     /// The schemas of `prefixItems`.
-    pub(super) prefix: Vec<Node<'a>>,
+    pub(crate) prefix: Vec<Node<'a>>,
     /// The schema of all further items.
-    pub(super) rest: Option<Node<'a>>,
+    pub(crate) rest: Option<Node<'a>>,
 }
 
 /// Restrictions of arrays.
 #[derive(Debug, Clone, Default)]
-pub(super) struct ArrayFacts<'a> {
-    pub(super) parts: Vec<ArrayPart<'a>>,
-    pub(super) min: Option<u64>,
-    pub(super) max: Option<u64>,
-    pub(super) unique: bool,
-    pub(super) unique_by: Vec<&'a str>,
+pub(crate) struct ArrayFacts<'a> {
+    pub(crate) parts: Vec<ArrayPart<'a>>,
+    pub(crate) min: Option<u64>,
+    pub(crate) max: Option<u64>,
+    pub(crate) unique: bool,
+    pub(crate) unique_by: Vec<&'a str>,
 }
 
 /// The properties that a schema defines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Cover<'a> {
-    pub(super) properties: Option<Node<'a>>,
+pub(crate) struct Cover<'a> {
+    pub(crate) properties: Option<Node<'a>>,
     /// The value of `patternProperties`.
-    pub(super) patterns: Option<Node<'a>>,
+    pub(crate) patterns: Option<Node<'a>>,
 }
 
 impl<'a> Cover<'a> {
-    pub(super) fn named(self) -> impl Iterator<Item = Member<'a>> {
+    pub(crate) fn named(self) -> impl Iterator<Item = Member<'a>> {
         self.properties.into_iter().flat_map(Node::members)
     }
 
-    pub(super) fn get(self, name: &str) -> Option<Node<'a>> {
+    pub(crate) fn get(self, name: &str) -> Option<Node<'a>> {
         self.properties?.get(name)
     }
 
     /// The entries of `patternProperties`.
-    pub(super) fn patterned(self) -> impl Iterator<Item = Member<'a>> {
+    pub(crate) fn patterned(self) -> impl Iterator<Item = Member<'a>> {
         self.patterns.into_iter().flat_map(Node::members)
     }
 }
 
 /// Restrictions that one schema defines for the properties of an object.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct ObjectPart<'a> {
+pub(crate) struct ObjectPart<'a> {
     /// The properties to which `additional` does not apply.
-    pub(super) covers: Vec<Cover<'a>>,
+    pub(crate) covers: Vec<Cover<'a>>,
     /// False for `unevaluatedProperties`, whose `covers` belong to other schemas.
-    pub(super) own: bool,
+    pub(crate) own: bool,
     /// The schema of all further properties.
-    pub(super) additional: Option<Node<'a>>,
+    pub(crate) additional: Option<Node<'a>>,
 }
 
 /// Restrictions of objects.
 #[derive(Debug, Clone, Default)]
-pub(super) struct ObjectFacts<'a> {
-    pub(super) parts: Vec<ObjectPart<'a>>,
-    pub(super) required: Vec<Node<'a>>,
-    pub(super) min: Option<u64>,
-    pub(super) max: Option<u64>,
+pub(crate) struct ObjectFacts<'a> {
+    pub(crate) parts: Vec<ObjectPart<'a>>,
+    pub(crate) required: Vec<Node<'a>>,
+    pub(crate) min: Option<u64>,
+    pub(crate) max: Option<u64>,
     /// The schemas of `propertyNames`.
-    pub(super) names: Vec<Node<'a>>,
+    pub(crate) names: Vec<Node<'a>>,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Union<'a> {
-    pub(super) rule: UnionRule,
+pub(crate) struct Union<'a> {
+    pub(crate) rule: UnionRule,
     /// The array of schemas.
-    pub(super) variants: Node<'a>,
-    pub(super) discriminator: Option<Node<'a>>,
+    pub(crate) variants: Node<'a>,
+    pub(crate) discriminator: Option<Node<'a>>,
 }
 
 /// An `unevaluatedProperties` or `unevaluatedItems` keyword that is not resolved yet.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) struct Unevaluated<'a> {
+pub(crate) struct Unevaluated<'a> {
     /// The schema that contains the keyword.
-    pub(super) owner: Node<'a>,
+    pub(crate) owner: Node<'a>,
     /// The value of the keyword.
-    pub(super) schema: Node<'a>,
-    pub(super) keyword: Keyword,
+    pub(crate) schema: Node<'a>,
+    pub(crate) keyword: Keyword,
 }
 
 /// Keywords that do not restrict values.
@@ -170,18 +170,18 @@ pub(super) struct Unevaluated<'a> {
     clippy::struct_excessive_bools,
     reason = "each is a keyword of its own, read and passed on as it is written"
 )]
-pub(super) struct Notes<'a> {
-    pub(super) default: Option<Node<'a>>,
-    pub(super) deprecated: bool,
-    pub(super) read_only: bool,
-    pub(super) write_only: bool,
+pub(crate) struct Notes<'a> {
+    pub(crate) default: Option<Node<'a>>,
+    pub(crate) deprecated: bool,
+    pub(crate) read_only: bool,
+    pub(crate) write_only: bool,
     /// Whether there is `x-counterpart: { secret: true }` or `format: password`.
-    pub(super) secret: bool,
+    pub(crate) secret: bool,
 }
 
 impl<'a> Facts<'a> {
     /// A schema without restrictions.
-    pub(super) fn anything(node: Option<Node<'a>>) -> Self {
+    pub(crate) fn anything(node: Option<Node<'a>>) -> Self {
         Self {
             sources: node.into_iter().collect(),
             types: TypeSet::ALL,
@@ -203,13 +203,13 @@ impl<'a> Facts<'a> {
     }
 
     /// A schema that accepts no value.
-    pub(super) fn nothing(node: Node<'a>) -> Self {
+    pub(crate) fn nothing(node: Node<'a>) -> Self {
         Self { types: TypeSet::NONE, typed: true, ..Self::anything(Some(node)) }
     }
 
     /// The allowed types. Without a `type`, a schema with keywords for objects only allows objects,
     /// and the same holds for arrays.
-    pub(super) fn effective(&self) -> TypeSet {
+    pub(crate) fn effective(&self) -> TypeSet {
         if self.typed || self.values.is_some() {
             return self.types;
         }
@@ -224,7 +224,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns `true` if the schema has no restrictions besides its type.
-    pub(super) fn is_plain(&self) -> bool {
+    pub(crate) fn is_plain(&self) -> bool {
         self.values.is_none()
             && self.formats.is_empty()
             && !self.number.is_restricted()
@@ -237,7 +237,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The restrictions for values of one type, without assertions.
-    pub(super) fn of_kind(&self, kind: TypeSet) -> Self {
+    pub(crate) fn of_kind(&self, kind: TypeSet) -> Self {
         let mut narrowed = Self {
             types: kind,
             typed: true,
@@ -260,12 +260,12 @@ impl<'a> Facts<'a> {
         narrowed
     }
 
-    pub(super) fn place(&self) -> Option<Node<'a>> {
+    pub(crate) fn place(&self) -> Option<Node<'a>> {
         self.sources.first().copied()
     }
 
     /// The only allowed value, if there is a single one and it is a string, number or boolean.
-    pub(super) fn pinned(&self) -> Option<&Value<'a>> {
+    pub(crate) fn pinned(&self) -> Option<&Value<'a>> {
         let mut fitting = self
             .values
             .as_deref()?
@@ -280,19 +280,19 @@ impl<'a> Facts<'a> {
 }
 
 impl Limits<'_> {
-    pub(super) fn is_restricted(&self) -> bool {
+    pub(crate) fn is_restricted(&self) -> bool {
         self.minimum.is_some() || self.maximum.is_some() || !self.multiples.is_empty()
     }
 }
 
 impl TextFacts<'_> {
-    pub(super) fn is_restricted(&self) -> bool {
+    pub(crate) fn is_restricted(&self) -> bool {
         self.min.is_some() || self.max.is_some() || !self.patterns.is_empty() || self.base64
     }
 }
 
 impl ArrayFacts<'_> {
-    pub(super) fn is_restricted(&self) -> bool {
+    pub(crate) fn is_restricted(&self) -> bool {
         !self.parts.is_empty()
             || self.min.is_some()
             || self.max.is_some()
@@ -303,11 +303,11 @@ impl ArrayFacts<'_> {
 
 impl<'a> ObjectFacts<'a> {
     /// The properties of each schema, without `unevaluatedProperties`.
-    pub(super) fn own(&self) -> impl Iterator<Item = Cover<'a>> {
+    pub(crate) fn own(&self) -> impl Iterator<Item = Cover<'a>> {
         self.parts.iter().filter(|part| part.own).flat_map(|part| part.covers.iter().copied())
     }
 
-    pub(super) fn is_restricted(&self) -> bool {
+    pub(crate) fn is_restricted(&self) -> bool {
         !self.parts.is_empty()
             || !self.required.is_empty()
             || self.min.is_some()

@@ -1,12 +1,12 @@
 //! Assertions for the keywords of objects.
 
-use super::Schemas;
-use super::facts::{Facts, ObjectPart};
+use crate::lower::schema::Schemas;
+use crate::lower::schema::reading::facts::{Facts, ObjectPart};
 use counterpart_document::load::Node;
 use counterpart_model::Assertion;
 
 impl<'a> Schemas<'a> {
-    pub(super) fn assert_members(&mut self, facts: &Facts<'a>, all: &mut Vec<Assertion>) {
+    pub(crate) fn assert_members(&mut self, facts: &Facts<'a>, all: &mut Vec<Assertion>) {
         let object = &facts.object;
         for part in &object.parts {
             all.extend(self.assert_part(part));
@@ -25,7 +25,7 @@ impl<'a> Schemas<'a> {
 
     /// Assertions for the properties of one schema. For `unevaluatedProperties`, only those for
     /// further properties.
-    pub(super) fn assert_part(&mut self, part: &ObjectPart<'a>) -> Option<Assertion> {
+    pub(crate) fn assert_part(&mut self, part: &ObjectPart<'a>) -> Option<Assertion> {
         let mut named = Vec::new();
         let mut patterns = Vec::new();
         let mut all_known = true;
@@ -51,7 +51,7 @@ impl<'a> Schemas<'a> {
         any.then_some(Assertion::Members { named, patterns, additional })
     }
 
-    pub(super) fn assert_dependent_schemas(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
+    pub(crate) fn assert_dependent_schemas(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
         for member in value.members() {
             let assertions = self.assertions(member.value);
             all.push(Assertion::Dependent(member.name.to_owned(), assertions));
@@ -59,7 +59,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// `dependencies` of older drafts, which combines `dependentRequired` and `dependentSchemas`.
-    pub(super) fn assert_dependencies(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
+    pub(crate) fn assert_dependencies(&mut self, value: Node<'a>, all: &mut Vec<Assertion>) {
         for member in value.members() {
             if member.value.is_array() {
                 let others =
@@ -73,7 +73,7 @@ impl<'a> Schemas<'a> {
     }
 }
 
-pub(super) fn assert_dependent_required(value: Node<'_>, all: &mut Vec<Assertion>) {
+pub(crate) fn assert_dependent_required(value: Node<'_>, all: &mut Vec<Assertion>) {
     for member in value.members() {
         let others = member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
         all.push(Assertion::DependentRequired(member.name.to_owned(), others));

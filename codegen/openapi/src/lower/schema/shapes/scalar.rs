@@ -1,15 +1,15 @@
 //! Lowers strings.
 
-use super::SchemaReader;
-use super::facts::Facts;
 use super::format::{self, Known};
 use super::shape::LoweredSchema;
 use crate::lower::pattern::Translated;
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::reading::facts::Facts;
 use counterpart_document::load::Node;
 use counterpart_model::{Assertion, Format, OwnType, Pattern, Text, Type};
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn text(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+    pub(crate) fn text(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let mut formats = Vec::new();
         let mut secret = facts.notes.secret;
         for node in &facts.formats {
@@ -55,7 +55,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// The type that the user chose for the format of a schema.
-    pub(super) fn own_type(&self, facts: &Facts<'a>) -> Option<Box<OwnType>> {
+    pub(crate) fn own_type(&self, facts: &Facts<'a>) -> Option<Box<OwnType>> {
         facts
             .formats
             .iter()
@@ -65,7 +65,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Translates a pattern. Reports it and returns `None` if it is not supported.
-    pub(super) fn pattern(&mut self, node: Node<'a>) -> Option<Translated> {
+    pub(crate) fn pattern(&mut self, node: Node<'a>) -> Option<Translated> {
         let ecma = node.as_str()?;
         match self.patterns.translate(ecma) {
             Ok(translated) => Some(translated),

@@ -1,10 +1,10 @@
 //! Reads `enum` and `const`, and extensions that name their values.
 
-use super::SchemaReader;
 use super::facts::{Facts, Value};
 use super::keywords::{Keyword, extension};
 use super::literal::{key, literal};
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::{Kind, Node};
 use counterpart_model::Literal;
@@ -13,7 +13,7 @@ use std::collections::HashMap;
 
 impl<'a> SchemaReader<'a> {
     /// Reads `enum` or `const`. If a schema has both, only common values remain.
-    pub(super) fn read_values(
+    pub(crate) fn read_values(
         &mut self,
         node: Node<'a>,
         keyword: Keyword,
@@ -38,7 +38,7 @@ impl<'a> SchemaReader<'a> {
 
     /// Some generators repeat the `enum` of the items next to `type: array`, where no array would
     /// satisfy it.
-    pub(super) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
+    pub(crate) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
         if !self.has(Difference::EnumNextToArray)
             || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY
             || node.get("const").is_some()
@@ -134,7 +134,7 @@ fn text<'a>(node: Node<'a>, name: &str) -> Option<&'a str> {
 }
 
 /// A value for use in a message.
-pub(super) fn quoted(value: &Literal) -> String {
+pub(crate) fn quoted(value: &Literal) -> String {
     const LONGEST: usize = 60;
     let text = value.to_json();
     if text.chars().count() > LONGEST {
@@ -146,7 +146,7 @@ pub(super) fn quoted(value: &Literal) -> String {
 
 /// The help for a value that only has the wrong type because of its quotes: YAML reads `01` and
 /// `true` without them as a number and a boolean.
-pub(super) fn quoting_advice(value: Node<'_>, types: TypeSet) -> Option<String> {
+pub(crate) fn quoting_advice(value: Node<'_>, types: TypeSet) -> Option<String> {
     let text = value.scalar_text()?;
     match value.kind() {
         Kind::Number(_) | Kind::Bool(_) if types.without(TypeSet::NULL) == TypeSet::STRING => {

@@ -1,16 +1,16 @@
 //! Reads the keywords of a single schema.
 
-use super::SchemaReader;
 use super::facts::{ArrayPart, Cover, End, Facts, ObjectPart, Union};
 use super::keywords::{Keyword, extension};
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
 use counterpart_document::load::{Kind, Node, Version};
 use counterpart_document::resolve::Position;
 use counterpart_model::UnionRule;
 
 impl<'a> SchemaReader<'a> {
     /// Reads a schema, without `$ref` and `allOf`.
-    pub(super) fn read(&mut self, node: Node<'a>) -> Facts<'a> {
+    pub(crate) fn read(&mut self, node: Node<'a>) -> Facts<'a> {
         match node.kind() {
             Kind::Bool(true) => return Facts::anything(Some(node)),
             Kind::Bool(false) => return Facts::nothing(node),
@@ -279,7 +279,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Returns the value if it `fits`, and reports it otherwise.
-    pub(super) fn expect(
+    pub(crate) fn expect(
         &mut self,
         value: Node<'a>,
         keyword: Keyword,

@@ -1,9 +1,9 @@
 //! Schemas that are read as their authors mean them, and not by the letter.
 
-use super::SchemaReader;
 use super::facts::{All, Facts};
-use super::members::FoundProperty;
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::shapes::members::FoundProperty;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
@@ -18,7 +18,7 @@ const MOST_HOLDERS: usize = 16;
 impl<'a> SchemaReader<'a> {
     /// The schema that a reference means. Some documents refer to a response, where they mean the
     /// schema of its body.
-    pub(super) fn meant_schema(&mut self, reference: Node<'a>, target: Node<'a>) -> Node<'a> {
+    pub(crate) fn meant_schema(&mut self, reference: Node<'a>, target: Node<'a>) -> Node<'a> {
         let Some(inner) = held_schema(target).filter(|inner| self.ends_in_schema(*inner)) else {
             return target;
         };
@@ -58,7 +58,7 @@ impl<'a> SchemaReader<'a> {
     ///
     /// An envelope often has `data: { type: object }` for any value, which `allOf` then narrows. If
     /// the other schemas contradict each other too, any value is kept.
-    pub(super) fn reconciled(&mut self, found: &FoundProperty<'a>) -> Option<All<'a>> {
+    pub(crate) fn reconciled(&mut self, found: &FoundProperty<'a>) -> Option<All<'a>> {
         if !self.is_tolerant_client || found.all.len() < 2 || self.have_common_type(&found.all) {
             return None;
         }
@@ -97,7 +97,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Reports a decimal for which an earlier interface has `f64`.
-    pub(super) fn report_rounded_decimal(&mut self, node: Node<'a>, format: &str) {
+    pub(crate) fn report_rounded_decimal(&mut self, node: Node<'a>, format: &str) {
         let code = codes::lower::ROUNDED_DECIMAL;
         self.report.push_grouped(node, format, code, || {
             let name = owner_name(node).map_or("a number".to_owned(), |name| format!("`{name}`"));
@@ -116,7 +116,7 @@ impl<'a> SchemaReader<'a> {
 }
 
 /// The component that a schema is in, if [`SchemaReader::meant_schema`] can lead to it.
-pub(super) fn holder_of(schema: Node<'_>) -> Option<Node<'_>> {
+pub(crate) fn holder_of(schema: Node<'_>) -> Option<Node<'_>> {
     let mut outer = std::iter::successors(schema.parent(), |node| node.parent()).take(3);
     outer.find(|holder| held_schema(*holder) == Some(schema))
 }

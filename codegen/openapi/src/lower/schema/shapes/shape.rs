@@ -1,10 +1,10 @@
 //! Creates types for schemas.
 
-use super::facts::{All, Facts};
 use super::format::{self, Known};
-use super::keywords::Keyword;
-use super::type_set::TypeSet;
-use super::{Hint, SchemaReader, Schemas};
+use crate::lower::schema::reading::facts::{All, Facts};
+use crate::lower::schema::reading::keywords::Keyword;
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
@@ -17,33 +17,33 @@ const DEEPEST: usize = 100;
 
 /// The result of lowering a schema.
 #[derive(Debug, Clone)]
-pub(super) struct LoweredSchema {
+pub(crate) struct LoweredSchema {
     /// A type that can be used directly, or a shape that needs a definition.
-    pub(super) shape: Result<Type, Shape>,
+    pub(crate) shape: Result<Type, Shape>,
     /// Restrictions that the type does not cover.
-    pub(super) assertions: Vec<Assertion>,
+    pub(crate) assertions: Vec<Assertion>,
     /// Whether `null` is also allowed.
-    pub(super) nullable: bool,
+    pub(crate) nullable: bool,
 }
 
 impl LoweredSchema {
-    pub(super) fn ty(ty: Type) -> Self {
+    pub(crate) fn ty(ty: Type) -> Self {
         Self { shape: Ok(ty), assertions: Vec::new(), nullable: false }
     }
 
-    pub(super) fn shape(shape: Shape) -> Self {
+    pub(crate) fn shape(shape: Shape) -> Self {
         Self { shape: Err(shape), assertions: Vec::new(), nullable: false }
     }
 
     /// A schema that accepts no value.
-    pub(super) fn never() -> Self {
+    pub(crate) fn never() -> Self {
         Self { assertions: vec![Assertion::Never], ..Self::ty(Type::Json) }
     }
 }
 
 impl<'a> Schemas<'a> {
     /// The type of values that satisfy all of these schemas.
-    pub(super) fn lower_all(&mut self, all: &All<'a>, hint: &Hint) -> Type {
+    pub(crate) fn lower_all(&mut self, all: &All<'a>, hint: &Hint) -> Type {
         if all.iter().all(|node| self.reader.is_unrestricted(*node)) {
             return Type::Json;
         }
@@ -89,7 +89,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers an inline schema, unless a limit is exceeded.
-    pub(super) fn place_within(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
+    pub(crate) fn place_within(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
         if self.is_beyond_bounds(facts) {
             return Type::Json;
         }
@@ -101,7 +101,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Returns `true` if inline schemas are too deep or too many. Reports it if so.
-    pub(super) fn is_beyond_bounds(&mut self, facts: &Facts<'a>) -> bool {
+    pub(crate) fn is_beyond_bounds(&mut self, facts: &Facts<'a>) -> bool {
         let message = if self.depth >= DEEPEST {
             format!(
                 "schemas are nested more than {DEEPEST} levels deep; inner ones accept any JSON \
@@ -120,7 +120,7 @@ impl<'a> Schemas<'a> {
         true
     }
 
-    pub(super) fn shape(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
+    pub(crate) fn shape(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
         let mut nullable = self.reader.admits_null(facts);
         let types = facts.effective();
         let mut lowered = if types == TypeSet::NULL {
@@ -140,7 +140,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers a schema without `enum`, `const` and unions.
-    pub(super) fn by_type(
+    pub(crate) fn by_type(
         &mut self,
         facts: &Facts<'a>,
         types: TypeSet,

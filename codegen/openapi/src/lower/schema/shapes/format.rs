@@ -4,7 +4,7 @@ use counterpart_model::Format;
 
 /// How strings with a certain `format` are treated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Known {
+pub(crate) enum Known {
     /// They are validated, and may have a Rust type of their own.
     Checked(Format),
     /// They are secret: never logged or printed.
@@ -14,7 +14,7 @@ pub(super) enum Known {
 }
 
 /// Finds a string format by its name in the document.
-pub(super) fn of_strings(name: &str) -> Option<Known> {
+pub(crate) fn of_strings(name: &str) -> Option<Known> {
     match name {
         "password" => Some(Known::Secret),
         "binary" => Some(Known::Binary),

@@ -1,10 +1,10 @@
 //! Combines a schema with its references and `allOf`.
 
-use super::SchemaReader;
-use super::define::is_named;
 use super::facts::{All, ArrayPart, Facts, ObjectPart, Unevaluated};
 use super::keywords::Keyword;
 use super::type_set::TypeSet;
+use crate::lower::schema::SchemaReader;
+use crate::lower::schema::shapes::define::is_named;
 use counterpart_document::load::{Node, Version};
 use counterpart_document::resolve::Position;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ const DEEPEST: usize = 64;
 
 impl<'a> SchemaReader<'a> {
     /// The combined content of a schema.
-    pub(super) fn facts(&mut self, node: Node<'a>) -> Rc<Facts<'a>> {
+    pub(crate) fn facts(&mut self, node: Node<'a>) -> Rc<Facts<'a>> {
         let identity = node.identity();
         if let Some(known) = self.known.get(&identity) {
             return Rc::clone(known);
@@ -41,7 +41,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// The combined content of several schemas that must all be satisfied.
-    pub(super) fn facts_of_all(&mut self, all: &All<'a>) -> Rc<Facts<'a>> {
+    pub(crate) fn facts_of_all(&mut self, all: &All<'a>) -> Rc<Facts<'a>> {
         match all.as_slice() {
             [] => Rc::new(Facts::anything(None)),
             [one] => self.facts(*one),
@@ -57,7 +57,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Adds another schema, and reports it if no value satisfies both.
-    pub(super) fn conjoin(&mut self, facts: &mut Facts<'a>, other: &Facts<'a>, place: Node<'a>) {
+    pub(crate) fn conjoin(&mut self, facts: &mut Facts<'a>, other: &Facts<'a>, place: Node<'a>) {
         let possible = |facts: &Facts<'a>| {
             !facts.types.is_empty() && facts.values.as_ref().is_none_or(|values| !values.is_empty())
         };
@@ -113,7 +113,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     /// Follows one reference.
-    pub(super) fn target_of_reference(&mut self, node: Node<'a>) -> Option<Node<'a>> {
+    pub(crate) fn target_of_reference(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         if !node.is_object() || node.get("$ref").or_else(|| node.get("$dynamicRef")).is_none() {
             return None;
         }
@@ -146,7 +146,7 @@ fn is_nullable(part: Node<'_>) -> bool {
 
 /// Returns `true` for `nullable: true` in a part of `allOf` without `type`. There is no type that
 /// it could extend, so it applies to the whole list.
-pub(super) fn makes_list_nullable(part: Node<'_>) -> bool {
+pub(crate) fn makes_list_nullable(part: Node<'_>) -> bool {
     is_nullable(part) && part.get("type").is_none() && part.get("$ref").is_none()
 }
 
@@ -162,7 +162,7 @@ fn begins_with_parts(node: Node<'_>) -> bool {
 impl<'a> Facts<'a> {
     /// Replaces `unevaluatedProperties` and `unevaluatedItems` with equivalent restrictions, unless
     /// a union or condition decides which properties and items are evaluated.
-    pub(super) fn settle_unevaluated(&mut self) {
+    pub(crate) fn settle_unevaluated(&mut self) {
         let conditional = |keyword: &Keyword| {
             matches!(
                 keyword,

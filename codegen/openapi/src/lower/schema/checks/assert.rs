@@ -1,13 +1,13 @@
 //! Lowers keywords for which there is no Rust type to assertions, which are checked at runtime.
 
-use super::Schemas;
 use super::assert_object::assert_dependent_required;
-use super::facts::End;
-use super::facts::{Facts, Union};
-use super::format::{self, Known};
-use super::keywords::Keyword;
-use super::limits::{bound, range_of};
-use super::type_set::TypeSet;
+use crate::lower::schema::Schemas;
+use crate::lower::schema::reading::facts::End;
+use crate::lower::schema::reading::facts::{Facts, Union};
+use crate::lower::schema::reading::keywords::Keyword;
+use crate::lower::schema::reading::type_set::TypeSet;
+use crate::lower::schema::shapes::format::{self, Known};
+use crate::lower::schema::shapes::limits::{bound, range_of};
 use counterpart_document::load::{Identity, Kind, Node, Version};
 use counterpart_model::{Assertion, JsonType, Type, UnionRule};
 
@@ -18,7 +18,7 @@ const DEEPEST: usize = 64;
 const MOST_INLINED: usize = 50_000;
 
 /// The state while assertions are created.
-pub(super) struct Inlining {
+pub(crate) struct Inlining {
     /// Current depth of assertions.
     depth: usize,
     /// Greater than zero while references are inlined.
@@ -37,7 +37,7 @@ impl Default for Inlining {
 
 impl<'a> Schemas<'a> {
     /// Assertions for the keywords that the type of the schema does not cover.
-    pub(super) fn asserted(&mut self, facts: &Facts<'a>) -> Vec<Assertion> {
+    pub(crate) fn asserted(&mut self, facts: &Facts<'a>) -> Vec<Assertion> {
         let mut all = Vec::new();
         for (node, keyword) in &facts.asserted {
             self.assert_keyword(*node, *keyword, &mut all);
@@ -57,7 +57,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Assertions for all keywords of a schema.
-    pub(super) fn assertions(&mut self, node: Node<'a>) -> Vec<Assertion> {
+    pub(crate) fn assertions(&mut self, node: Node<'a>) -> Vec<Assertion> {
         match node.kind() {
             Kind::Bool(false) => return vec![Assertion::Never],
             Kind::Object => {}
@@ -91,7 +91,7 @@ impl<'a> Schemas<'a> {
     /// Assertions for all keywords of a schema, with the targets of references inlined.
     /// `unevaluatedProperties` and `unevaluatedItems` need this, since they depend on which
     /// properties and items the other keywords have evaluated.
-    pub(super) fn assert_whole(&mut self, node: Node<'a>) -> Vec<Assertion> {
+    pub(crate) fn assert_whole(&mut self, node: Node<'a>) -> Vec<Assertion> {
         let mut all = Vec::new();
         self.inlining.room = self.inlining.room.saturating_sub(1);
         self.inlining.whole += 1;
@@ -140,7 +140,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Assertions for the keywords of a schema, without `$ref`, `allOf`, unions and conditions.
-    pub(super) fn assert_own(&mut self, node: Node<'a>) -> Vec<Assertion> {
+    pub(crate) fn assert_own(&mut self, node: Node<'a>) -> Vec<Assertion> {
         let mut all = Vec::new();
         if !node.is_object() {
             return self.assertions(node);
@@ -219,7 +219,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Assertions for `unevaluatedProperties` and `unevaluatedItems` after they were resolved.
-    pub(super) fn assert_closing(&mut self, facts: &Facts<'a>) -> Vec<Assertion> {
+    pub(crate) fn assert_closing(&mut self, facts: &Facts<'a>) -> Vec<Assertion> {
         let mut all = Vec::new();
         for part in facts.object.parts.iter().filter(|part| !part.own) {
             all.extend(self.assert_part(part));
@@ -266,7 +266,7 @@ impl<'a> Schemas<'a> {
         }
     }
 
-    pub(super) fn assert_union(&mut self, union: &Union<'a>) -> Assertion {
+    pub(crate) fn assert_union(&mut self, union: &Union<'a>) -> Assertion {
         let variants = union.variants.items().map(|variant| self.assertions(variant)).collect();
         match union.rule {
             UnionRule::OneOf => Assertion::OneOf(variants),

@@ -4,26 +4,26 @@ use counterpart_model::{JsonType, Literal};
 
 /// A set of JSON types. `number` consists of integers and fractions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct TypeSet(u8);
+pub(crate) struct TypeSet(u8);
 
 impl TypeSet {
-    pub(super) const NONE: Self = Self(0);
-    pub(super) const NULL: Self = Self(1);
-    pub(super) const BOOLEAN: Self = Self(2);
-    pub(super) const INTEGER: Self = Self(4);
+    pub(crate) const NONE: Self = Self(0);
+    pub(crate) const NULL: Self = Self(1);
+    pub(crate) const BOOLEAN: Self = Self(2);
+    pub(crate) const INTEGER: Self = Self(4);
     /// Numbers that are not integers.
-    pub(super) const FRACTION: Self = Self(8);
-    pub(super) const NUMBER: Self = Self(4 | 8);
-    pub(super) const STRING: Self = Self(16);
-    pub(super) const ARRAY: Self = Self(32);
-    pub(super) const OBJECT: Self = Self(64);
-    pub(super) const ALL: Self = Self(127);
+    pub(crate) const FRACTION: Self = Self(8);
+    pub(crate) const NUMBER: Self = Self(4 | 8);
+    pub(crate) const STRING: Self = Self(16);
+    pub(crate) const ARRAY: Self = Self(32);
+    pub(crate) const OBJECT: Self = Self(64);
+    pub(crate) const ALL: Self = Self(127);
 
     /// The types that need different Rust types, in the order of the variants of a union.
-    pub(super) const KINDS: [Self; 6] =
+    pub(crate) const KINDS: [Self; 6] =
         [Self::NULL, Self::BOOLEAN, Self::NUMBER, Self::STRING, Self::ARRAY, Self::OBJECT];
 
-    pub(super) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         Some(match name {
             "null" => Self::NULL,
             "boolean" => Self::BOOLEAN,
@@ -36,7 +36,7 @@ impl TypeSet {
         })
     }
 
-    pub(super) fn of(value: &Literal) -> Self {
+    pub(crate) fn of(value: &Literal) -> Self {
         match value {
             Literal::Null => Self::NULL,
             Literal::Boolean(_) => Self::BOOLEAN,
@@ -51,36 +51,36 @@ impl TypeSet {
         }
     }
 
-    pub(super) const fn with(self, other: Self) -> Self {
+    pub(crate) const fn with(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    pub(super) const fn without(self, other: Self) -> Self {
+    pub(crate) const fn without(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    pub(super) const fn both(self, other: Self) -> Self {
+    pub(crate) const fn both(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    pub(super) const fn is_empty(self) -> bool {
+    pub(crate) const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    pub(super) const fn meets(self, other: Self) -> bool {
+    pub(crate) const fn meets(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 
-    pub(super) const fn within(self, other: Self) -> bool {
+    pub(crate) const fn within(self, other: Self) -> bool {
         self.0 & !other.0 == 0
     }
 
     /// Splits the set into types that need different Rust types.
-    pub(super) fn kinds(self) -> impl Iterator<Item = Self> {
+    pub(crate) fn kinds(self) -> impl Iterator<Item = Self> {
         Self::KINDS.into_iter().map(move |kind| kind.both(self)).filter(|kind| !kind.is_empty())
     }
 
-    pub(super) fn json_types(self) -> Vec<JsonType> {
+    pub(crate) fn json_types(self) -> Vec<JsonType> {
         let named = [
             (Self::NULL, JsonType::Null),
             (Self::BOOLEAN, JsonType::Boolean),
@@ -98,7 +98,7 @@ impl TypeSet {
         types
     }
 
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::NULL => "null",
             Self::BOOLEAN => "boolean",
@@ -111,7 +111,7 @@ impl TypeSet {
     }
 
     /// The name of an enum variant for this type.
-    pub(super) fn variant(self) -> &'static str {
+    pub(crate) fn variant(self) -> &'static str {
         match self {
             Self::NULL => "Null",
             Self::BOOLEAN => "Boolean",

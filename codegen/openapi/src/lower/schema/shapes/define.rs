@@ -1,9 +1,9 @@
 //! Creates definitions for schemas that need a type of their own.
 
-use super::facts::Facts;
-use super::lenient::holder_of;
 use super::shape::LoweredSchema;
-use super::{Hint, Schemas, docs, origin};
+use crate::lower::schema::reading::facts::Facts;
+use crate::lower::schema::reading::lenient::holder_of;
+use crate::lower::schema::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
 use counterpart_model::interface::Difference;
@@ -17,7 +17,7 @@ const MOST_UNNAMED: usize = 128;
 
 impl<'a> Schemas<'a> {
     /// The type of a schema that is the target of a reference.
-    pub(super) fn reference(&mut self, target: Node<'a>) -> Type {
+    pub(crate) fn reference(&mut self, target: Node<'a>) -> Type {
         if !self.slots.contains_key(&target.identity())
             && !is_named(target)
             && self.unnamed.len() < MOST_UNNAMED
@@ -39,7 +39,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// The definition of a schema that is the target of a reference.
-    pub(super) fn slot(&mut self, target: Node<'a>) -> TypeId {
+    pub(crate) fn slot(&mut self, target: Node<'a>) -> TypeId {
         if let Some(id) = self.slots.get(&target.identity()) {
             self.waiting.extend(self.unused.remove_entry(id));
             return *id;
@@ -51,7 +51,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Adds a definition whose content is lowered later.
-    pub(super) fn reserve(&mut self, node: Node<'a>, wire: &str, hint: &Hint) -> TypeId {
+    pub(crate) fn reserve(&mut self, node: Node<'a>, wire: &str, hint: &Hint) -> TypeId {
         let id = self.types.add(Definition {
             name: Name::new(wire, hint.as_str()),
             docs: docs(node),
@@ -67,7 +67,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// Lowers the content of all definitions that were added so far.
-    pub(super) fn settle(&mut self) {
+    pub(crate) fn settle(&mut self) {
         while let Some((id, node)) = self.waiting.pop_front() {
             self.budget.begin_schema();
             let (shape, assertions) = self.shape_of_definition(id, node);
@@ -105,7 +105,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// The type of an inline schema, which has a definition if Rust needs one.
-    pub(super) fn place(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
+    pub(crate) fn place(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
         let lowered = self.shape(facts, hint);
         let nullable = lowered.nullable;
         let ty = match lowered.shape {
@@ -119,7 +119,7 @@ impl<'a> Schemas<'a> {
         ty
     }
 
-    pub(super) fn add(
+    pub(crate) fn add(
         &mut self,
         shape: Shape,
         assertions: Vec<Assertion>,
@@ -173,7 +173,7 @@ impl<'a> Schemas<'a> {
 
 /// Returns whether a schema has a name: under `components`, in `$defs`, or as a file of its own.
 /// Other schemas are inline schemas, even if a reference leads to them.
-pub(super) fn is_named(node: Node<'_>) -> bool {
+pub(crate) fn is_named(node: Node<'_>) -> bool {
     let Some(parent) = node.parent() else { return true };
     parent.parent().is_none()
         || parent.key().is_some_and(|name| ["schemas", "$defs", "definitions"].contains(&name))

@@ -1,11 +1,11 @@
 //! The state for reading schemas, before they are lowered to types.
 
 use super::facts::Facts;
-use super::report::Report;
-use super::sample::MOST_CHECKED;
-use super::union::Subtypes;
 use crate::lower::Options;
 use crate::lower::pattern::Patterns;
+use crate::lower::schema::checks::sample::MOST_CHECKED;
+use crate::lower::schema::report::Report;
+use crate::lower::schema::union::Subtypes;
 use crate::lower::schema_file::listed_schemas;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
@@ -16,43 +16,43 @@ use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are
 /// generated.
-pub(super) struct SchemaReader<'a> {
-    pub(super) resolver: &'a Resolver<'a>,
-    pub(super) version: Version,
-    pub(super) root: Node<'a>,
+pub(crate) struct SchemaReader<'a> {
+    pub(crate) resolver: &'a Resolver<'a>,
+    pub(crate) version: Version,
+    pub(crate) root: Node<'a>,
     /// The named schemas of the root document.
-    pub(super) components: Vec<(&'a str, Node<'a>)>,
+    pub(crate) components: Vec<(&'a str, Node<'a>)>,
     /// The named schemas of [`Options::schema_files`](crate::Options::schema_files).
-    pub(super) shared: Vec<(&'a str, Node<'a>)>,
-    pub(super) differences: BTreeSet<Difference>,
+    pub(crate) shared: Vec<(&'a str, Node<'a>)>,
+    pub(crate) differences: BTreeSet<Difference>,
     /// See [`Options::format_types`](crate::Options::format_types).
-    pub(super) format_types: BTreeMap<String, OwnType>,
+    pub(crate) format_types: BTreeMap<String, OwnType>,
     /// See [`Options::is_tolerant_client`](crate::Options::is_tolerant_client).
-    pub(super) is_tolerant_client: bool,
-    pub(super) report: Report,
-    pub(super) patterns: Patterns,
+    pub(crate) is_tolerant_client: bool,
+    pub(crate) report: Report,
+    pub(crate) patterns: Patterns,
     /// All `xml` keywords that were read.
-    pub(super) xml: Vec<Node<'a>>,
+    pub(crate) xml: Vec<Node<'a>>,
     /// Combined content of schemas, for those that are used often.
-    pub(super) known: HashMap<Identity, Rc<Facts<'a>>>,
+    pub(crate) known: HashMap<Identity, Rc<Facts<'a>>>,
     /// Schemas that are being combined, to detect cycles.
-    pub(super) gathering: Vec<Identity>,
+    pub(crate) gathering: Vec<Identity>,
     /// Whether a union allows `null`.
-    pub(super) nulls: HashMap<Identity, bool>,
+    pub(crate) nulls: HashMap<Identity, bool>,
     /// The verdict of JSON Schema on `null`, for unions that do not name it.
-    pub(super) passing_null: HashMap<Identity, bool>,
+    pub(crate) passing_null: HashMap<Identity, bool>,
     /// Unions that are being checked for `null`, to detect cycles.
-    pub(super) checking_null: Vec<Identity>,
-    pub(super) subtypes: Option<Rc<Subtypes<'a>>>,
+    pub(crate) checking_null: Vec<Identity>,
+    pub(crate) subtypes: Option<Rc<Subtypes<'a>>>,
     /// The schemas that a union or a `mapping` lists, by the array of the union or by the
     /// discriminator.
-    pub(super) listed: HashMap<Identity, HashSet<Identity>>,
+    pub(crate) listed: HashMap<Identity, HashSet<Identity>>,
     /// Remaining number of schemas to check for samples.
-    pub(super) checks_left: usize,
+    pub(crate) checks_left: usize,
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         resolver: &'a Resolver<'a>,
         root: Node<'a>,
         version: Version,
@@ -89,7 +89,7 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    pub(super) fn has(&self, difference: Difference) -> bool {
+    pub(crate) fn has(&self, difference: Difference) -> bool {
         self.differences.contains(&difference)
     }
 }

@@ -12,10 +12,10 @@ use counterpart_values::resources::{is_reading, title};
 use serde_json::Value;
 
 use super::Campaign;
-use super::combination::{Combination, Transition};
-use super::exchange::{Exchange, Probe, Purpose};
-use super::trials::{Expectation, Trial};
-use super::verdict::{Control, Series};
+use super::sending::exchange::{Exchange, Probe, Purpose};
+use super::steps::combination::{Combination, Transition};
+use super::steps::trials::{Expectation, Trial};
+use super::steps::verdict::{Control, Series};
 use crate::http::draft::Layout;
 use crate::http::report::{Outcome, Report};
 use crate::http::trial_count::Hindrance;

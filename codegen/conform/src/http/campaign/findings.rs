@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use counterpart_values::resources::title;
 
-use super::exchange::{Exchange, Sent};
+use super::sending::exchange::{Exchange, Sent};
 use super::{Calls, Campaign, Progress};
 use crate::http::excerpt::Excerpt;
 use crate::http::id::{Case, Gist, Key};

@@ -8,8 +8,8 @@ use counterpart_model::{Contract, Method, Operation};
 use counterpart_values::resources::{Address, ItemPath, declares_created, is_reading, template};
 
 use super::Plan;
-use super::fields::{Role, Target};
-use super::path_keys::PathKey;
+use super::safety::fields::{Role, Target};
+use super::safety::path_keys::PathKey;
 use crate::http::draft::{Draft, Input, Spot};
 use crate::http::provenance::Provenance;
 use crate::http::resources::{Resources, State};

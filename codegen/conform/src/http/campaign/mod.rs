@@ -21,78 +21,25 @@
 //!
 //! # The files
 //!
-//! [`Campaign`] has the results, and its files choose the requests, in this order:
-//!
-//! - `outside` finds the base path, and tries undeclared paths and methods.
-//! - `baseline` searches for the first success, and creates the resources that it needs.
-//!   `renewal` gives it new names or resources if it cannot succeed twice, and `cascades` if the
-//!   server has deleted its resources.
-//! - `security` repeats the baseline with missing and wrong credentials.
-//! - `trials` lists the variants of the baseline, `verdict` sends and judges them, and
-//!   `combination` combines those that were accepted. `agenda` shares the time among these tasks.
-//!   `protos` knows what ProtoJSON leaves open.
-//!   `duplicates` recognises a value that is only refused because another resource has it.
-//! - `life_cycle` takes new resources through their operations up to their removal.
-//! - `clean_up` removes the rest, and `damage` reads again what `existing_data` has recorded.
-//!   `pathless` counts what cannot be removed.
+//! - [`Campaign`] has the results, and the files in [`steps`] choose the requests. `agenda` shares
+//!   the time among them.
+//! - They get the values of a request from the [`RequestBuilder`], which sends nothing.
+//! - [`sending`] takes each request to the server, if the guard in [`safety`] lets it pass.
+//! - [`learning`] adds what a success shows to the [`Knowledge`], which has no client.
 //! - `findings` turns the differences into the report.
-//!
-//! They get the values of a request from the [`RequestBuilder`], which sends nothing.
-//! Each request to an operation, a [`Probe`](exchange::Probe), then takes the same way:
-//!
-//! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names.
-//! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
-//!    Before a creation, `survey` reads what is in its collection.
-//! 3. `exchange` passes it to the [`Sender`], and compares the response with the document. Only the
-//!    sender has a client and a clock, and it knows nothing about resources.
-//! 4. `ownership`, `addressing`, `distant`, `renaming` and `roles` learn from a success: whether it
-//!    has created a resource, at which path that is, and by which fields the server selects one.
-//!
-//! What they learn is in [`Knowledge`], which has no client. Its files only answer questions:
-//!
-//! - `guard` decides whether a request may be sent. Step 1 only helps a request to pass.
-//! - `fields` finds the values that name the resource which a request writes.
-//! - `references` finds those that refer to other resources, and `referents` says whose these are.
-//! - `path_keys` knows whether an operation takes the id or the name in its path.
 //!
 //! A parameter named `at` is the index of an operation in the contract.
 
-mod addressing;
 mod agenda;
-mod baseline;
 mod builder;
-mod cascades;
-mod clean_up;
-mod combination;
-mod damage;
-mod distant;
-mod duplicates;
-mod exchange;
 mod existing_data;
-mod fields;
 mod findings;
-mod guard;
 mod knowledge;
-mod life_cycle;
-mod lookup;
+mod learning;
 mod options;
-mod outside;
-mod own_references;
-mod ownership;
-mod path_keys;
-mod pathless;
-mod protos;
-mod references;
-mod referents;
-mod renaming;
-mod renewal;
-mod roles;
-mod security;
-mod sender;
-mod survey;
-mod trials;
-mod unique;
-mod verdict;
+mod safety;
+mod sending;
+mod steps;
 
 use std::collections::HashSet;
 use std::rc::Rc;
@@ -109,17 +56,17 @@ use super::report::{Outcome, Report};
 use super::symptom::Symptom;
 use crate::{Side, Validator};
 use agenda::Agenda;
-use baseline::Baseline;
 use builder::RequestBuilder;
-use cascades::Survivors;
 use existing_data::ExistingData;
 use findings::{Findings, check};
-use guard::Risk;
 use knowledge::Knowledge;
+use learning::ownership::Creations;
+use learning::pathless::WholeList;
 pub use options::{Calls, Options, Plan, Topic};
-use ownership::Creations;
-use pathless::WholeList;
-use sender::Sender;
+use safety::guard::Risk;
+use sending::sender::Sender;
+use steps::baseline::Baseline;
+use steps::cascades::Survivors;
 
 /// Maximum number of times that operations without a baseline are tried again with newly learned
 /// ids.
@@ -275,7 +222,7 @@ impl<'c> Campaign<'c> {
     fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
         let progress =
             contract.operations.iter().map(|one| Progress::new(plan, contract, one)).collect();
-        let client = security::hiding_keys(client, contract, &plan.options.values);
+        let client = steps::security::hiding_keys(client, contract, &plan.options.values);
         Self {
             plan,
             builder: RequestBuilder::new(contract, plan.options.seed, &client),

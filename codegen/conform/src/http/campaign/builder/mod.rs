@@ -10,9 +10,9 @@ use std::rc::Rc;
 use counterpart_model::{Contract, Place, Type};
 use counterpart_values::names::{has_word, is_id};
 
-use super::baseline::Baseline;
 use super::knowledge::Knowledge;
-use super::renewal::Renewal;
+use super::steps::baseline::Baseline;
+use super::steps::renewal::Renewal;
 use crate::http::client::Client;
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::values::{Builder, Recipe};

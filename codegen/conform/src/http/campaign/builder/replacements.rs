@@ -9,8 +9,8 @@ use counterpart_values::resources::{Address, item_paths, template};
 use serde_json::Value;
 
 use super::RequestBuilder;
-use crate::http::campaign::fields::{Field, Kind};
 use crate::http::campaign::knowledge::Knowledge;
+use crate::http::campaign::safety::fields::{Field, Kind};
 use crate::http::draft::{Draft, Spot};
 use crate::http::provenance::{is_unguessable, is_varied};
 use crate::http::resources::State;

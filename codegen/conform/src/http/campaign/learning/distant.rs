@@ -1,0 +1,150 @@
+//! Finds the resource of a `POST` whose path does not lead to it.
+//!
+//! `POST /submit` responds with `{"jobId": 7}`, which `GET /jobs/{jobId}` takes. But `POST
+//! /tickets` may respond with the `agentId` of an existing agent, whom the run must not delete. So
+//! the name of the property is not enough, and one of these must hold too:
+//!
+//! - The path says that it creates this kind, as `/jobs/create` and `/addJob` do.
+//! - Nothing else creates this kind, and the resource has a text that the request has made up.
+//!
+//! The module `ownership` then still needs a proof that the resource is new. That is stricter in
+//! the second case, since a request can also write its text into an existing resource.
+
+use counterpart_model::{Method, Operation};
+use counterpart_values::names::{has_word, stem, words};
+use counterpart_values::resources::{Address, ItemPath, last_segment, resource_in, template};
+
+use super::addressing::Unlocated;
+use super::ownership::parent;
+use crate::http::campaign::Campaign;
+use crate::http::success::Success;
+
+/// Maximum number of kinds in which a resource is searched, with one request each.
+const MAX_KINDS: usize = 6;
+/// The responses of an operation are no longer searched after this many in a row without a result.
+const MAX_MISSES: usize = 8;
+pub(crate) const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
+
+/// A resource whose id is in a response.
+pub(crate) struct Distant {
+    pub(crate) address: Address,
+    /// Whether the path of the operation can only mean that it creates this resource.
+    pub(crate) is_announced: bool,
+}
+
+impl<'c> Campaign<'c> {
+    /// The resource whose id is in a response, under the name of a path parameter.
+    pub(crate) fn distant_resource(
+        &mut self,
+        at: usize,
+        success: &Success<'_, 'c>,
+    ) -> Option<Distant> {
+        let operation = success.draft.layout.operation;
+        let parents = success.draft.ids();
+        if self.progress[at].creations.distant_misses >= MAX_MISSES {
+            return None;
+        }
+        self.progress[at].creations.distant_misses += 1;
+
+        for (kind, guess) in self.distant_candidates(at, success).into_iter().take(MAX_KINDS) {
+            let has_created = self.known.creators.get(&kind.template) == Some(&at);
+            // Not every request has a made-up text, but all that succeed do the same.
+            let mut earlier = self.progress[at].creations.unconfirmed.iter();
+            let has_written = earlier.any(|one| one.address.template == kind.template);
+            let is_meant = has_created
+                || has_written
+                || says_it_creates(operation, &kind)
+                || (!self.has_other_creator(&kind) && self.repeats_request(success, &kind, &guess));
+            if !is_meant {
+                continue;
+            }
+
+            let object = resource_in(&success.body, &kind);
+            let identity = self.known.resources.kinds.identity(&kind, object, &success.sent());
+            let unlocated = Unlocated { path: &kind, identity: &identity, parents: &parents };
+            let address = self.locate(at, &unlocated, Some(guess))?;
+            self.known.resources.set_aliases(&address, &identity);
+            self.progress[at].creations.distant_misses = 0;
+
+            // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
+            let is_in_place = parent(success.draft).is_none_or(|parent| parent.contains(&address));
+            let is_announced =
+                is_in_place && (says_it_creates(operation, &kind) || is_only_a_verb(operation));
+            return Some(Distant { address, is_announced });
+        }
+        None
+    }
+
+    /// The kinds for whose path a response has an id that its request lacks.
+    fn distant_candidates(&self, at: usize, success: &Success<'_, 'c>) -> Vec<(ItemPath, Address)> {
+        let operation = success.draft.layout.operation;
+        let own = template(operation);
+        let parents = success.draft.ids();
+        let kinds = &self.known.resources.kinds;
+
+        let mut candidates = Vec::new();
+        for kind in kinds.paths.iter().filter(|kind| kind.depth <= parents.len() + 1) {
+            let end_of_parents = kind.collection().rfind("{}").unwrap_or_default();
+            let has_same_parents = own.get(..end_of_parents) == kind.template.get(..end_of_parents);
+            let guess = kinds.guessed(kind, resource_in(&success.body, kind), &parents);
+
+            let is_new_id = |id: &String| !success.has_sent(id) || self.known.is_made_up(id);
+            let is_new = |guess: &Address| guess.ids.last().is_some_and(is_new_id);
+            if let Some(guess) = guess.filter(|guess| has_same_parents && is_new(guess)) {
+                candidates.push((kind.clone(), guess));
+            }
+        }
+        candidates.sort_by_key(|(kind, _)| {
+            let has_created = self.known.creators.get(&kind.template) == Some(&at);
+            (!has_created, !says_it_creates(operation, kind), self.has_other_creator(kind))
+        });
+        candidates
+    }
+
+    fn has_other_creator(&self, kind: &ItemPath) -> bool {
+        let kinds = &self.known.resources.kinds;
+        self.contract.operations.iter().any(|operation| {
+            operation.method == Method::Post && kinds.added_by(operation) == Some(kind)
+        })
+    }
+
+    /// Whether the resource at an address has a made-up text of the request, in the same property.
+    fn repeats_request(
+        &mut self,
+        success: &Success<'_, 'c>,
+        kind: &ItemPath,
+        address: &Address,
+    ) -> bool {
+        let mut fields = success.draft.fields();
+        fields.retain(|(_, value)| value.as_str().is_some_and(|text| self.known.is_made_up(text)));
+        if fields.is_empty() {
+            return false;
+        }
+
+        let response = self.peek(address).filter(|response| response.status == 200);
+        let body = response.and_then(|response| response.json()).unwrap_or_default();
+        let resource = resource_in(&body, kind);
+        fields.iter().any(|(name, value)| resource.get(name) == Some(value))
+    }
+}
+
+/// Whether a path ends like `/jobs/create` or `/addJob`, but not like `/jobs/add-note`.
+pub(crate) fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
+    let last = last_segment(operation);
+    let mut object = words(last);
+    object.retain(|word| !CREATIONS.contains(&word.as_str()));
+
+    let before = operation.path.text.trim_end_matches('/').rsplit('/').nth(1).unwrap_or_default();
+    let noun = if object.is_empty() { stem(before) } else { stem(&object.join("-")) };
+    has_word(last, &CREATIONS) && !noun.is_empty() && noun == kind.noun
+}
+
+/// Whether a path is like `/submit` or `/api/v1/submit`, and so names no other kind of resource.
+fn is_only_a_verb(operation: &Operation) -> bool {
+    let is_prefix = |word: &str| {
+        word == "api" || word.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok())
+    };
+    let mut words = words(&operation.path.text);
+    words.retain(|word| !is_prefix(word));
+    matches!(&words[..], [verb] if CREATIONS.contains(&verb.as_str()))
+}

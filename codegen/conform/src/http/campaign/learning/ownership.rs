@@ -1,0 +1,463 @@
+//! Decides whether a request has created a resource.
+//!
+//! Status 201 proves it, since the request had unique names. Status 200 does not: `POST /carts` may
+//! respond with the caller's existing cart. Such an operation must first respond with a number at
+//! which nothing was, or with two different resources to requests that differ only in unique
+//! values. The first of the two may still be an existing one, so it needs a proof of its own.
+//!
+//! The module `survey` finds out what was there before. Not even status 201 overrules it.
+
+use counterpart_model::{Method, Operation};
+use counterpart_values::json::scalar;
+use counterpart_values::names::{is_id, stem};
+use counterpart_values::resources::{
+    Address, ItemPath, declares_created, item_paths, resource_in, serial_number, template,
+};
+use serde_json::Value;
+
+use super::addressing::Unlocated;
+use super::distant::Distant;
+use super::pathless::Pathless;
+use crate::http::campaign::Campaign;
+use crate::http::campaign::safety::fields::{Kind, Role};
+use crate::http::campaign::sending::survey::{Survey, precedes};
+use crate::http::draft::Draft;
+use crate::http::hints::Link;
+use crate::http::resources::State;
+use crate::http::success::Success;
+
+/// What is known about the resources in the responses of a `POST`.
+#[derive(Debug, Default)]
+pub(crate) struct Creations {
+    /// Whether the operation has shown that it adds resources.
+    is_proven: bool,
+    /// True if the id in a response has led to another resource, so that no id is trusted unread.
+    pub(crate) has_led_to_another: bool,
+    /// Resources that may be new, and are not touched.
+    pub(crate) unconfirmed: Vec<Unconfirmed>,
+    /// The requests that have created resources below those of the run, in the form of
+    /// [`Unconfirmed::request`].
+    below_own: Vec<Vec<Option<Value>>>,
+    /// Creations whose responses lead to no path.
+    pub(crate) pathless: Vec<Pathless>,
+    /// The number of responses in a row whose ids were tried at other paths in vain.
+    pub(crate) distant_misses: usize,
+    pub(crate) survey: Survey,
+}
+
+/// A resource in a response that may be new, or may have existed before.
+#[derive(Debug)]
+pub(crate) struct Unconfirmed {
+    pub(crate) address: Address,
+    /// The values of the request, without those that cannot select an existing resource.
+    request: Vec<Option<Value>>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Written {
+    /// The resource with which a `POST` has responded.
+    pub(crate) addressed: Option<Address>,
+    /// The resource that the request has created.
+    pub(crate) created: Option<Address>,
+}
+
+impl<'c> Campaign<'c> {
+    /// Takes note of what a successful request has written.
+    pub(crate) fn learn_written(
+        &mut self,
+        at: usize,
+        success: &Success<'_, 'c>,
+        links: &[(&Link, &Operation)],
+    ) -> Written {
+        let operation = success.draft.layout.operation;
+        let target =
+            item_paths(operation).pop().filter(|path| path.template == template(operation));
+        if !matches!(operation.method, Method::Post | Method::Put | Method::Patch) {
+            return Written::default();
+        }
+
+        self.learn_renamed(at, success);
+        match (operation.method, target.and_then(|path| self.learn_created_at(success, &path))) {
+            (Method::Post, None) => self.learn_posted(at, success, links),
+            (_, created) => Written { addressed: None, created },
+        }
+    }
+
+    /// Finds the resource with which a `POST` responds, and decides whether it is new.
+    fn learn_posted(
+        &mut self,
+        at: usize,
+        success: &Success<'_, 'c>,
+        links: &[(&Link, &Operation)],
+    ) -> Written {
+        let operation = success.draft.layout.operation;
+        let is_created = success.response.status == 201;
+        let is_creator = is_created || self.known.resources.kinds.is_creator(operation);
+        let linked = self.known.resources.linked_by(success, links);
+        let addressed =
+            if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
+        if let Some(address) = addressed {
+            let is_own = self.claim(at, success, &address);
+            return Written { created: is_own.then(|| address.clone()), addressed: Some(address) };
+        }
+
+        let related =
+            if self.looks_like_creation(success) { self.related_in(at, success) } else { None };
+        if let Some(address) = related {
+            self.claim_related(at, success, &address);
+            return Written::default();
+        }
+
+        let Some(distant) = self.distant_resource(at, success) else {
+            self.note_pathless(at, success);
+            return Written::default();
+        };
+        let is_own = self.claim_distant(at, success, &distant);
+        let address = distant.address;
+        Written { created: is_own.then(|| address.clone()), addressed: Some(address) }
+    }
+
+    /// Like [`claim`](Self::claim), but status 201 is no proof: it may be about another resource
+    /// than the one whose id the response has.
+    fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, distant: &Distant) -> bool {
+        let address = &distant.address;
+        if self.has_existed(at, address) {
+            return false;
+        }
+
+        let is_own = match self.known.resources.state(address) {
+            Some(State::Own) => true,
+            Some(State::Found) => false,
+            _ if success.may_have_replaced => false,
+            // A database may use the number of a deleted row again.
+            Some(State::Gone) => true,
+            None if self.was_known(at, success, address) => false,
+            None if distant.is_announced => self.is_new_despite_status(at, success.draft, address),
+            None => self.is_new_by_number(at, address),
+        };
+
+        if is_own {
+            self.adopt(address);
+        } else {
+            self.known.resources.add_found(address.clone());
+        }
+        is_own
+    }
+
+    /// Returns true if an operation has responded with a number at which nothing was before.
+    ///
+    /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
+    /// each time, and writes the name of the worker into it.
+    fn is_new_by_number(&mut self, at: usize, address: &Address) -> bool {
+        if self.progress[at].creations.is_proven {
+            return !self.known.resources.precedes_run(address);
+        }
+
+        if self.fills_vacancy(at, address) {
+            self.progress[at].creations.is_proven = true;
+            return true;
+        }
+        self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request: Vec::new() });
+        false
+    }
+
+    /// Returns true if a resource can be read where nothing was before the request.
+    fn fills_vacancy(&mut self, at: usize, address: &Address) -> bool {
+        self.progress[at].creations.survey.was_vacant(address)
+            && self.peek(address).is_some_and(|response| response.status < 300)
+    }
+
+    /// Returns true if the survey shows that the resource in a response is not new.
+    fn has_existed(&mut self, at: usize, address: &Address) -> bool {
+        let is_of_run =
+            matches!(self.known.resources.state(address), Some(State::Own | State::Gone));
+        let has_existed = !is_of_run && self.progress[at].creations.survey.recognise(address);
+        if has_existed {
+            self.known.resources.add_found(address.clone());
+        }
+        has_existed
+    }
+
+    fn leave_unconfirmed(&mut self, at: usize, resource: Unconfirmed) {
+        self.survey_after(at, &resource.address);
+        self.progress[at].creations.unconfirmed.push(resource);
+    }
+
+    /// The resource with which a `POST` responds. It may be a new one or an existing one.
+    fn addressed(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+        let located = self.known.resources.located(success.response);
+        let Some(path) =
+            self.known.resources.kinds.added_by(success.draft.layout.operation).cloned()
+        else {
+            return located;
+        };
+        let object = resource_in(&success.body, &path);
+        let sent = success.sent();
+        let parents = success.draft.ids();
+        let in_body = self.known.resources.kinds.guessed(&path, object, &parents);
+        if in_body.is_none() && located.is_some() {
+            return located;
+        }
+
+        let guess = in_body.or_else(|| self.known.resources.kinds.guessed(&path, &sent, &parents));
+        let identity = self.known.resources.kinds.identity(&path, object, &sent);
+        let address = self.locate(
+            at,
+            &Unlocated { path: &path, identity: &identity, parents: &parents },
+            guess,
+        )?;
+        self.known.resources.set_aliases(&address, &identity);
+        Some(address)
+    }
+
+    /// The resource with which a `POST` such as `/repos/{owner}/{repo}/forks` responds, according
+    /// to its schema.
+    fn related_in(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+        let path = self
+            .known
+            .resources
+            .kinds
+            .returned_by(self.contract, success.draft.layout.operation)?
+            .clone();
+        let object = resource_in(&success.body, &path);
+        let identity = self.known.resources.kinds.identity(&path, object, &Value::Null);
+        let guess = self.known.resources.kinds.guessed(&path, object, &[]);
+        let address =
+            self.locate(at, &Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
+        self.known
+            .resources
+            .state(&address)
+            .is_none_or(|state| state == State::Gone)
+            .then_some(address)
+    }
+
+    /// Takes the resource from [`related_in`](Self::related_in) for the run's own if its path has a
+    /// name that this request has made up. Otherwise it may be the original, and not a new fork.
+    fn claim_related(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) {
+        self.known.operations[at].needs_unique_names = true;
+        let is_chosen = |id: &String| {
+            self.known.fields(at, success.draft).iter().any(|field| field.text() == *id)
+        };
+        if address.ids.last().is_some_and(|id| is_chosen(id) && self.known.is_made_up(id))
+            && !success.may_have_replaced
+        {
+            self.adopt(address);
+        } else {
+            self.known.resources.add_found(address.clone());
+            self.progress[at]
+                .creations
+                .unconfirmed
+                .push(Unconfirmed { address: address.clone(), request: Vec::new() });
+        }
+    }
+
+    /// The resource that a request has created at its own path, where the guard had found nothing.
+    fn learn_created_at(&mut self, success: &Success<'_, 'c>, path: &ItemPath) -> Option<Address> {
+        let operation = success.draft.layout.operation;
+        let is_created = success.response.status == 201;
+        let address = Address::new(path, &success.draft.ids());
+        let is_new = match operation.method {
+            Method::Put => is_created || !success.may_have_replaced,
+            // `POST /pets/7` may also add something to the pet.
+            Method::Post => {
+                let is_named = self.plan.value(&path.parameter).is_some()
+                    || self.plan.may_overwrite(operation);
+                let located = self.known.resources.located(success.response);
+                let is_made_up =
+                    address.ids.last().is_some_and(|id| self.known.provenance.is_unique_name(id));
+                is_created
+                    && is_made_up
+                    && !is_named
+                    && located.is_none_or(|located| located == address)
+            }
+            _ => false,
+        };
+        let is_unknown = matches!(self.known.resources.state(&address), Some(State::Gone) | None);
+        (is_new && is_unknown).then_some(address).inspect(|address| self.adopt(address))
+    }
+
+    /// Returns true if the resource in the response to a `POST` belongs to the run.
+    fn claim(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+        if self.has_existed(at, address) {
+            return false;
+        }
+
+        let draft = success.draft;
+        let status = success.response.status;
+        // If an operation has 201 for a new resource, another status means an existing one.
+        let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
+        let is_known =
+            self.known.resources.state(address).is_none() && self.was_known(at, success, address);
+        // A known name may be that of a resource below another parent. If the request has chosen
+        // it, this resource may be new, and is listed as unconfirmed.
+        let is_chosen_name = || {
+            let is_name = |(name, value): &(&str, &Value)| {
+                !is_id(name) && scalar(value).as_ref() == address.ids.last()
+            };
+            draft.fields().iter().any(is_name)
+        };
+
+        let is_own = match self.known.resources.state(address) {
+            Some(State::Found) => false,
+            Some(State::Own | State::Gone) => status == 201 || may_be_new,
+            None if is_known && !is_chosen_name() => false,
+            None if !is_known && status == 201 && !success.may_have_replaced => true,
+            None if !is_known && may_be_new => self.is_new_despite_status(at, draft, address),
+            None => {
+                self.progress[at]
+                    .creations
+                    .unconfirmed
+                    .push(Unconfirmed { address: address.clone(), request: Vec::new() });
+                false
+            }
+        };
+
+        if is_own {
+            self.adopt(address);
+        } else {
+            self.known.resources.add_found(address.clone());
+        }
+        is_own
+    }
+
+    /// Takes a resource for one of the run, which may change and delete it.
+    pub(crate) fn adopt(&mut self, address: &Address) {
+        self.known.resources.set(address.clone(), State::Own);
+        let ids = address
+            .ids
+            .last()
+            .map(String::as_str)
+            .into_iter()
+            .chain(self.known.resources.id_for("id", address));
+        ids.for_each(|id| self.known.provenance.note_own_id(id));
+    }
+
+    /// Whether an earlier response has shown the resource, or the request refers to it.
+    fn was_known(&self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+        let draft = success.draft;
+        let roles = &self.known.operations[at].roles;
+        let refuses_duplicates =
+            !roles.is_empty() && roles.values().all(|role| *role == Role::DoesNotSelect);
+        let operation = draft.layout.operation;
+        let Some(id) = address.ids.last() else { return true };
+        let is_in_path =
+            item_paths(operation).iter().any(|path| Address::new(path, &draft.ids()) == *address);
+        // `POST /teams/{}/users {"userId": 1}` responds with that user.
+        let is_collection = address
+            .template
+            .strip_suffix("/{}")
+            .is_some_and(|collection| is_same_collection(collection, &template(operation)));
+        let is_referred = || {
+            let mut ids =
+                self.known.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
+            !is_collection
+                && !self.known.provenance.is_unique_id(id)
+                && ids.any(|field| field.text() == *id)
+        };
+
+        // Resources of different kinds may have the same small number, and those of different
+        // parents the same name.
+        let has_local_name = is_collection
+            && (self.has_own_parent(draft)
+                || (refuses_duplicates && success.response.status == 201))
+            && self
+                .known
+                .resources
+                .kinds
+                .added_by(operation)
+                .is_some_and(|path| self.known.resources.is_addressed_by_name(path));
+        is_in_path
+            || (serial_number(id).is_none()
+                && !has_local_name
+                && self.known.provenance.was_shown(id))
+            || is_referred()
+    }
+
+    pub(crate) fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
+        parent(draft).is_some_and(|parent| self.known.resources.state(&parent) == Some(State::Own))
+    }
+
+    /// Returns true if the resource in a response without status 201 is new.
+    fn is_new_despite_status(&mut self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
+        // The guard has checked that nothing had this id.
+        let has_chosen_id = self.known.fields(at, draft).iter().any(|field| {
+            field.kind == Kind::Id
+                && address.ids.last() == Some(&field.text())
+                && !self.known.is_intended(draft, field)
+        });
+        if has_chosen_id {
+            return true;
+        }
+
+        if self.progress[at].creations.is_proven {
+            return !self.known.resources.precedes_run(address);
+        }
+
+        let request = self.selective_values(at, draft);
+        if self.has_own_parent(draft) {
+            let creations = &mut self.progress[at].creations;
+            creations.is_proven = creations.below_own.contains(&request);
+            creations.below_own.push(request);
+            return !self.known.resources.precedes_run(address);
+        }
+
+        // An operation that goes through the existing resources has different ones too, but their
+        // numbers are not above all others.
+        let creations = &self.progress[at].creations;
+        let earlier = creations.unconfirmed.iter().position(|one| one.request == request);
+        let is_low = creations.survey.is_below_vacancy(address)
+            || creations.unconfirmed.iter().any(|one| precedes(address, &one.address));
+        let is_second = earlier.is_some() && !is_low;
+        if !is_second && !self.fills_vacancy(at, address) {
+            self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request });
+            return false;
+        }
+
+        self.progress[at].creations.is_proven = true;
+        if let Some(index) = earlier {
+            self.confirm_if_new(at, index);
+        }
+        !self.known.resources.precedes_run(address)
+    }
+
+    /// Takes an unconfirmed resource for one of the run, if it cannot have existed before. That the
+    /// operation has created another one since does not show this.
+    fn confirm_if_new(&mut self, at: usize, index: usize) {
+        let address = self.progress[at].creations.unconfirmed[index].address.clone();
+        let has_made_up_name = address.ids.last().is_some_and(|id| self.known.is_made_up(id));
+        if has_made_up_name || self.has_list_gained(at, &address) {
+            self.progress[at].creations.unconfirmed.remove(index);
+            self.adopt(&address);
+        }
+    }
+
+    /// The values of a request, with `null` for those that cannot select an existing resource.
+    fn selective_values(&self, at: usize, draft: &Draft<'c>) -> Vec<Option<Value>> {
+        let mut rest = draft.clone();
+        for field in self.known.fields(at, draft) {
+            let text = field.text();
+            let is_made_up = field.ty.is_some()
+                && (text.is_empty() || self.known.provenance.is_unique_name(&text));
+            let is_unique = is_made_up || self.known.provenance.is_replacement(&text);
+            if self.plan.value(&field.name) != Some(&text)
+                && (is_unique || self.known.provenance.is_own_id(&text))
+            {
+                rest.insert(&field.spot, Value::Null);
+            }
+        }
+        rest.values
+    }
+}
+
+/// The resource at or below which a request writes.
+pub(crate) fn parent(draft: &Draft<'_>) -> Option<Address> {
+    item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
+}
+
+/// Whether two paths are equal, or differ as `/silence` and `/silences` do.
+fn is_same_collection(first: &str, second: &str) -> bool {
+    let (first_parent, first_noun) = first.rsplit_once('/').unwrap_or_default();
+    let (second_parent, second_noun) = second.rsplit_once('/').unwrap_or_default();
+    let is_same_noun = !stem(first_noun).is_empty() && stem(first_noun) == stem(second_noun);
+    first == second || (first_parent == second_parent && is_same_noun)
+}

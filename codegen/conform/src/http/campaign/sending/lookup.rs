@@ -1,0 +1,131 @@
+//! Reads the addresses that the guard has to know about before it lets a request pass.
+
+use counterpart_model::Method;
+use counterpart_values::resources::Address;
+
+use super::exchange::{Probe, Sent};
+use crate::http::campaign::Campaign;
+use crate::http::campaign::knowledge::Existence::{self, Absent, Possible};
+use crate::http::campaign::knowledge::Lookup;
+use crate::http::campaign::safety::guard::{Decision, Risk};
+use crate::http::campaign::steps::life_cycle::READ_BY_ID;
+use crate::http::client::Response;
+use crate::http::draft::Draft;
+
+impl<'c> Campaign<'c> {
+    /// The reason for which the guard refuses a request, after the lookups that it has asked for.
+    pub(crate) fn risk(&mut self, at: usize, probe: &Probe<'c>) -> Option<Risk> {
+        let mut targets = Vec::new();
+        let risk = loop {
+            match self.known.decide(at, probe) {
+                Decision::Send => break None,
+                Decision::Refuse(risk) => break Some(risk),
+                Decision::LookUp(lookup) => {
+                    self.look_up(&lookup);
+                    if matches!(lookup, Lookup::Target(_)) {
+                        targets.push(lookup);
+                    }
+                }
+            }
+        };
+
+        // This request may create the resources that were absent.
+        for lookup in targets {
+            self.known.lookups.remove(&lookup);
+        }
+        risk
+    }
+
+    /// Returns true if the server has a resource under a made-up name in a request.
+    pub(crate) fn has_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
+        let mut addresses = self.known.addresses_of_made_up_names(at, draft).into_iter();
+        addresses.any(|address| self.look_up(&Lookup::Name(address)) == Possible)
+    }
+
+    /// Reads an address, unless the result is known.
+    pub(crate) fn look_up(&mut self, lookup: &Lookup) -> Existence {
+        if let Some(existence) = self.known.lookups.get(lookup) {
+            return *existence;
+        }
+
+        let existence = match lookup {
+            Lookup::Target(address) => self.look_up_target(address),
+            Lookup::Name(address) => self.look_up_name(address),
+            Lookup::Reference(address) => self.look_up_referent(address),
+        };
+        self.known.lookups.insert(lookup.clone(), existence);
+        existence
+    }
+
+    fn look_up_target(&mut self, address: &Address) -> Existence {
+        let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
+        // An operation that has never succeeded may refuse every request.
+        let is_reliable = self.progress[reader].is_established();
+
+        // An invalid id is looked up too, since a faulty server may accept it.
+        let Some(draft) = self.draft_for(reader, address) else { return Possible };
+        match self.send(reader, &Probe::valid(draft, READ_BY_ID)) {
+            Some(read) if read.is_absent() || (is_reliable && read.is_refused) => Absent,
+            _ => Possible,
+        }
+    }
+
+    fn look_up_referent(&mut self, address: &Address) -> Existence {
+        let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
+        match self.peek(address).map(|response| response.status) {
+            Some(404 | 410) => Absent,
+            Some(400 | 422) if self.progress[reader].is_established() => Absent,
+            _ => Possible,
+        }
+    }
+
+    /// A name that is taken counts as borrowed from then on, so that requests get another one.
+    fn look_up_name(&mut self, address: &Address) -> Existence {
+        let Some(name) = address.ids.last() else { return Absent };
+        if self.peek(address).is_none_or(|response| response.status >= 300) {
+            return Absent;
+        }
+
+        // A mock finds a resource under any name, so the success only counts if the operation can
+        // also fail.
+        let reader = self.known.find(Method::Get, &address.template);
+        let mut can_fail = reader.is_some_and(|at| self.progress[at].has_reported_absence);
+        if !can_fail {
+            let mut other = address.clone();
+            other.ids.pop();
+            other.ids.push(name.chars().rev().collect());
+            can_fail = self.peek(&other).is_some_and(|response| response.status >= 300);
+        }
+
+        if !can_fail {
+            return Absent;
+        }
+        self.known.provenance.note_taken(name);
+        Possible
+    }
+
+    /// Returns true if the server says that nothing is at an address.
+    pub(crate) fn is_absent(&mut self, address: &Address) -> bool {
+        self.peek(address).is_some_and(|response| matches!(response.status, 404 | 410))
+    }
+
+    /// Reads a resource without learning from the response, which would make it one that has
+    /// existed before. The request does not count towards the limit of its operation.
+    pub(crate) fn peek(&mut self, address: &Address) -> Option<Response> {
+        let reader = self.known.find(Method::Get, &address.template)?;
+        if !self.may_send_uncounted(reader) {
+            return None;
+        }
+
+        let probe = Probe::valid(self.valid_draft_for(reader, address)?, READ_BY_ID);
+        let mut sent = Sent::new(self.known.write_request(reader, &probe.draft)?);
+        self.query_keys(reader).iter().for_each(|edit| sent.apply(edit));
+        if self.reaches_unselected(reader, &sent.request)
+            || self.known.decide(reader, &probe) != Decision::Send
+        {
+            return None;
+        }
+
+        self.sender.read(reader, &sent.request)
+    }
+}

@@ -1,0 +1,244 @@
+//! Sends the requests of a run within its time, and waits when the server asks for that.
+//!
+//! The sender knows nothing about resources or schemas. It tells operations apart only by their
+//! index, so that one which is busy or silent does not hold up the others.
+
+use std::collections::HashMap;
+use std::time::{Duration, Instant, SystemTime};
+
+use crate::http::campaign::{Calls, Options};
+use crate::http::client::{Client, Failure, Request, Response, SendError};
+use crate::http::trial_count::Hindrance;
+
+/// An operation is given up after this many requests without a response, since each may take until
+/// the timeout.
+const MAX_UNANSWERED: usize = 3;
+/// It is also given up after this many requests in a row for which waiting was in vain.
+const MAX_POSTPONED: usize = 2;
+/// The least pause before each repetition of a request. Many servers send no `Retry-After`, or
+/// round it down to 0.
+const BACKOFF_MILLIS: [u64; 4] = [100, 300, 900, 2_700];
+/// The whole run waits this long, however little time it has left.
+const SHORT_PAUSE: Duration = Duration::from_secs(2);
+
+pub(crate) struct Sender {
+    /// With the base path, and with all secrets.
+    pub(crate) client: Client,
+    started: Instant,
+    /// All points in time count from the start, so that no `--time` can overflow the clock.
+    end: Duration,
+    end_of_tests: Duration,
+    /// The end of the tests, and then that of the clean-up.
+    end_of_phase: Duration,
+    sent: u32,
+    /// Set once no operation can get another request.
+    stop: Option<Hindrance>,
+    /// `None` is the key for undeclared paths and methods.
+    states: HashMap<Option<usize>, OperationState>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct OperationState {
+    unanswered: usize,
+    postponed: usize,
+    /// The server has asked for no request before this time.
+    resumes: Duration,
+}
+
+pub(crate) struct Delivery {
+    pub(crate) response: Response,
+    /// The first response, if it asked for a pause and the request was then repeated.
+    pub(crate) postponement: Option<Response>,
+}
+
+impl Sender {
+    pub(crate) fn new(client: Client, options: &Options) -> Self {
+        // The last fifth is for removing the test data, and for reading the existing data again.
+        let end = options.time;
+        let end_of_tests = if options.calls == Calls::All { end / 5 * 4 } else { end };
+        Self {
+            client: client.accepting_only_decodable(),
+            started: Instant::now(),
+            end,
+            end_of_tests,
+            end_of_phase: end_of_tests,
+            sent: 0,
+            stop: None,
+            states: HashMap::new(),
+        }
+    }
+
+    pub(crate) fn now(&self) -> Duration {
+        self.started.elapsed()
+    }
+
+    pub(crate) fn end_of_tests(&self) -> Duration {
+        self.end_of_tests
+    }
+
+    pub(crate) fn begin_clean_up(&mut self) {
+        self.end_of_phase = self.end;
+    }
+
+    pub(crate) fn is_out_of_time(&self) -> bool {
+        self.now() > self.end_of_tests || self.stop == Some(Hindrance::Busy)
+    }
+
+    pub(crate) fn have_tests_ended(&self) -> bool {
+        self.stop.is_some() || self.is_out_of_time()
+    }
+
+    /// The time that the run has needed for each request so far.
+    pub(crate) fn pace(&self) -> Duration {
+        self.now() / self.sent.max(1)
+    }
+
+    /// Whether the next request to an operation would have to wait.
+    pub(crate) fn is_paused(&self, at: usize) -> bool {
+        self.state(Some(at)).resumes > self.now() && self.hindrance(Some(at)).is_none()
+    }
+
+    /// The reason for which an operation can get no request at all, not even to clean up.
+    pub(crate) fn hindrance(&self, at: Option<usize>) -> Option<Hindrance> {
+        let state = self.state(at);
+        if self.stop.is_some() {
+            self.stop
+        } else if state.unanswered >= MAX_UNANSWERED {
+            Some(Hindrance::NoResponse)
+        } else if state.postponed >= MAX_POSTPONED || state.resumes > self.end_of_phase {
+            Some(Hindrance::Busy)
+        } else {
+            (self.now() > self.end).then_some(Hindrance::Time)
+        }
+    }
+
+    /// Sends a request without some of the client's header fields, and repeats it while the server
+    /// asks for a pause. The caller has checked that there is no [hindrance](Self::hindrance).
+    pub(crate) fn send(
+        &mut self,
+        at: Option<usize>,
+        request: &Request,
+        without: &[String],
+    ) -> Result<Delivery, Failure> {
+        self.sleep_until(self.state(at).resumes.min(self.end_of_phase));
+
+        let mut backoffs = BACKOFF_MILLIS.into_iter().map(Duration::from_millis);
+        let mut postponement = None;
+        let mut waited = Duration::ZERO;
+        loop {
+            let response = self.send_once(at, request, without)?;
+            let Some(asked) = requested_pause(&response, SystemTime::now()) else {
+                self.states.entry(at).or_default().postponed = 0;
+                return Ok(Delivery { response, postponement });
+            };
+
+            let backoff = backoffs.next();
+            let pause = asked.max(backoff.unwrap_or_default());
+            let resumes = self.now().saturating_add(pause);
+            self.states.entry(at).or_default().resumes = resumes;
+
+            // A limit may apply to this operation only, so it must not use up the others' time.
+            waited = waited.saturating_add(pause);
+            let affordable = self.end_of_phase.saturating_sub(self.now()) / 2;
+            if backoff.is_none() || waited > affordable.max(SHORT_PAUSE) {
+                self.states.entry(at).or_default().postponed += 1;
+                return Ok(Delivery { response, postponement });
+            }
+            if resumes > self.end {
+                self.stop = Some(Hindrance::Busy);
+                return Ok(Delivery { response, postponement });
+            }
+
+            postponement.get_or_insert(response);
+            self.sleep_until(resumes);
+        }
+    }
+
+    /// Sends a request whose failure is no finding, unless there is a hindrance.
+    pub(crate) fn read(&mut self, at: usize, request: &Request) -> Option<Response> {
+        if self.hindrance(Some(at)).is_some() {
+            return None;
+        }
+        self.send(Some(at), request, &[]).ok().map(|delivery| delivery.response)
+    }
+
+    fn send_once(
+        &mut self,
+        at: Option<usize>,
+        request: &Request,
+        without: &[String],
+    ) -> Result<Response, Failure> {
+        self.sent = self.sent.saturating_add(1);
+        let result = self.client.send_decoding(request, without);
+
+        if let Err(Failure { error, .. }) = &result {
+            self.states.entry(at).or_default().unanswered += 1;
+            if matches!(error, SendError::Unreachable(_)) {
+                self.stop = Some(Hindrance::NoResponse);
+            }
+        }
+        result
+    }
+
+    fn state(&self, at: Option<usize>) -> OperationState {
+        self.states.get(&at).copied().unwrap_or_default()
+    }
+
+    fn sleep_until(&self, time: Duration) {
+        std::thread::sleep(time.saturating_sub(self.now()));
+    }
+}
+
+/// Returns true if the server has not looked at a request, and wants it again later.
+pub(crate) fn is_postponement(response: &Response) -> bool {
+    // GitHub, for one, limits the rate with status 403.
+    response.status == 429
+        || (matches!(response.status, 403 | 503) && response.header("retry-after").is_some())
+}
+
+/// The pause for which a response asks. It is zero if the response names none.
+fn requested_pause(response: &Response, now: SystemTime) -> Option<Duration> {
+    if !is_postponement(response) {
+        return None;
+    }
+
+    let text = response.header("retry-after").unwrap_or_default().trim();
+    if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| *seconds >= 0.0) {
+        return Some(Duration::try_from_secs_f64(seconds).unwrap_or(Duration::MAX));
+    }
+
+    // The server's clock may differ from ours.
+    let date = |text: &str| httpdate::parse_http_date(text).ok();
+    let now = response.header("date").and_then(date).unwrap_or(now);
+    Some(date(text).and_then(|end| end.duration_since(now).ok()).unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seconds(status: u16, fields: &[(&str, &str)]) -> Option<u64> {
+        let headers = fields.iter().map(|(name, value)| ((*name).into(), (*value).into()));
+        let response = Response { status, headers: headers.collect(), body: Vec::new() };
+        let now = SystemTime::UNIX_EPOCH + Duration::from_secs(784_111_717);
+        requested_pause(&response, now).map(|pause| pause.as_secs())
+    }
+
+    #[test]
+    fn a_pause_is_a_number_of_seconds_or_a_date() {
+        let date = ("retry-after", "Sun, 06 Nov 1994 08:49:37 GMT");
+        assert_eq!(seconds(429, &[("retry-after", "7")]), Some(7));
+        assert_eq!(seconds(503, &[date]), Some(60));
+        assert_eq!(seconds(403, &[date, ("date", "Sun, 06 Nov 1994 08:49:35 GMT")]), Some(2));
+        assert_eq!(seconds(429, &[("retry-after", "99999999999999999999999")]), Some(u64::MAX));
+        for unusable in ["", "-1", "soon", "NaN", "Sun, 06 Nov 1983 08:49:37 GMT"] {
+            assert_eq!(seconds(429, &[("retry-after", unusable)]), Some(0), "{unusable}");
+        }
+    }
+
+    #[test]
+    fn other_responses_ask_for_no_pause() {
+        assert_eq!(seconds(503, &[]), None);
+        assert_eq!(seconds(202, &[("retry-after", "7")]), None);
+    }
+}

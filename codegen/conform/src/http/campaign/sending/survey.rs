@@ -1,0 +1,218 @@
+//! Looks at a collection before a `POST` adds to it, to recognise the new resource afterwards.
+//!
+//! `POST /drafts` may respond with the last existing draft, and only then create new ones. No
+//! response shows that, so the run needs to know what was there before. It reads the list, and
+//! searches for the first number at which nothing is. If the drafts 1 to 9 exist, it reads the
+//! numbers 1, 3, 7, 15, 11, 9 and 10. A response with 10 then has a new draft, and one with 9 not.
+
+use std::collections::HashSet;
+
+use counterpart_model::Method;
+use counterpart_values::resources::{Address, ItemPath, items_in, serial_number};
+use serde_json::Value;
+
+use super::exchange::has_string;
+use crate::http::campaign::Campaign;
+use crate::http::campaign::learning::distant::says_it_creates;
+use crate::http::draft::Draft;
+
+/// The search for a vacant number gives up at this distance, since a mock finds every number.
+const MAX_STEP: u32 = 1 << 20;
+
+/// What was in a collection before an operation has first succeeded.
+#[derive(Debug, Default)]
+pub(crate) struct Survey {
+    /// The ids in the path of the request. `None` if the run has not looked yet.
+    parents: Option<Vec<String>>,
+    list: Option<List>,
+    /// The resources with a serial number that the list or the search has shown.
+    taken: HashSet<Address>,
+    /// The first address above the known numbers at which nothing was.
+    vacancy: Option<Address>,
+    /// Whether the operation has responded with one of `taken`.
+    has_reused: bool,
+}
+
+#[derive(Debug)]
+struct List {
+    reader: usize,
+    kind: ItemPath,
+    items: Vec<Value>,
+}
+
+impl Survey {
+    pub(crate) fn was_vacant(&self, address: &Address) -> bool {
+        self.vacancy.as_ref() == Some(address)
+    }
+
+    /// Returns true if a counter has passed the number in an address, so it would not assign it.
+    pub(crate) fn is_below_vacancy(&self, address: &Address) -> bool {
+        self.vacancy.as_ref().is_some_and(|vacancy| precedes(address, vacancy))
+    }
+
+    /// Returns true if the resource in a response has existed before, whatever the status says.
+    ///
+    /// Some servers assign random numbers, so a low one is only suspect once the operation has
+    /// responded with a resource that the run has seen.
+    pub(crate) fn recognise(&mut self, address: &Address) -> bool {
+        self.has_reused |= self.taken.contains(address);
+        self.taken.contains(address) || (self.has_reused && self.is_below_vacancy(address))
+    }
+}
+
+impl<'c> Campaign<'c> {
+    /// Looks at the collection of a request, if that may be the first to add to it.
+    pub(crate) fn survey(&mut self, at: usize, draft: &Draft<'c>) {
+        let progress = &self.progress[at];
+        if progress.operation.method != Method::Post || progress.reach.has_succeeded {
+            return;
+        }
+
+        // Nothing has existed below a resource of the run.
+        let parents = draft.ids();
+        let has_looked = progress.creations.survey.parents.as_ref() == Some(&parents);
+        if has_looked || self.has_own_parent(draft) {
+            return;
+        }
+        let Some(kind) = self.expected_kind(at) else { return };
+
+        let list = self.read_list(at, &kind, &parents);
+        let items = list.iter().flat_map(|list| &list.items);
+        let listed = items.filter_map(|item| self.known.resources.listed(&kind, item, &parents));
+        let taken: HashSet<Address> = listed.filter(|one| number_of(one).is_some()).collect();
+        let highest = taken.iter().filter_map(number_of).max().unwrap_or(0);
+
+        // `POST /user/repos` lacks the owner for `/repos/{owner}/{repo}`.
+        let has_parents = parents.len() + 1 >= kind.depth;
+        let start = Address::below(&kind, &parents, highest.to_string());
+        self.progress[at].creations.survey =
+            Survey { parents: Some(parents), list, taken, ..Survey::default() };
+        if has_parents {
+            self.search_vacancy(at, &start, highest);
+        }
+    }
+
+    /// Searches for the address that the next new resource will have, after a response with a
+    /// resource that may have existed.
+    pub(crate) fn survey_after(&mut self, at: usize, address: &Address) {
+        if let Some(number) = number_of(address)
+            && !self.progress[at].creations.survey.is_below_vacancy(address)
+        {
+            self.search_vacancy(at, address, number);
+        }
+    }
+
+    /// Returns true if the list has a resource now, and lacked it before.
+    ///
+    /// The list must have grown too. A full page may not have shown an existing resource, which a
+    /// change then moves to the top.
+    pub(crate) fn has_list_gained(&mut self, at: usize, address: &Address) -> bool {
+        let survey = &self.progress[at].creations.survey;
+        let Some(reader) = survey.list.as_ref().map(|list| list.reader) else { return false };
+        let Some(parents) = survey.parents.clone() else { return false };
+        let Some(after) = self.read_items(reader, &parents) else { return false };
+        let Some(before) = &self.progress[at].creations.survey.list else { return false };
+
+        // A list may have the id under another name than the path.
+        let opaque_id = address.ids.last().filter(|_| number_of(address).is_none());
+        let is_wanted = |item: &Value| {
+            self.known.resources.listed(&before.kind, item, &parents).as_ref() == Some(address)
+                || opaque_id.is_some_and(|id| has_string(item, id))
+        };
+        after.len() > before.items.len()
+            && after.iter().any(is_wanted)
+            && !before.items.iter().any(is_wanted)
+    }
+
+    /// The kind of resource that an operation creates, according to its path.
+    fn expected_kind(&self, at: usize) -> Option<ItemPath> {
+        let operation = self.operation(at);
+        let kinds = &self.known.resources.kinds;
+        let added = kinds.added_by(operation).filter(|_| kinds.is_creator(operation));
+        let announced = || kinds.paths.iter().find(|kind| says_it_creates(operation, kind));
+        added.or_else(announced).cloned()
+    }
+
+    /// Prefers the list at the path of the creation to others of the same kind.
+    fn read_list(&mut self, at: usize, kind: &ItemPath, parents: &[String]) -> Option<List> {
+        let at_same_path = self.known.find(Method::Get, &self.known.operations[at].template);
+        let reader = at_same_path.or_else(|| self.known.find(Method::Get, kind.collection()))?;
+        let items = self.read_items(reader, parents)?;
+        Some(List { reader, kind: kind.clone(), items })
+    }
+
+    fn read_items(&mut self, reader: usize, parents: &[String]) -> Option<Vec<Value>> {
+        let template = self.known.operations[reader].template.clone();
+        let ids = parents.get(..template.matches("{}").count())?.to_vec();
+        let response = self.peek(&Address { template, ids })?;
+
+        let body = response.json().filter(|_| response.status == 200)?;
+        Some(items_in(&body).cloned().collect())
+    }
+
+    /// Searches the numbers above `start` next to an address, and keeps the result.
+    fn search_vacancy(&mut self, at: usize, sibling: &Address, start: u32) {
+        let mut taken = Vec::new();
+        let vacant = first_vacant(start, |number| {
+            let address = with_number(sibling, number);
+            match self.peek(&address)?.status {
+                404 | 410 => Some(false),
+                // The resource may be that of another user.
+                200..300 | 403 => {
+                    taken.push(address);
+                    Some(true)
+                }
+                _ => None,
+            }
+        });
+
+        // A success only shows a resource if the operation can also fail.
+        let survey = &mut self.progress[at].creations.survey;
+        survey.vacancy = vacant.map(|number| with_number(sibling, number));
+        if vacant.is_some() {
+            survey.taken.extend(taken);
+        }
+    }
+}
+
+/// Returns true if two addresses differ only in a serial number, and the first has the lower one.
+pub(crate) fn precedes(first: &Address, second: &Address) -> bool {
+    let numbers = number_of(first).zip(number_of(second));
+    numbers.is_some_and(|(low, high)| low < high && with_number(first, high) == *second)
+}
+
+/// A vacant number right after `start` or after a taken one. The step doubles, and then halves.
+fn first_vacant(start: u32, mut is_taken: impl FnMut(u32) -> Option<bool>) -> Option<u32> {
+    let mut taken = start;
+    let mut step = 1;
+    while is_taken(taken + step)? {
+        taken += step;
+        step *= 2;
+        if step > MAX_STEP {
+            return None;
+        }
+    }
+
+    let mut vacant = taken + step;
+    while vacant - taken > 1 {
+        let middle = taken.midpoint(vacant);
+        if is_taken(middle)? {
+            taken = middle;
+        } else {
+            vacant = middle;
+        }
+    }
+    Some(vacant)
+}
+
+fn number_of(address: &Address) -> Option<u32> {
+    serial_number(address.ids.last()?)
+}
+
+/// `/jobs/8` for `/jobs/7` and 8
+fn with_number(sibling: &Address, number: u32) -> Address {
+    let mut address = sibling.clone();
+    address.ids.pop();
+    address.ids.push(number.to_string());
+    address
+}

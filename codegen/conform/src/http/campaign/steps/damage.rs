@@ -1,0 +1,278 @@
+//! Reads the existing resources again after the run, and finds those that are gone or changed.
+//!
+//! A resource is only left out of the result if a response shows that it is as it was.
+
+use std::collections::{HashMap, HashSet};
+use std::time::Duration;
+
+use counterpart_model::Method;
+use counterpart_values::json::scalar;
+use counterpart_values::names::{has_word, is_id};
+use counterpart_values::resources::{Address, items_in};
+use serde_json::Value;
+
+use crate::http::campaign::Campaign;
+use crate::http::campaign::existing_data::{Read, Seen};
+use crate::http::changes::{Change, Changes, Obstacle};
+use crate::http::draft::step;
+use crate::http::resources::State;
+
+/// A clock that counts seconds shows another value after this time.
+const TICK: Duration = Duration::from_millis(1_050);
+
+/// The result of repeating a [`Read`].
+enum Repetition {
+    Body(Value),
+    Absent,
+    Failed,
+}
+
+/// Finds the resources of a [`Read`] in another response.
+#[derive(Default)]
+struct Index<'b> {
+    /// The body, if it is one resource.
+    single: Option<&'b Value>,
+    items: HashSet<&'b Value>,
+    /// By the name and the value of a key.
+    by_key: HashMap<(&'b str, &'b Value), &'b Value>,
+    length: usize,
+}
+
+/// A part of a resource that has another value than before.
+struct ChangedPart<'v> {
+    pointer: String,
+    /// The name of its property.
+    name: &'v str,
+    before: Option<&'v Value>,
+    now: Option<&'v Value>,
+}
+
+impl Campaign<'_> {
+    /// It follows the clean-up, whose removals can cascade.
+    pub(crate) fn find_changes(&mut self) -> Changes {
+        let mut changes = Changes::default();
+        if !self.existing.has_written {
+            return changes;
+        }
+
+        let mut reads = std::mem::take(&mut self.existing.reads);
+        for read in &mut reads {
+            read.resources.retain(|seen| self.is_existing(seen));
+        }
+        reads.retain(|read| !read.resources.is_empty());
+
+        let repetitions: Vec<Repetition> = reads.iter().map(|read| self.repeat(read)).collect();
+        let mut has_waited = false;
+        for (read, repetition) in reads.iter().zip(&repetitions) {
+            let mut found = self.compare(read, repetition);
+            found.retain(|(seen, change)| {
+                let is_missing = matches!(change, Change::Gone | Change::Unknown(_));
+                !(is_missing && is_on_other_page(read, seen, &reads, &repetitions))
+            });
+
+            if found.iter().any(|(_, change)| matches!(change, Change::Changed(_))) {
+                if !has_waited {
+                    self.wait_for_clocks();
+                    has_waited = true;
+                }
+                self.remove_volatile_parts(read, repetition, &mut found);
+            }
+
+            for (seen, change) in found {
+                let change = change.map_names(|name| self.sender.client.redact(name));
+                changes.add(self.sender.client.redact(&seen.label), change);
+            }
+        }
+
+        let unrecorded = self.existing.unrecorded.iter().filter(|seen| self.is_existing(seen));
+        changes.add_unrecorded(unrecorded.map(|seen| self.sender.client.redact(&seen.label)));
+        changes
+    }
+
+    fn repeat(&mut self, read: &Read) -> Repetition {
+        match self.sender.read(read.at, &read.request) {
+            Some(response) if response.status == 200 => {
+                // A maintenance page would otherwise look like a list without any item.
+                response.json().map_or(Repetition::Failed, Repetition::Body)
+            }
+            Some(response) if matches!(response.status, 404 | 410) => Repetition::Absent,
+            _ => Repetition::Failed,
+        }
+    }
+
+    /// The resources of a read that the new response does not show as they were.
+    fn compare<'r>(&mut self, read: &'r Read, repetition: &Repetition) -> Vec<(&'r Seen, Change)> {
+        let index = Index::new(read, repetition);
+        let mut found = Vec::new();
+
+        for seen in &read.resources {
+            let change = match (repetition, index.find(seen)) {
+                (Repetition::Absent, _) => Some(Change::Gone),
+                (Repetition::Failed, _) => Some(Change::Unknown(Obstacle::Unreadable)),
+                (Repetition::Body(_), Some(now)) => self.change_of(read, seen, now),
+                (Repetition::Body(_), None) => self.look_up_unlisted(read, seen, index.length),
+            };
+            found.extend(change.map(|change| (seen, change)));
+        }
+        found
+    }
+
+    fn change_of(&self, read: &Read, seen: &Seen, now: &Value) -> Option<Change> {
+        let whole = ChangedPart {
+            pointer: String::new(),
+            name: "",
+            before: Some(&seen.value),
+            now: Some(now),
+        };
+        let mut parts = Vec::new();
+        collect_changed_parts(whole, &mut parts);
+        parts.retain(|part| !(read.follows_write && self.has_only_lost_test_data(part)));
+
+        let pointers: Vec<String> = parts.into_iter().map(|part| part.pointer).collect();
+        (!pointers.is_empty()).then_some(Change::Changed(pointers))
+    }
+
+    /// Whether the clean-up explains a change. If the run has added task 4 to an existing project
+    /// before it first read that, `"taskIds": [1, 4]` becomes `[1]`, and `taskCount` falls.
+    fn has_only_lost_test_data(&self, part: &ChangedPart<'_>) -> bool {
+        let is_own = |value: &Value| self.names_own_resource(part.name, value);
+        match (part.before, part.now) {
+            (Some(Value::Array(before)), Some(Value::Array(now))) => {
+                before.iter().filter(|item| now.contains(item) || !is_own(item)).eq(now)
+            }
+            (Some(Value::Number(before)), Some(Value::Number(now)))
+                if has_word(part.name, &["count", "num"]) =>
+            {
+                now.as_u64().zip(before.as_u64()).is_some_and(|(now, before)| now < before)
+            }
+            (Some(before), _) => (is_id(part.name) || before.is_object()) && is_own(before),
+            (None, _) => false,
+        }
+    }
+
+    /// Whether the value of a property is the id or the URL of a resource that the run has created,
+    /// or an object with that id.
+    fn names_own_resource(&self, name: &str, value: &Value) -> bool {
+        let Some(text) = scalar(value.get("id").unwrap_or(value)) else { return false };
+        let id = text.trim_end_matches('/').rsplit('/').next();
+
+        let resources = &self.known.resources;
+        let kinds: Vec<&String> =
+            resources.kinds.referred_by(name).map(|kind| &kind.template).collect();
+        let mut own = resources.in_state(State::Own).chain(resources.in_state(State::Gone));
+        own.any(|address| {
+            let path_id = address.ids.last().map(String::as_str);
+            (kinds.is_empty() || kinds.contains(&&address.template))
+                && (path_id == id || resources.id_for("id", address) == id)
+        })
+    }
+
+    /// A resource that its list no longer shows may just have moved to the next page. `length` is
+    /// the number of items that the list has now.
+    fn look_up_unlisted(&mut self, read: &Read, seen: &Seen, length: usize) -> Option<Change> {
+        // A `GET` that has never succeeded may take other ids than the run assumes.
+        let is_readable = |address: &&Address| {
+            let reader = self.known.find(Method::Get, &address.template);
+            reader.is_some_and(|at| self.progress[at].reach.has_succeeded)
+        };
+        let Some(address) = seen.address.as_ref().filter(is_readable) else {
+            // A page with fewer items than before is the last one.
+            let is_shorter = read.length.is_some_and(|before| length < before);
+            return Some(if is_shorter {
+                Change::Gone
+            } else {
+                Change::Unknown(Obstacle::Unlisted)
+            });
+        };
+
+        match self.peek(address).map(|response| response.status) {
+            Some(200..300) => None,
+            Some(404 | 410) => Some(Change::Gone),
+            _ => Some(Change::Unknown(Obstacle::Unreadable)),
+        }
+    }
+
+    /// Waits, unless that would leave no time to read again.
+    fn wait_for_clocks(&self) {
+        if self.sender.now() + 2 * TICK <= self.plan.options.time {
+            std::thread::sleep(TICK);
+        }
+    }
+
+    /// Reads once more, and removes the parts that differ again, such as an age in seconds.
+    fn remove_volatile_parts(
+        &mut self,
+        read: &Read,
+        first: &Repetition,
+        found: &mut Vec<(&Seen, Change)>,
+    ) {
+        let second = self.repeat(read);
+        let first = Index::new(read, first);
+        let second = Index::new(read, &second);
+
+        found.retain_mut(|(seen, change)| {
+            let Change::Changed(pointers) = change else { return true };
+            if let Some((now, again)) = first.find(seen).zip(second.find(seen)) {
+                pointers.retain(|pointer| now.pointer(pointer) == again.pointer(pointer));
+            }
+            !pointers.is_empty()
+        });
+    }
+}
+
+impl<'b> Index<'b> {
+    fn new(read: &'b Read, repetition: &'b Repetition) -> Self {
+        let Repetition::Body(body) = repetition else { return Self::default() };
+        if read.length.is_none() {
+            return Self { single: Some(body), ..Self::default() };
+        }
+
+        let keys: HashSet<&str> =
+            read.resources.iter().filter_map(|seen| seen.key.as_deref()).collect();
+        let mut index = Self::default();
+        for item in items_in(body) {
+            index.length += 1;
+            index.items.insert(item);
+            for key in &keys {
+                if let Some(value) = item.get(key) {
+                    index.by_key.entry((key, value)).or_insert(item);
+                }
+            }
+        }
+        index
+    }
+
+    fn find(&self, seen: &'b Seen) -> Option<&'b Value> {
+        let by_key = || {
+            let key = seen.key.as_deref()?;
+            self.by_key.get(&(key, seen.value.get(key)?)).copied()
+        };
+        self.single.or_else(|| self.items.get(&seen.value).copied()).or_else(by_key)
+    }
+}
+
+/// Whether the same list has a resource unchanged under another query, such as an earlier offset.
+fn is_on_other_page(read: &Read, seen: &Seen, reads: &[Read], repetitions: &[Repetition]) -> bool {
+    let path = read.request.path.split('?').next();
+    reads.iter().zip(repetitions).any(|(other, repetition)| {
+        let Repetition::Body(body) = repetition else { return false };
+        !std::ptr::eq(read, other)
+            && other.request.path.split('?').next() == path
+            && items_in(body).any(|item| *item == seen.value)
+    })
+}
+
+fn collect_changed_parts<'v>(part: ChangedPart<'v>, parts: &mut Vec<ChangedPart<'v>>) {
+    if part.before == part.now {
+        return;
+    }
+    let (Some(Value::Object(before)), Some(Value::Object(now))) = (part.before, part.now) else {
+        return parts.push(part);
+    };
+
+    for name in before.keys().chain(now.keys().filter(|name| !before.contains_key(*name))) {
+        let pointer = part.pointer.clone() + &step(name);
+        let below = ChangedPart { pointer, name, before: before.get(name), now: now.get(name) };
+        collect_changed_parts(below, parts);
+    }
+}

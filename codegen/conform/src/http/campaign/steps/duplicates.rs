@@ -1,0 +1,68 @@
+//! Recognises that a server has refused a valid value only because another resource has it.
+//!
+//! Django and Rails respond with 400 or 422 then, and not with 409. The run cannot avoid such
+//! values, since a trial of `minLength: 1` has only a few to choose from.
+
+use counterpart_values::resources::is_reading;
+use serde_json::Value;
+
+use super::trials::Trial;
+use crate::http::campaign::Campaign;
+use crate::http::campaign::sending::exchange::{Exchange, Probe};
+
+/// Longer random texts are hardly ever equal.
+const LONGEST_TEXT: usize = 3;
+/// Maximum number of other texts that are sent.
+const MAX_ATTEMPTS: usize = 3;
+const PHRASES: [&str; 7] = [
+    "already exist",
+    "already been taken",
+    "already taken",
+    "already in use",
+    "must be unique",
+    "unique constraint",
+    "unique set",
+];
+
+impl<'c> Campaign<'c> {
+    /// Whether the server accepts the short text of a refused trial with another last letter.
+    pub(crate) fn accepts_similar_text(&mut self, at: usize, trial: &Trial<'c>) -> bool {
+        let draft = &trial.probe.draft;
+        let Some(spot) = &trial.spot else { return false };
+        let Some(text) = draft.at(spot).and_then(Value::as_str) else { return false };
+
+        // The values of an enumeration are no leaves, and each of them must be accepted.
+        let is_free = self.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
+        if is_reading(draft.layout.operation) || !is_free {
+            return false;
+        }
+
+        similar_texts(text).into_iter().any(|text| {
+            let mut other = draft.clone();
+            other.insert(spot, Value::String(text));
+            let Some(draft) = self.with_value_from(&other, spot, draft) else { return false };
+
+            let probe = Probe { draft, ..trial.probe.clone() };
+            let exchange = self.send_renewed(at, probe, Some(spot));
+            exchange.is_some_and(|exchange| exchange.is_success && exchange.rewritten.is_none())
+        })
+    }
+}
+
+/// Whether the response to a trial of a string or a number says that a value is taken.
+pub(crate) fn says_value_is_taken(trial: &Trial<'_>, exchange: &Exchange) -> bool {
+    let value = trial.spot.as_ref().and_then(|spot| trial.probe.draft.at(spot));
+    let body = String::from_utf8_lossy(&exchange.response.body).to_lowercase();
+    value.is_some_and(|value| value.is_string() || value.is_number())
+        && PHRASES.iter().any(|phrase| body.contains(phrase))
+}
+
+/// `ac`, `ad` and `ae` for `ab`. There are none for a text that is long, or has more than letters.
+fn similar_texts(text: &str) -> Vec<String> {
+    let is_plain = text.len() <= LONGEST_TEXT && text.chars().all(|c| c.is_ascii_lowercase());
+    let mut start = text.to_owned();
+    let Some(last) = start.pop().filter(|_| is_plain) else { return Vec::new() };
+
+    let following = ('a'..='z').cycle().skip_while(|letter| *letter != last).skip(1);
+    following.take(MAX_ATTEMPTS).map(|letter| format!("{start}{letter}")).collect()
+}

@@ -1,0 +1,321 @@
+//! Requests that belong to no operation: undeclared paths and methods, and the search for the base
+//! path.
+
+use std::collections::HashSet;
+use std::rc::Rc;
+
+use counterpart_model::{Method, Operation, Outside, PathPart, Server};
+use counterpart_values::resources::{Address, item_paths, last_segment, match_path, template};
+
+use crate::http::campaign::findings::check;
+use crate::http::campaign::sending::sender::is_postponement;
+use crate::http::campaign::{Calls, Campaign};
+use crate::http::client::{Failure, Request, Response, SendError};
+use crate::http::excerpt::Excerpt;
+use crate::http::id::Key;
+use crate::http::names::is_removal;
+use crate::http::report::{Check, Outcome};
+use crate::http::resources::State;
+use crate::http::response::compare;
+use crate::http::symptom::{Kind, Symptom};
+use crate::http::trial_count::Hindrance;
+use crate::http::values::Recipe;
+use crate::http::wire;
+
+/// The number of paths that are requested below each possible base path.
+const SAMPLES: usize = 4;
+
+/// A wrong response to a request that belongs to no operation.
+struct Judgement {
+    outcome: Outcome,
+    kind: Kind,
+    key: Key,
+    message: String,
+}
+
+impl Campaign<'_> {
+    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
+    /// there. Hosts are ignored.
+    pub(crate) fn find_base_path(&mut self) -> Result<(), SendError> {
+        let mut prefixes: Vec<String> =
+            self.contract.servers.iter().filter_map(base_path).collect();
+        prefixes.dedup();
+        if prefixes.is_empty() || self.sender.client.base().matches('/').count() > 2 {
+            return Ok(());
+        }
+
+        let mut order: Vec<usize> = (0..self.progress.len()).collect();
+        order.sort_by_key(|at| {
+            (self.operation(*at).method != Method::Get, item_paths(self.operation(*at)).len())
+        });
+        let mut samples = Vec::new();
+        order.retain(|at| {
+            let operation = self.operation(*at);
+            self.plan.selection.contains(operation) && !is_removal(last_segment(operation))
+        });
+
+        for at in order.into_iter().take(SAMPLES) {
+            let layout = self.progress[at].layouts.first().map(Rc::clone);
+            let path = layout.and_then(|layout| {
+                wire::path(&self.builder.draft(&self.known, at, &layout, Recipe::default())?)
+            });
+            samples.extend(path.map(|path| (at, Request::new("GET", path))));
+        }
+
+        samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
+        let given = self.sender.client.clone();
+        let mut best = self.count_found(&samples)?;
+        let mut chosen = given.clone();
+
+        for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
+            self.sender.client = client;
+            let count = self.count_found(&samples)?;
+            // If no path is found anywhere, the first entry of `servers` is used.
+            if count > best || (count == 0 && best == 0 && chosen.base() == given.base()) {
+                best = count;
+                chosen = self.sender.client.clone();
+            }
+        }
+        self.sender.client = chosen;
+        Ok(())
+    }
+
+    /// A score for the responses that come from the operations, rather than from a router or a page
+    /// for all paths.
+    fn count_found(&mut self, samples: &[(usize, Request)]) -> Result<usize, SendError> {
+        let mut count = 0;
+        for (at, request) in samples {
+            let response = match self.send_outside(request) {
+                Some(Ok(response)) => response,
+                Some(Err(Failure { error: error @ SendError::Unreachable(_), .. })) => {
+                    return Err(error);
+                }
+                Some(Err(_)) | None => continue,
+            };
+            let is_declared =
+                compare(self.contract, &self.responses, self.operation(*at), &response)
+                    .mismatches
+                    .is_empty();
+            count += match response.status {
+                404 => usize::from(is_declared),
+                _ => 2 + usize::from(is_declared),
+            };
+        }
+        Ok(count)
+    }
+
+    /// Requests a path that the document does not declare.
+    ///
+    /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract
+    /// declares a response.
+    pub(crate) fn undeclared_path(&mut self) -> Result<(), SendError> {
+        let request =
+            Request::new("GET", format!("/undeclared-{:x}", self.builder.random().number()));
+        if self.unselected(&request).next().is_some() {
+            return Ok(());
+        }
+
+        let response = match self.send_outside(&request) {
+            Some(Err(Failure { error: error @ SendError::Unreachable(_), .. })) => {
+                return Err(error);
+            }
+            Some(response) => response,
+            None => return Ok(()),
+        };
+        if !self.is_passed_through(&request) && !self.is_declared(&request) {
+            let judgement = self.judge_outside(Outside::NoPath, &response);
+            let rule = "A path that the document does not declare is not found.";
+            self.report_outside(("undeclared path", rule), judgement, &request, &response);
+        }
+        Ok(())
+    }
+
+    /// Sends the methods that a path does not declare, and reports the first that is not refused
+    /// properly.
+    pub(crate) fn undeclared_methods(&mut self) {
+        let mut seen = HashSet::new();
+        for at in 0..self.progress.len() {
+            let progress = &self.progress[at];
+            let text = &self.contract.operations[at].path.text;
+            let Some(baseline) =
+                progress.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
+            else {
+                continue;
+            };
+            let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else {
+                continue;
+            };
+            let address = item_paths(progress.operation)
+                .pop()
+                .map(|path| Address::new(&path, &baseline.draft.ids()));
+            let is_own = address
+                .is_some_and(|address| self.known.resources.state(&address) == Some(State::Own));
+            let changing: &[&str] = if is_own && self.plan.options.calls == Calls::All {
+                &["POST", "PUT", "PATCH", "DELETE"]
+            } else {
+                &[]
+            };
+            for method in ["GET", "TRACE"].iter().chain(changing) {
+                let request = Request::new(method, &*path);
+                if self.has_ended()
+                    || self.is_passed_through(&request)
+                    || self.is_declared(&request)
+                {
+                    continue;
+                }
+
+                let Some(response) = self.send_outside(&request) else { continue };
+                let judgement = self.judge_outside(Outside::NoMethod, &response);
+                if judgement.is_some() {
+                    let rule = "A method that the document does not declare is refused.";
+                    self.report_outside(
+                        (&format!("{method} {text}"), rule),
+                        judgement,
+                        &request,
+                        &response,
+                    );
+                    break;
+                }
+            }
+        }
+    }
+
+    /// Returns `None` if the server is too busy to look at the request.
+    fn send_outside(&mut self, request: &Request) -> Option<Result<Response, Failure>> {
+        if self.sender.hindrance(None) == Some(Hindrance::Busy) {
+            return None;
+        }
+        match self.sender.send(None, request, &[]) {
+            Ok(delivery) if is_postponement(&delivery.response) => None,
+            result => Some(result.map(|delivery| delivery.response)),
+        }
+    }
+
+    /// Returns true if the server may route a request to an operation that is not selected, as
+    /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
+    /// case, the path without the parameter has priority.
+    pub(crate) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
+        let intended = self.operation(at);
+        self.unselected(request).any(|other| {
+            other.method != intended.method
+                || match_path(&template(other), &template(intended)).is_none()
+        })
+    }
+
+    /// The operations that are not selected, and have the method and the path of a request.
+    fn unselected(&self, request: &Request) -> impl Iterator<Item = &Operation> {
+        let path = request.path.split('?').next().unwrap_or_default();
+        self.contract.operations.iter().filter(move |operation| {
+            operation.method.as_str() == request.method
+                && !self.plan.selection.contains(operation)
+                && match_path(&template(operation), path).is_some()
+        })
+    }
+
+    fn is_declared(&self, request: &Request) -> bool {
+        let mut operations = self
+            .contract
+            .operations
+            .iter()
+            .filter(|operation| operation.method.as_str() == request.method);
+        operations.any(|operation| match_path(&template(operation), &request.path).is_some())
+    }
+
+    /// Whether a pass-through operation may take a request that no other operation takes.
+    fn is_passed_through(&self, request: &Request) -> bool {
+        let mut passing = self
+            .contract
+            .operations
+            .iter()
+            .filter(|operation| operation.policy.pass_through.is_some());
+        passing.any(|operation| {
+            let mut sent = request.path.split('/').skip(1);
+            let mut prefix =
+                operation.path.segments.split_last().into_iter().flat_map(|(_, prefix)| prefix);
+            prefix.all(|segment| match (segment.parts.as_slice(), sent.next()) {
+                ([PathPart::Literal(literal)], Some(sent)) => literal == sent,
+                (_, sent) => sent.is_some(),
+            })
+        })
+    }
+
+    /// Returns `None` if the response is right.
+    fn judge_outside(
+        &self,
+        kind: Outside,
+        response: &Result<Response, Failure>,
+    ) -> Option<Judgement> {
+        let judgement =
+            |outcome, key, message| Some(Judgement { outcome, kind: Kind::Outside, key, message });
+        let response = match response {
+            Ok(response) => response,
+            Err(Failure { breakdown, error }) => {
+                let key = Key::OutsideBreakdown(breakdown.clone());
+                return judgement(Outcome::Fail, key, error.to_string());
+            }
+        };
+
+        let declared = self.contract.outside.iter().find(|answer| answer.outside == kind);
+        let declared = declared.and_then(|one| self.contract.answers.get(one.answer.0 as usize));
+        match (response.status, declared) {
+            (status, Some(declared)) if status != declared.status => judgement(
+                Outcome::Fail,
+                Key::OutsideOtherStatus(status),
+                format!("the status is {status}; the document declares {}", declared.status),
+            ),
+            (500, None) => Some(Judgement {
+                outcome: Outcome::Fail,
+                kind: Kind::ServerError,
+                key: Key::OutsideServerError,
+                message: "the request causes a server error (status 500)".to_owned(),
+            }),
+            (status @ (0..=399 | 502..), None) => judgement(
+                Outcome::Warn,
+                Key::OutsideAccepted(status),
+                format!(
+                    "the status is {status}, although the document does not declare this request"
+                ),
+            ),
+            (405, _) if response.header("allow").is_none() => judgement(
+                Outcome::Warn,
+                Key::OutsideWithoutAllow,
+                "the response with status 405 lacks the header field `Allow`, which HTTP requires"
+                    .to_owned(),
+            ),
+            _ => None,
+        }
+    }
+
+    fn report_outside(
+        &mut self,
+        (id, rule): (&str, &str),
+        judgement: Option<Judgement>,
+        request: &Request,
+        response: &Result<Response, Failure>,
+    ) {
+        let check =
+            |outcome, message| Check { rule: rule.to_owned(), ..check(id, outcome, message) };
+        let symptom = match judgement {
+            Some(Judgement { outcome, kind, key, message }) => {
+                let check = Check {
+                    curl: Some(self.sender.client.curl(request)),
+                    ..check(outcome, message)
+                };
+                let response =
+                    response.as_ref().ok().map(|one| Excerpt::new(one, &self.sender.client));
+                let gist = key.gist(&str::to_owned);
+                Symptom { response, ..Symptom::difference(kind, check, None, &gist, true) }
+            }
+            None => Symptom::note(
+                check(Outcome::Pass, String::new()),
+                "an undeclared request is refused",
+            ),
+        };
+        self.outside.push(symptom);
+    }
+}
+
+/// A path with a variable that has no default cannot be requested.
+fn base_path(server: &Server) -> Option<String> {
+    server.base_path().filter(|path| !path.contains(['{', '}']) && !path.contains(char::is_control))
+}

@@ -1,0 +1,185 @@
+//! Keeps the baseline of an operation successful when it is sent again.
+//!
+//! A name may have to be unique, and an order can only be paid once. A trial that failed for such
+//! a reason would blame its own value, so each gets new texts or resources if the baseline needs
+//! them.
+
+use counterpart_model::Method;
+use counterpart_values::names::stem;
+use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
+use serde_json::Value;
+
+use super::baseline::USUAL;
+use crate::http::campaign::Campaign;
+use crate::http::campaign::safety::fields::Role;
+use crate::http::campaign::sending::exchange::{Exchange, Probe};
+use crate::http::draft::{Draft, Spot};
+use crate::http::resources::State;
+use crate::http::values::Recipe;
+use crate::http::wire::typed;
+
+pub(crate) const TWICE: &str = "the same request is sent twice";
+
+/// The parts that have to be new for a request to succeed again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Renewal {
+    Nothing,
+    Texts,
+    /// The texts, and the resources in the path, the query and the body.
+    Resources,
+}
+
+impl<'c> Campaign<'c> {
+    /// Finds out which parts of a successful request have to be new each time. `first` is the
+    /// resource in its response.
+    pub(crate) fn learn_renewal(&mut self, at: usize, first: Option<&Address>) {
+        let Some(baseline) = &self.progress[at].baseline else { return };
+        let mut draft = baseline.draft.clone();
+        if is_reading(draft.layout.operation) {
+            return;
+        }
+
+        self.renew_texts(at, &mut draft, None);
+        let again = self.send(at, &Probe::valid(draft.clone(), TWICE));
+        if let Some(again) = again.as_ref().filter(|again| again.rewritten.is_none())
+            && draft.layout.operation.method == Method::Post
+        {
+            self.learn_roles(at, &draft, first, again);
+        }
+
+        // A request that replaces the resource of the one before creates nothing.
+        let replaces = self.known.operations[at].roles.values().any(|role| *role == Role::Selects);
+        if !replaces && again.is_some_and(|exchange| exchange.is_success) {
+            return;
+        }
+
+        for renewal in [Renewal::Texts, Renewal::Resources] {
+            if let Some(baseline) = &mut self.progress[at].baseline {
+                baseline.renewal = renewal;
+            }
+            if self.send_usual(at).is_some_and(|exchange| exchange.is_success) {
+                return;
+            }
+        }
+    }
+
+    /// The baseline, ready to be sent again.
+    pub(crate) fn usual(&mut self, at: usize) -> Option<Draft<'c>> {
+        let draft = self.progress[at].baseline.as_ref()?.draft.clone();
+        Some(self.renewed(at, draft, None))
+    }
+
+    pub(crate) fn send_usual(&mut self, at: usize) -> Option<Exchange> {
+        let draft = self.usual(at)?;
+        self.send(at, &Probe::valid(draft, USUAL))
+    }
+
+    /// Gives a variant of the baseline the new parts that it needs to succeed. The changed part is
+    /// kept.
+    pub(crate) fn renewed(
+        &mut self,
+        at: usize,
+        mut draft: Draft<'c>,
+        changed: Option<&Spot>,
+    ) -> Draft<'c> {
+        // A request with another path would not use the new resources.
+        if changed.is_none_or(|spot| !draft.layout.path.contains(&spot.input)) {
+            self.check_target_of_baseline(at);
+            self.renew_resources(at);
+        }
+
+        if let Some(baseline) = &self.progress[at].baseline {
+            let in_path = baseline.draft.layout.path.iter().filter_map(|input| {
+                let spot = Spot { input: *input, pointer: String::new() };
+                Some((spot, baseline.draft.value(*input)?.clone()))
+            });
+            for (spot, value) in in_path.chain(baseline.references.iter().cloned()) {
+                let is_kept = changed.is_some_and(|changed| changed.contains(&spot));
+                if !is_kept && let Some(old) = draft.at_mut(&spot) {
+                    *old = value;
+                }
+            }
+        }
+
+        let mut draft = self.replace_deleted_referents(at, draft, changed);
+        self.renew_texts(at, &mut draft, changed);
+        self.align(at, &mut draft, changed);
+        draft
+    }
+
+    /// Points the baseline at other resources, if its own are deleted or can only be used once.
+    fn renew_resources(&mut self, at: usize) {
+        let Some(mut baseline) = self.progress[at].baseline.clone() else { return };
+        let operation = self.operation(at);
+        let paths = item_paths(operation);
+
+        // `POST /variables/{name}` creates the resource in its path, so each needs a new name.
+        let creates_at_path = operation.method == Method::Post
+            && self.known.creators.get(&self.known.operations[at].template) == Some(&at);
+        if creates_at_path {
+            self.builder.invent_target(&self.known, at, &mut baseline.draft);
+            baseline.was_used = false;
+            self.progress[at].baseline = Some(baseline.clone());
+        }
+
+        let ids = baseline.draft.ids();
+        let is_gone = |path: &ItemPath| {
+            self.known.resources.state(&Address::new(path, &ids)) == Some(State::Gone)
+        };
+        let is_used_up = baseline.renewal == Renewal::Resources && baseline.was_used;
+        if !is_used_up && !paths.iter().any(is_gone) {
+            return;
+        }
+
+        let new = paths.last().filter(|_| is_used_up).and_then(|path| self.create(path));
+        match new.filter(|new| baseline.draft.allows_ids(&self.known.validator, &new.ids)) {
+            Some(new) => baseline.draft.aim(&self.known.validator, &new.ids),
+            None => self.aim_at_survivor(at, &mut baseline.draft),
+        }
+        if creates_at_path {
+            self.builder.invent_target(&self.known, at, &mut baseline.draft);
+        }
+
+        baseline.references =
+            if is_used_up { self.create_referents(at, &baseline.draft) } else { Vec::new() };
+        baseline.was_used = false;
+        self.progress[at].baseline = Some(baseline);
+    }
+
+    /// Creates a resource for each id in the query and the body, and returns the new ids.
+    fn create_referents(&mut self, at: usize, draft: &Draft<'c>) -> Vec<(Spot, Value)> {
+        let mut references = Vec::new();
+        for (spot, leaf) in self.known.leaves(draft) {
+            if draft.layout.path.contains(&spot.input)
+                || self
+                    .builder
+                    .values(&self.known, at, Recipe::default())
+                    .reference(leaf.name, leaf.ty)
+                    .is_none()
+            {
+                continue;
+            }
+
+            // A plain `id` is that of the kind which the path of the operation names.
+            let resources = &self.known.resources;
+            let own = resources.kinds.collected_by(draft.layout.operation);
+            let own = own.filter(|_| stem(leaf.name) == "id");
+            let Some(kind) = resources.kinds.referred_by(leaf.name).next().or(own).cloned() else {
+                continue;
+            };
+
+            let Some(new) = self.create(&kind) else { continue };
+            let id = self.known.resources.id_for(leaf.name, &new);
+            if let Some(id) = id.and_then(|id| typed(&self.known.validator, leaf.ty, id)) {
+                references.push((spot, id));
+            }
+        }
+        references
+    }
+
+    /// Gives a request the new texts that the baseline of its operation needs.
+    pub(crate) fn renew_texts(&mut self, at: usize, draft: &mut Draft<'c>, changed: Option<&Spot>) {
+        let baseline = self.progress[at].baseline.as_ref();
+        self.builder.renew_texts(&self.known, at, baseline, draft, changed);
+    }
+}

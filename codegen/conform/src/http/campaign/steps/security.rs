@@ -1,0 +1,310 @@
+//! Checks that an operation refuses callers without the credentials that it declares, and needs no
+//! others.
+
+use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
+use counterpart_values::names::is_secret;
+use counterpart_values::resources::percent_encoded;
+
+use crate::http::campaign::findings::{Cause, check};
+use crate::http::campaign::sending::exchange::{Edit, Exchange, Probe, Purpose};
+use crate::http::campaign::{Campaign, Progress, Topic};
+use crate::http::client::Client;
+use crate::http::id::{Case, Key};
+use crate::http::report::{Check, Outcome};
+use crate::http::symptom::Heading;
+
+const ANONYMOUS: &str = "there are no credentials";
+
+const WRONG: &str = "wrong-credentials";
+/// `counterpart:wrong`
+const WRONG_BASIC: &str = "Y291bnRlcnBhcnQ6d3Jvbmc=";
+
+/// A client that also hides the secrets among the user's values.
+pub(crate) fn hiding_keys(
+    client: &Client,
+    contract: &Contract,
+    values: &[(String, String)],
+) -> Client {
+    let is_key = |name: &str| {
+        contract
+            .schemes
+            .iter()
+            .any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+    };
+    let mut client = client.clone();
+
+    for (_, value) in values.iter().filter(|(name, _)| is_key(name) || is_secret(name)) {
+        client.hide(&percent_encoded(value));
+        client.hide(value);
+    }
+    client
+}
+
+/// The way in which credentials are invalid.
+#[derive(Clone, Copy)]
+enum Flaw {
+    Wrong,
+    Malformed,
+}
+
+impl<'c> Campaign<'c> {
+    /// Adds the user's API keys for the query.
+    pub(crate) fn query_keys(&self, at: usize) -> Vec<Edit> {
+        let alternatives = &self.operation(at).security.alternatives;
+        let key = |scheme: &Scheme| {
+            let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
+            Some([
+                Edit::RemoveQuery(name.clone()),
+                Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned()),
+            ])
+        };
+
+        alternatives
+            .iter()
+            .flat_map(|alternative| self.schemes(alternative))
+            .filter_map(key)
+            .flatten()
+            .collect()
+    }
+
+    fn schemes(&self, alternative: &Alternative) -> Vec<&'c Scheme> {
+        alternative
+            .schemes
+            .iter()
+            .filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize))
+            .collect()
+    }
+
+    pub(crate) fn check_security(&mut self, at: usize) {
+        let alternatives = &self.operation(at).security.alternatives;
+        let alternatives: Vec<Vec<&Scheme>> =
+            alternatives.iter().map(|alternative| self.schemes(alternative)).collect();
+        // A proxy in front of the server may present the certificate.
+        let is_testable =
+            alternatives.iter().flatten().all(|scheme| scheme.kind != SchemeKind::MutualTls);
+        if !self.plan.checks(Topic::Security) || !is_testable || self.contract.schemes.is_empty() {
+            return;
+        }
+
+        if alternatives.is_empty() || alternatives.iter().any(Vec::is_empty) {
+            return self.check_anonymous_access(at);
+        }
+
+        self.check_each_alternative(at, &alternatives);
+        // Wrong credentials are not the reason if the operation needs none.
+        if self.try_credentials(at, ANONYMOUS, Case::anonymous(), self.keeping_only(&[])) {
+            return;
+        }
+
+        for schemes in &alternatives {
+            for scheme in schemes {
+                let others: Vec<&Scheme> =
+                    schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
+                let name = &scheme.name.wire;
+                let without = self.keeping_only(&others);
+                // The other schemes may suffice by themselves.
+                if alternatives
+                    .iter()
+                    .any(|other| other.iter().all(|needed| others.contains(needed)))
+                {
+                    continue;
+                }
+
+                if !others.is_empty() {
+                    let description = format!("`{name}` is missing");
+                    let case = Case::missing_credential(name);
+                    self.try_credentials(at, &description, case, without.clone());
+                }
+                for (flaw, edit) in self.wrong_credentials(scheme) {
+                    let (adjective, case) = match flaw {
+                        Flaw::Wrong => ("wrong", Case::wrong_credential(name)),
+                        Flaw::Malformed => ("malformed", Case::malformed_credential(name)),
+                    };
+                    let edits = [without.clone(), vec![edit]].concat();
+                    self.try_credentials(at, &format!("`{name}` is {adjective}"), case, edits);
+                }
+            }
+        }
+    }
+
+    /// Sends a request that the server must refuse. Returns true, and reports it, if it succeeds.
+    fn try_credentials(
+        &mut self,
+        at: usize,
+        description: &str,
+        case: Case,
+        edits: Vec<Edit>,
+    ) -> bool {
+        let exchange = self.send_with(at, description, edits);
+        let Some(exchange) = exchange.filter(|exchange| exchange.response.status < 300) else {
+            return false;
+        };
+
+        let heading = Heading::AcceptedWithoutCredentials;
+        let key = Key::List(heading, case);
+        self.report_case(at, (Outcome::Fail, heading), (description, key), &exchange);
+        true
+    }
+
+    /// Each alternative for which the user has given credentials must be enough.
+    fn check_each_alternative(&mut self, at: usize, alternatives: &[Vec<&Scheme>]) {
+        if alternatives.len() < 2 || !self.progress[at].is_established() {
+            return;
+        }
+
+        for schemes in alternatives {
+            if !schemes.iter().all(|scheme| self.has_valid_credentials(scheme)) {
+                continue;
+            }
+
+            let names: Vec<&str> = schemes.iter().map(|scheme| scheme.name.wire.as_str()).collect();
+            let description = format!("there is only `{}`", names.join("` with `"));
+            let exchange = self.send_with(at, &description, self.keeping_only(schemes));
+            if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
+                let heading = Heading::CredentialsRefused;
+                let key = Key::List(heading, Case::only_credentials(&names));
+                self.report_case(at, (Outcome::Fail, heading), (&description, key), &exchange);
+            }
+        }
+    }
+
+    /// Whether the user's credentials for a scheme are valid: an operation that always needs them
+    /// has succeeded.
+    fn has_valid_credentials(&self, scheme: &Scheme) -> bool {
+        let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
+        let mut established = self.progress.iter().filter(|progress| progress.is_established());
+        self.is_given(scheme)
+            && established.any(|progress| {
+                let alternatives = &progress.operation.security.alternatives;
+                !alternatives.is_empty() && alternatives.iter().all(needs_it)
+            })
+    }
+
+    fn is_given(&self, scheme: &Scheme) -> bool {
+        match removal(scheme) {
+            Edit::RemoveHeader(name) => self.sender.client.header(&name).is_some(),
+            Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
+            _ => false,
+        }
+    }
+
+    /// The failure of a run whose credentials are never accepted. The public operations would let
+    /// it pass.
+    pub(crate) fn refused_credentials(&self) -> Option<Check> {
+        let needs_them = |progress: &&Progress<'_>| {
+            let alternatives = &progress.operation.security.alternatives;
+            alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
+                && alternatives
+                    .iter()
+                    .any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
+        };
+        let statuses: Vec<&u16> = self
+            .progress
+            .iter()
+            .filter(needs_them)
+            .flat_map(|progress| progress.reach.responses.keys())
+            .collect();
+        // Some frameworks respond with 403 to the requests without credentials.
+        let is_refused =
+            statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
+        let message = "every operation that needs credentials has refused the given ones; check \
+                       that they are valid";
+        (is_refused && self.plan.checks(Topic::Security))
+            .then(|| check("run", Outcome::Fail, message.to_owned()))
+    }
+
+    fn check_anonymous_access(&mut self, at: usize) {
+        if !self.progress[at].is_established() {
+            return;
+        }
+
+        let security = &self.operation(at).security;
+        // Without `security`, the document may just have forgotten it.
+        let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
+        let exchange = self.send_with(at, ANONYMOUS, self.keeping_only(&[]));
+        if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
+            let message = "a request without credentials gets status 401, although the document \
+                           requires none";
+            self.report(
+                at,
+                (Cause::NeedsCredentials, Key::NeedsCredentials),
+                (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
+                &exchange,
+            );
+        }
+    }
+
+    fn send_with(&mut self, at: usize, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
+        self.progress[at].baseline.as_ref()?;
+        self.count_trial(at, |campaign| {
+            let valid = Probe::valid(campaign.usual(at)?, description);
+            campaign.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..valid })
+        })
+    }
+
+    /// The edits that remove all credentials but those for some schemes.
+    fn keeping_only(&self, kept: &[&Scheme]) -> Vec<Edit> {
+        let kept: Vec<Edit> = kept.iter().map(|scheme| removal(scheme)).collect();
+        let usual = ["authorization", "cookie"].map(|name| Edit::RemoveHeader(name.to_owned()));
+        self.contract
+            .schemes
+            .iter()
+            .map(removal)
+            .chain(usual)
+            .filter(|edit| !kept.contains(edit))
+            .collect()
+    }
+
+    /// Credentials that no server has issued, each with its flaw.
+    fn wrong_credentials(&self, scheme: &Scheme) -> Vec<(Flaw, Edit)> {
+        let authorization = |value: String| Edit::AddHeader("Authorization".to_owned(), value);
+        let both = |word: &str, wrong: &str| {
+            vec![
+                (Flaw::Wrong, authorization(format!("{word} {wrong}"))),
+                (Flaw::Malformed, authorization(word.to_owned())),
+                (Flaw::Malformed, authorization(format!("{word} %"))),
+            ]
+        };
+
+        match &scheme.kind {
+            SchemeKind::Bearer => both("Bearer", WRONG),
+            SchemeKind::Basic => both("Basic", WRONG_BASIC),
+            SchemeKind::Http(word) => both(word, WRONG),
+            SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
+                // Some keys follow a word, as in `Token 123`.
+                let word = self
+                    .sender
+                    .client
+                    .header(name)
+                    .and_then(|value| value.split_once(' '))
+                    .map(|(word, _)| word);
+                let word = word.filter(|word| {
+                    ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str())
+                });
+                vec![(
+                    Flaw::Wrong,
+                    Edit::AddHeader(
+                        name.clone(),
+                        word.map_or_else(|| WRONG.to_owned(), |word| format!("{word} {WRONG}")),
+                    ),
+                )]
+            }
+            SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
+                vec![(Flaw::Wrong, Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}")))]
+            }
+            SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
+                vec![(Flaw::Wrong, Edit::AddQuery(name.clone(), WRONG.to_owned()))]
+            }
+            SchemeKind::MutualTls => Vec::new(),
+        }
+    }
+}
+
+fn removal(scheme: &Scheme) -> Edit {
+    match &scheme.kind {
+        SchemeKind::ApiKey(ApiKeyPlace::Query, name) => Edit::RemoveQuery(name.clone()),
+        SchemeKind::ApiKey(ApiKeyPlace::Header, name) => Edit::RemoveHeader(name.to_lowercase()),
+        SchemeKind::ApiKey(ApiKeyPlace::Cookie, _) => Edit::RemoveHeader("cookie".to_owned()),
+        _ => Edit::RemoveHeader("authorization".to_owned()),
+    }
+}

@@ -1,7 +1,6 @@
 //! Comparisons of this checkout with an earlier release.
 
-/// The aims and the figures in `docs/measurements.md` are ratios to this release, also after later
-/// ones.
+/// The aims are ratios to this release, also after later ones.
 pub(super) const BASELINE: &str = "29a69570";
 
 /// The same figure for this checkout and for the release.

@@ -15,9 +15,7 @@ use std::borrow::Cow;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 
 use super::routes::find_field;
-
-const QUOTE: char = '`';
-const WILDCARD: &str = "*";
+use crate::validation::update_mask::{QUOTE, WILDCARD, split};
 
 /// What the next segment of a path can name.
 #[derive(Debug, Clone)]
@@ -137,15 +135,6 @@ pub(super) fn snake_case(name: &str) -> String {
         converted.push(letter.to_ascii_lowercase());
     }
     converted
-}
-
-/// Splits at the separators that are not between backticks.
-fn split(text: &str, separator: char) -> impl Iterator<Item = &str> {
-    let mut is_quoted = false;
-    text.split(move |letter| {
-        is_quoted ^= letter == QUOTE;
-        letter == separator && !is_quoted
-    })
 }
 
 fn is_well_formed(segment: &str) -> bool {

@@ -89,10 +89,16 @@ impl Checker {
         });
     }
 
+    /// For code that was generated before 0.1.5.
     pub fn missing_oneof(&mut self, name: &'static str) {
+        self.missing_one_among(name, "");
+    }
+
+    /// `names` lists the fields of the `oneof`.
+    pub fn missing_one_among(&mut self, name: &'static str, names: &str) {
         self.report(|| {
             let mut violation =
-                Violation::new("required", "exactly one field is required in oneof");
+                Violation::new("required", "exactly one field is required in oneof").among(names);
             violation.path.push(Step::Oneof(name));
             violation
         });
@@ -103,6 +109,7 @@ impl Checker {
         if absent.iter().filter(|absent| !**absent).count() > 1 {
             self.report(|| {
                 Violation::new("message.oneof", format!("only one of {names} can be set"))
+                    .among(names)
             });
         }
     }
@@ -110,7 +117,9 @@ impl Checker {
     pub fn exactly_one(&mut self, names: &str, absent: &[bool]) {
         self.at_most_one(names, absent);
         if !absent.contains(&false) {
-            self.report(|| Violation::new("message.oneof", format!("one of {names} must be set")));
+            self.report(|| {
+                Violation::new("message.oneof", format!("one of {names} must be set")).among(names)
+            });
         }
     }
 

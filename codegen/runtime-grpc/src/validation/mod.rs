@@ -40,6 +40,7 @@ mod rule;
 mod status;
 #[doc(hidden)]
 mod text;
+pub(crate) mod update_mask;
 mod violations;
 #[doc(hidden)]
 mod well_known;

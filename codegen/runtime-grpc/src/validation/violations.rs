@@ -2,8 +2,11 @@
 
 use std::fmt;
 
+use prost_types::FieldMask;
+
 use super::path::{Field, Keys, Path, shortened};
 use super::rule::{Part, RuleField};
+use super::update_mask;
 
 /// A rule such as `in` can list thousands of values, and the id of `cel_expression` is its text.
 const LONGEST_MESSAGE: usize = 256;
@@ -40,6 +43,30 @@ impl Violations {
             (true, omitted) => Err(Self { found: dropped, omitted }),
             (false, omitted) => Err(Self { found: kept, omitted }),
         }
+    }
+
+    /// Keeps the violations that concern a partial update, and succeeds if none is left.
+    ///
+    /// `resource` is the field in which the paths of the mask begin, such as `user`. It is empty if
+    /// they begin in the validated message itself. Only violations in parts of the resource that
+    /// the mask leaves unchanged are dropped: the mask `address.zip` keeps those of `address.zip`,
+    /// of `address` and of the resource as a whole, but not those of `address.city`. A missing or
+    /// empty mask and `*` keep all.
+    ///
+    /// A rule over several fields sees only the request. If the mask can name some of them without
+    /// the others, validate the merged resource instead.
+    ///
+    /// ```
+    /// use counterpart_grpc::validation::{Validate, Violations};
+    /// use prost_types::FieldMask;
+    ///
+    /// fn check(request: &impl Validate, mask: Option<&FieldMask>) -> Result<(), Violations> {
+    ///     request.validate().or_else(|all| all.filter_by_mask("user", mask))
+    /// }
+    /// ```
+    pub fn filter_by_mask(self, resource: &str, mask: Option<&FieldMask>) -> Result<(), Self> {
+        let paths = mask.map_or(&[][..], |mask| &mask.paths);
+        self.filter(|violation| update_mask::concerns(violation, resource, paths))
     }
 
     /// Lists violations as long as they fit into `most` bytes, and counts the others.
@@ -82,6 +109,8 @@ pub struct Violation {
     /// Rules of messages and of `oneof`s have none.
     pub(super) rule: Option<RuleField>,
     pub(super) part: Option<Part>,
+    /// The fields of a `oneof` that is violated. Empty if the generated code does not name them.
+    pub(super) alternatives: Vec<String>,
     id: String,
     message: String,
     /// A rule in CEL has computed the message from the request.
@@ -99,6 +128,8 @@ impl Violation {
 
     /// Returns true if the violation is in the field with this path or inside it, as
     /// `user.emails[1]` is in `user.emails`.
+    ///
+    /// For the paths of a `FieldMask`, use [`Violations::filter_by_mask`].
     pub fn is_within(&self, path: &str) -> bool {
         self.field()
             .strip_prefix(path)
@@ -126,7 +157,15 @@ impl Violation {
     pub(super) fn new(id: impl AsRef<str>, message: impl AsRef<str>) -> Self {
         let message = shortened(message.as_ref(), LONGEST_MESSAGE);
         let id = shortened(id.as_ref(), LONGEST_MESSAGE);
-        Self { path: Path::default(), rule: None, part: None, id, message, quotes_request: false }
+        Self {
+            path: Path::default(),
+            rule: None,
+            part: None,
+            alternatives: Vec::new(),
+            id,
+            message,
+            quotes_request: false,
+        }
     }
 
     #[cfg(feature = "cel")]
@@ -148,6 +187,11 @@ impl Violation {
             (true, "") => "violates a rule".to_owned(),
             (true, id) => format!("violates the rule `{id}`"),
         }
+    }
+
+    /// `names` has a comma and a space between the fields.
+    pub(super) fn among(self, names: &str) -> Self {
+        Self { alternatives: names.split_terminator(", ").map(str::to_owned).collect(), ..self }
     }
 
     pub(super) fn of_rule(self, rule: RuleField) -> Self {

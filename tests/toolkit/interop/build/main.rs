@@ -13,6 +13,7 @@ fn main() {
     library_client();
     validation();
     tuned();
+    profiles();
     progenitor::generate();
 }
 
@@ -117,4 +118,13 @@ fn tuned() {
         .include("../validation/protos")
         .include("../protos");
     build.prost(prost).compile();
+}
+
+/// A resource for partial updates.
+fn profiles() {
+    Build::new("../validation/protos/profiles.proto")
+        .include("../validation/protos")
+        .include("../protos")
+        .interface(Interface::V4)
+        .compile();
 }

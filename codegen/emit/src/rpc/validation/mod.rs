@@ -112,10 +112,10 @@ fn print_message(
             &format!("{}.is_none()", field::place(message, &oneof.name.rust)),
             *requirement,
         );
-        sheet.line(format!(
-            "if {condition} {{ at.missing_oneof({}); }}",
-            literal::string(&oneof.name.wire)
-        ));
+        let name = literal::string(&oneof.name.wire);
+        let fields = message.fields.iter().filter(|field| field.oneof == Some(*index));
+        let names = literal::string(&literal::joined(fields.map(|field| field.name.wire.clone())));
+        sheet.line(format!("if {condition} {{ at.missing_one_among({name}, {names}); }}"));
     }
     for (index, rules) in &rules.fields {
         let Some(field) = message.fields.get(*index) else { continue };

@@ -16,17 +16,11 @@ impl depot::Handlers for Depot {
     }
 
     async fn patch(&self, _: Call, update: Update) -> Result<User, Failure<depot::PatchError>> {
-        let paths = update.update_mask.clone().unwrap_or_default().paths;
-        // An empty mask and `*` update every field, and the rules outside `user` always apply.
-        let counts = |violation: &Violation| {
-            let is_updated = paths
-                .iter()
-                .any(|path| path == "*" || violation.is_within(&format!("user.{path}")));
-            is_updated || paths.is_empty() || !violation.field().starts_with("user.")
-        };
-        if let Err(violations) = update.validate().or_else(|all| all.filter(counts)) {
-            return Err(Failure::Invalid(violations));
-        }
+        let mask = update.update_mask.as_ref();
+        update
+            .validate()
+            .or_else(|all| all.filter_by_mask("user", mask))
+            .map_err(Failure::Invalid)?;
         Ok(update.user.unwrap_or_default())
     }
 

@@ -7,6 +7,7 @@ mod checks;
 mod extern_messages;
 mod in_handlers;
 mod lowering;
+mod partial_updates;
 mod prost_settings;
 mod public_apis;
 mod status;

@@ -1,6 +1,7 @@
-//! The page of the guide: its command generates a crate, its build script runs, and its tests pass
-//! without warnings.
+//! The guide's pages on gRPC, which share one project: its command generates a crate, its build
+//! script runs, and its tests pass without warnings.
 
+use std::collections::BTreeMap;
 use std::process::Command;
 
 use counterpart_test_support::components::slow_tests;
@@ -13,24 +14,32 @@ use counterpart_test_support::root;
 use crate::projects::folder;
 
 #[test]
-fn the_code_of_the_page_works() {
+fn the_code_of_the_pages_works() {
     if !slow_tests() {
         return;
     }
 
     let project = folder("guide");
     let codegen = root().join("codegen");
-    let page = std::fs::read_to_string(root().join("docs/guide/grpc.md")).unwrap();
-    for block in blocks(&page) {
+    let guide = root().join("docs/guide");
+    let text_of = |name: &str| std::fs::read_to_string(guide.join(name)).unwrap();
+    let pages = ["grpc.md", "grpc-calls.md", "grpc-deployment.md"].map(text_of).concat();
+
+    // Blocks with the same file name are parts of one file.
+    let mut files = BTreeMap::<String, String>::new();
+    for block in blocks(&pages) {
         match block.head.split_once(' ') {
-            Some((_, file)) => write_if_changed(&project.join(file), &block.text),
+            Some((_, file)) => files.entry(file.to_owned()).or_default().push_str(&block.text),
             None => assert_eq!(block.head, "sh", "this block is not tested: {}", block.text),
         }
+    }
+    for (file, text) in &files {
+        write_if_changed(&project.join(file), text);
     }
     let rules = include_str!("../../../protos/buf/validate/validate.proto");
     write_if_changed(&project.join("imports/buf/validate/validate.proto"), rules);
 
-    let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart init ")).unwrap();
+    let arguments = pages.lines().find_map(|line| line.strip_prefix("counterpart init ")).unwrap();
     let mut generate = Command::new(program("counterpart"));
     // Other tests have packages named `api` in the same build folder.
     // The test writes the manifest itself, so it only needs the crate that `init` generates.
@@ -42,10 +51,11 @@ fn the_code_of_the_page_works() {
     let manifest = format!(
         "[package]\nname = \"grpc-guide\"\nedition = \"2024\"\n[workspace]\n[lib]\nname = \"my_service\"\n\
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
-         [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\" }}\nprost = \"0.14\"\n\
+         [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", features = [\"tls\"] }}\n\
+         prost = \"0.14\"\n\
          counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
          reqwest = {{ version = \"0.13\", default-features = false }}\ntonic-web = \"0.14\"\n\
-         tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\"] }}\n",
+         tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\", \"sync\", \"time\"] }}\n",
         codegen.display()
     );
     write_if_changed(&project.join("Cargo.toml"), &(manifest + &manifest_table()));
@@ -53,5 +63,5 @@ fn the_code_of_the_page_works() {
     let output = reusing_cargo(&project).args(["test", "--quiet", "--tests"]).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
-    assert_eq!(text.matches("1 passed").count(), page.matches("#[tokio::test]").count(), "{text}");
+    assert_eq!(text.matches("1 passed").count(), pages.matches("#[tokio::test]").count(), "{text}");
 }

@@ -28,17 +28,24 @@ jobs:
     if: needs.check.outputs.kind != 'sdk'
     strategy:
       matrix:
-        # A program runs with the C library that it was built with, or a later one.
         # The plugin host and the providers are released only for Linux.
         runner: >-
           ${{ fromJSON(needs.check.outputs.kind == 'toolkit'
-          && '["ubuntu-22.04", "ubuntu-22.04-arm", "macos-latest", "windows-latest"]'
-          || '["ubuntu-22.04", "ubuntu-22.04-arm"]') }}
+          && '["ubuntu-24.04", "ubuntu-24.04-arm", "macos-latest", "windows-latest"]'
+          || '["ubuntu-24.04", "ubuntu-24.04-arm"]') }}
     runs-on: ${{ matrix.runner }}
+    # A program runs with the C library that it was built with, or a later one. This image has that of Ubuntu 22.04.
+    container: ${{ startsWith(matrix.runner, 'ubuntu') && 'buildpack-deps:jammy' || '' }}
     defaults:
       run: { shell: bash }
     steps:
       - uses: actions/checkout@v4
+      - name: Install Rust in the container
+        if: runner.os == 'Linux'
+        run: |
+          curl --proto '=https' --tlsv1.2 --silent --show-error --fail https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          "$HOME/.cargo/bin/rustup" toolchain install
+          echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
       - if: needs.check.outputs.kind == 'toolkit'
         run: cargo xtask dist --tag "$GITHUB_REF_NAME" --runtime "${GITHUB_REF_NAME#v}"
       - if: needs.check.outputs.kind != 'toolkit'
@@ -46,40 +53,42 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: "${{ matrix.runner }}", path: target/archives }
 
+  # A job of its own, so that repeating an upload compiles nothing.
+  verify:
+    needs: check
+    if: needs.check.outputs.kind == 'toolkit'
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/publish verify crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+
   # Publishing cannot be undone, so it waits for the archives.
   crates:
-    needs: [check, archives]
-    if: needs.check.outputs.kind == 'toolkit'
+    needs: [archives, verify]
     runs-on: ubuntu-latest
     environment: release
     steps:
       - uses: actions/checkout@v4
-      - name: Publish each crate after its dependencies
+      - name: Publish for at most five hours
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
-        run: |
-          # A second attempt goes on where the first one has stopped.
-          is_published() { cargo info --quiet --registry crates-io "$1" >/dev/null 2>&1; }
-          missing=()
-          for crate in $(cargo metadata --no-deps --format-version 1 | jq -r '.packages[] | select(.publish == null) | "\(.name)@\(.version)"'); do
-            is_published "$crate" || missing+=(--package "${crate%@*}")
-          done
-          if [ "${#missing[@]}" != 0 ]; then
-            cargo publish --locked "${missing[@]}"
-          fi
-          # This package is outside the workspace, and needs counterpart-formats from the registry. It does not compile
-          # without a version of Kubernetes; its sources were verified as those of counterpart-kube.
-          if ! is_published "counterpart-kube-any-version@${GITHUB_REF_NAME#v}"; then
-            # A package cannot have files outside its folder.
-            cd codegen/runtime-kube/any-version
-            cp -R ../src src
-            sed -i '\|^path = "../src/lib.rs"$|d' Cargo.toml
-            cargo publish --no-verify --allow-dirty
-          fi
+        # 124 means that the time is over.
+        run: timeout 5h .ci/publish upload crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" || [ $? = 124 ]
+
+  # With the usual limit of crates.io, 40 new crates take almost all of the six hours that GitHub gives one job.
+  remaining-crates:
+    needs: crates
+    runs-on: ubuntu-latest
+    environment: release
+    steps:
+      - uses: actions/checkout@v4
+      - env:
+          CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
+        run: .ci/publish upload crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
   # The command in the archives generates crates that need the published runtime.
   attach:
-    needs: crates
+    needs: remaining-crates
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -100,12 +109,10 @@ jobs:
     environment: release
     steps:
       - uses: actions/checkout@v4
+      - run: .ci/publish verify crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" counterpart-plugin-sdk
       - env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
-        run: |
-          if ! cargo info --quiet --registry crates-io "counterpart-plugin-sdk@${GITHUB_REF_NAME#plugin-sdk-v}"; then
-            cargo publish --locked --package counterpart-plugin-sdk
-          fi
+        run: .ci/publish upload crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" counterpart-plugin-sdk
 
   # The plugin host or a provider. No code of the repository runs in the job that can sign.
   sign:

@@ -157,6 +157,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "Debian's package `curl`",
     },
     Component {
+        name: "jq",
+        variable: "COUNTERPART_JQ",
+        program: Some("jq"),
+        needs: "Debian's package `jq`",
+    },
+    Component {
         name: "grpcurl",
         variable: "COUNTERPART_GRPCURL",
         program: Some("grpcurl"),

@@ -30,7 +30,8 @@ impl Installation for RuntimeSource {
 
     fn installation(&self, folder: &Path) -> Result<String, String> {
         let source = match self {
-            Self::Version(requirement) => format!("counterpart-cli --version '{requirement}'"),
+            // A later release may lay out the code differently, which fails `generate --check`.
+            Self::Version(_) => format!("counterpart-cli --version {}", env!("CARGO_PKG_VERSION")),
             Self::Git { url, revision: None } => format!("counterpart-cli --git {url}"),
             Self::Git { url, revision: Some(revision) } => {
                 format!("counterpart-cli --git {url} --rev {revision}")
@@ -153,7 +154,7 @@ mod tests {
         };
         check(
             env!("CARGO_PKG_VERSION"),
-            concat!("counterpart-cli --version '^", env!("CARGO_PKG_VERSION"), "'"),
+            concat!("counterpart-cli --version ", env!("CARGO_PKG_VERSION")),
         );
         let git = "https://git.example/counterpart";
         check(git, &format!("counterpart-cli --git {git}"));

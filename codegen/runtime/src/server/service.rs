@@ -563,11 +563,13 @@ pub(super) fn finish(
     }
     let length = http_body::Body::size_hint(response.body()).exact();
     if parts.method == Method::HEAD {
-        // axum would announce the length of an empty body as that of a stream
-        let of_unknown_length = || Body::from_stream(crate::message::body::Body::empty());
-        *response.body_mut() = if length.is_some() { Body::empty() } else { of_unknown_length() };
         if let Some(length @ 1..) = length {
             response.headers_mut().insert(CONTENT_LENGTH, length.into());
+            *response.body_mut() = Body::empty();
+        } else {
+            // An empty body says nothing about the length of the response to `GET`. axum would
+            // announce 0 for it, but announces no length for a stream.
+            *response.body_mut() = Body::from_stream(crate::message::body::Body::empty());
         }
     } else if response.status() != StatusCode::NOT_MODIFIED {
         correct_length(response.headers_mut(), length);

@@ -169,7 +169,7 @@ impl<'a> Exchange<'a> {
             handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
         Box::pin(async move {
             match outcome.await {
-                Ok(response) => Ok(HandlerResponse::passed(context, response.into())),
+                Ok(response) => Ok(HandlerResponse::passed(response.into())),
                 Err(failure) => checked::<E>(
                     context,
                     write_response(context, &failure.into_problem(context)?, false),

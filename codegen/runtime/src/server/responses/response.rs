@@ -7,7 +7,7 @@ use crate::server::context::Context;
 use crate::server::refusals::rejection::Rejection;
 use axum::body::Body;
 use http::request::Parts;
-use http::{HeaderValue, Method, StatusCode};
+use http::{HeaderValue, StatusCode};
 use std::fmt;
 use std::pin::Pin;
 
@@ -45,20 +45,8 @@ pub(crate) fn write_response(
 }
 
 impl HandlerResponse {
-    pub(crate) fn passed(context: &Context, response: PassedResponse) -> Self {
-        let mut response = response.map(Body::from);
-        // An empty body says nothing about the length of the response to `GET`, so axum must not
-        // announce 0.
-        if context.parts.method == Method::HEAD
-            && http_body::Body::size_hint(response.body()).exact() == Some(0)
-        {
-            *response.body_mut() = Body::from_stream(crate::message::body::Body::empty());
-        }
-        Self {
-            draft: Box::default(),
-            is_success: true,
-            passed: Some(Box::new(response.map(crate::message::body::Body::from))),
-        }
+    pub(crate) fn passed(response: PassedResponse) -> Self {
+        Self { draft: Box::default(), is_success: true, passed: Some(Box::new(response)) }
     }
 
     pub(crate) fn status(&self) -> u16 {

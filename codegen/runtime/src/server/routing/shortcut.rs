@@ -15,7 +15,7 @@ use crate::server::service::{ResponseFuture, Service};
 use crate::server::surface::Operation;
 use axum::body::Body;
 use http::header::CONTENT_LENGTH;
-use http::{HeaderValue, Method, Request, Response};
+use http::{HeaderValue, Method, Request, Response, StatusCode};
 use std::any::TypeId;
 use std::convert::Infallible;
 use std::pin::Pin;
@@ -85,12 +85,24 @@ impl Future for AppFuture {
     #[inline]
     fn poll(mut self: Pin<&mut Self>, task: &mut Context<'_>) -> Poll<Response<Body>> {
         match &mut *self {
-            Self::Routed(response) => response.as_mut().poll(task).map(|Ok(response)| response),
+            Self::Routed(response) => {
+                let Ok(mut response) = ready!(response.as_mut().poll(task));
+                // This undoes what axum adds. Hiding the length from axum would make a layer for
+                // compression send a body.
+                if has_no_content(response.status())
+                    && response.headers().get(CONTENT_LENGTH).is_some_and(|length| length == "0")
+                {
+                    response.headers_mut().remove(CONTENT_LENGTH);
+                }
+                Poll::Ready(response)
+            }
             Self::Straight(response) => {
                 let Ok(mut response) = ready!(Pin::new(response).poll(task));
                 // axum announces every known length. hyper does that too, except for an empty body
                 // in HTTP/2.
-                if http_body::Body::size_hint(response.body()).exact() == Some(0) {
+                if http_body::Body::size_hint(response.body()).exact() == Some(0)
+                    && !has_no_content(response.status())
+                {
                     response
                         .headers_mut()
                         .entry(CONTENT_LENGTH)
@@ -100,4 +112,9 @@ impl Future for AppFuture {
             }
         }
     }
+}
+
+/// A 204 must have no `Content-Length`, and a 304 only that of the resource (RFC 9110, 8.6).
+fn has_no_content(status: StatusCode) -> bool {
+    matches!(status, StatusCode::NO_CONTENT | StatusCode::NOT_MODIFIED)
 }

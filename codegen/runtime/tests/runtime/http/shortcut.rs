@@ -22,10 +22,15 @@ request! { pub struct Toy: GET "/toys/{id}" {} }
 request! { pub struct Beta: GET "/status?beta=true" {} }
 request! { pub struct Status: GET "/status" {} }
 request! { pub struct Layered: GET "/layered" {} }
+request! { pub struct Probe: HEAD "/file" {} }
+request! { pub struct Start: POST "/file" {} }
+request! { pub struct Cached: GET "/file" {} }
 responses! {
     pub enum Seen {
         200 Ok(String) = json("application/json") => value,
+        202 Accepted,
         204 NoContent,
+        304 NotModified,
     }
 }
 problems! {
@@ -48,6 +53,9 @@ static SURFACE: Surface = Surface {
         Operation { id: "beta", ..Operation::of::<Beta, Seen>() },
         Operation { id: "status", ..Operation::of::<Status, Seen>() },
         Operation { id: "layered", ..Operation::of::<Layered, Seen>() },
+        Operation { id: "probe", ..Operation::of::<Probe, Seen>() },
+        Operation { id: "start", ..Operation::of::<Start, Seen>() },
+        Operation { id: "cached", ..Operation::of::<Cached, Seen>() },
     ],
 };
 
@@ -62,8 +70,12 @@ impl Handler for Mirror {
             let OriginalUri(target) = extensions.get().unwrap();
             let peer = extensions.get::<ConnectInfo<SocketAddr>>().unwrap().ip();
             let seen = format!("{} {route} {target} {peer} {}", call.operation(), extensions.len());
-            let response =
-                if call.operation() == "remove" { Seen::NoContent } else { Seen::Ok(seen) };
+            let response = match call.operation() {
+                "probe" | "start" => Seen::Accepted,
+                "remove" => Seen::NoContent,
+                "cached" => Seen::NotModified,
+                _ => Seen::Ok(seen),
+            };
             std::future::ready(Ok::<_, Failure<Never>>(response))
         })
     }
@@ -120,9 +132,12 @@ async fn responses_are_those_through_the_router() {
 }
 
 /// The status and the header fields of a response, without its date.
-async fn head_in_http_2(server: &Running, method: &str) -> (StatusCode, http::HeaderMap) {
-    let request =
-        http::Request::builder().method(method).uri("http://a/pets/7").header("x-request-id", "1");
+async fn head_in_http_2(server: &Running, request: &str) -> (StatusCode, http::HeaderMap) {
+    let (method, path) = request.split_once(' ').unwrap();
+    let request = http::Request::builder()
+        .method(method)
+        .uri(format!("http://a{path}"))
+        .header("x-request-id", "1");
     let mut client = http_2(server.address).await;
     let mut response =
         soon(client.send_request(request.body(Body::empty()).unwrap())).await.unwrap();
@@ -134,11 +149,28 @@ async fn head_in_http_2(server: &Running, method: &str) -> (StatusCode, http::He
 async fn lengths_in_http_2_are_those_through_the_router() {
     let plain = Running::new(service(), |_| ()).await;
     let routed = Running::new(Router::from(service()), |_| ()).await;
-    for (method, status) in [("GET", StatusCode::OK), ("DELETE", StatusCode::NO_CONTENT)] {
-        let head = head_in_http_2(&plain, method).await;
+    for (request, status, has_length) in [
+        ("GET /pets/7", 200, true),
+        ("HEAD /pets/7", 200, true),
+        ("POST /file", 202, true),
+        ("HEAD /file", 202, false),
+        ("DELETE /pets/7", 204, false),
+        ("GET /file", 304, false),
+    ] {
+        let head = head_in_http_2(&plain, request).await;
         assert_eq!(head.0, status);
-        assert_eq!(head, head_in_http_2(&routed, method).await, "{method}");
+        assert_eq!(head.1.contains_key("content-length"), has_length, "{request}");
+        assert_eq!(head, head_in_http_2(&routed, request).await, "{request}");
     }
+}
+
+#[tokio::test]
+async fn a_head_operation_does_not_call_its_resource_empty() {
+    let server = Running::new(service(), |_| ()).await;
+    assert_eq!(
+        response(&server, "HEAD /file").await,
+        ["", "HTTP/1.1 202 Accepted", "connection: close", "x-request-id: 1"]
+    );
 }
 
 #[tokio::test]

@@ -161,10 +161,16 @@ impl<'c> AsyncHttpClient<'c> for Sender {
             *request.uri_mut() =
                 self.destination.target.parse().map_err(TransportError::not_sent)?;
             request.headers_mut().values_mut().for_each(|value| value.set_sensitive(true));
-            let (parts, body) =
+            let (mut parts, body) =
                 self.destination.transport.send(request.map(Body::from)).await?.into_parts();
             let retry_after = retry_after(&parts.headers, crate::clock::system_time());
             self.head.get_or_init(|| Head { status: parts.status, retry_after });
+            // The crate reads a token only from a 200 with `application/json` or no media type.
+            // Servers also send one with 201, or with another type of JSON.
+            if parts.status.is_success() {
+                parts.status = http::StatusCode::OK;
+                parts.headers.remove(http::header::CONTENT_TYPE);
+            }
             let body = body.bytes(BODY_LIMIT).await.map_err(TransportError::Body)?;
             Ok(HttpResponse::from_parts(parts, body.to_vec()))
         })

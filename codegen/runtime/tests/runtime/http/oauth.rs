@@ -107,6 +107,23 @@ async fn both_ways_to_authenticate_the_client() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_token_is_taken_from_any_success() {
+    for (status, media_type) in [
+        (StatusCode::CREATED, "application/json"),
+        (StatusCode::OK, "application/vnd.api+json"),
+        (StatusCode::OK, "text/plain"),
+    ] {
+        let response = (status, [("content-type", media_type)], r#"{"access_token":"t1"}"#);
+        let login = OAuth2::client_credentials("app", SECRET)
+            .with_token_url("https://login.example/token")
+            .with_transport(axum::Router::new().route("/token", axum::routing::post(response)));
+        let api = Script::default();
+        ping(&api.client(login)).await.unwrap();
+        assert_eq!(api.take(), ["/ping Bearer t1"], "{status} {media_type}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn tokens_are_kept_for_their_lifetime() {
     for (response, last) in [
         (r#"{"access_token":"t1","token_type":"bearer","expires_in":100}"#, "t2"),
@@ -140,6 +157,9 @@ async fn errors_name_the_code_and_no_secret() {
             "and the error `invalid_client`",
         ),
         (200, r#"{"error":"bad_refresh_token"}"#, "and the error `bad_refresh_token`"),
+        (201, r#"{"error":"bad_refresh_token"}"#, "and the error `bad_refresh_token`"),
+        (202, "<p>top-secret</p>", "and no token"),
+        (302, r#"{"access_token":"top-secret"}"#, "and no token"),
         (400, r#"{"error":"top-secret"}"#, "and no token"),
         (400, r#"{"error":"a\nb"}"#, "and no token"),
         (200, r#"{"access_token":["top-secret"]}"#, "and no token"),

@@ -18,12 +18,16 @@ mod release_50d1d47 {
 mod release_29a69570 {
     include!("fixtures/29a69570/programs/build.rs");
 }
+mod release_6d36906d {
+    include!("fixtures/6d36906d/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
     release_f3c8d93::main();
     release_50d1d47::main();
     release_29a69570::main();
+    release_6d36906d::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -42,7 +46,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         )?;
     }
 
-    for release in ["50d1d47", "29a69570"] {
+    for release in ["50d1d47", "29a69570", "6d36906d"] {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");
         crates_as_modules(crates.as_ref(), &format!("crates_{release}"), &out)?;

@@ -91,3 +91,15 @@ pub mod release_29a69570 {
 pub mod crates_29a69570 {
     include!(concat!(env!("OUT_DIR"), "/crates_29a69570.rs"));
 }
+
+/// What the present generator writes for the build script of `6d36906d`.
+#[allow(rustdoc::all)]
+pub mod release_6d36906d {
+    generated!(tracker, "6d36906d/tracker");
+}
+
+/// The crate that `6d36906d` generated.
+#[allow(rustdoc::all)]
+pub mod crates_6d36906d {
+    include!(concat!(env!("OUT_DIR"), "/crates_6d36906d.rs"));
+}

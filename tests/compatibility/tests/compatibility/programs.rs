@@ -4,8 +4,8 @@ use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
-    crates_29a69570, crates_50d1d47, release_29a69570, release_50d1d47, release_58d03e5,
-    release_f3c8d93,
+    crates_6d36906d, crates_29a69570, crates_50d1d47, release_6d36906d, release_29a69570,
+    release_50d1d47, release_58d03e5, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -131,6 +131,9 @@ frozen_tests!(notes, "29a69570/programs/notes.rs", release_29a69570::notes);
 frozen_tests!(notes_on_released_crate, "29a69570/programs/notes.rs", crates_29a69570::notes);
 frozen_tests!(workspace, "29a69570/programs/workspace.rs", release_29a69570);
 frozen_tests!(workspace_on_released_crates, "29a69570/programs/workspace.rs", crates_29a69570);
+
+frozen_tests!(tracker, "6d36906d/programs/tracker.rs", release_6d36906d::tracker);
+frozen_tests!(tracker_on_released_crate, "6d36906d/programs/tracker.rs", crates_6d36906d::tracker);
 
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");

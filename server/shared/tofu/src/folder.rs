@@ -134,3 +134,8 @@ pub(crate) fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, Error> {
         result => result.map(Some).at(path),
     }
 }
+
+/// Deletes a folder or a link, if it exists.
+pub(crate) fn remove_folder(path: &Path) -> Result<(), Error> {
+    if path.symlink_metadata().is_ok() { fs::remove_dir_all(path).at(path) } else { Ok(()) }
+}

@@ -9,6 +9,7 @@ use std::time::Duration;
 use tokio::process::Command;
 
 use crate::error::{AtPath, Error};
+use crate::layout::Layout;
 use crate::workspace::Workspace;
 
 /// Prefixes of our variables that are not passed on. OpenTofu's providers would take those of
@@ -29,6 +30,7 @@ pub struct Tofu {
     pub(crate) program: PathBuf,
     pub(crate) lock_wait: Duration,
     pub(crate) own_files: Vec<PathBuf>,
+    pub(crate) layout: Layout,
     environment: Vec<(OsString, OsString)>,
 }
 
@@ -55,6 +57,7 @@ impl Tofu {
             program,
             lock_wait: Duration::from_mins(1),
             own_files: Vec::new(),
+            layout: Layout::default(),
             environment: Vec::new(),
         })
     }
@@ -81,6 +84,13 @@ impl Tofu {
         self
     }
 
+    /// Sets the layout of the instances that it opens. Give [`Layout::Checkout`] to each new one.
+    #[must_use]
+    pub fn with_layout(mut self, layout: Layout) -> Self {
+        self.layout = layout;
+        self
+    }
+
     /// Creates and locks the folder of an instance, and copies the module into it. The folder holds
     /// the state.
     ///
@@ -88,6 +98,14 @@ impl Tofu {
     /// process is killed.
     pub async fn open(&self, module: &Path, folder: &Path) -> Result<Workspace, Error> {
         Workspace::open(self.clone(), module, folder).await
+    }
+
+    /// The real paths of the caller's files. One that contains a module would hide all its files,
+    /// and is skipped.
+    pub(crate) fn own_files_among(&self, modules: &[PathBuf]) -> Vec<PathBuf> {
+        let real = |own: &PathBuf| own.canonicalize().or_else(|_| std::path::absolute(own)).ok();
+        let paths = self.own_files.iter().filter_map(real);
+        paths.filter(|own| !modules.iter().any(|module| module.starts_with(own))).collect()
     }
 
     pub(crate) fn command(&self, program: &Path) -> Command {

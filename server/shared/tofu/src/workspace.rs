@@ -18,6 +18,7 @@ use crate::plan_text;
 use crate::process::{self, Canceller};
 use crate::program::Tofu;
 use crate::secrets::Secrets;
+use crate::snapshot::Edit;
 use crate::snapshot::copy::{self, COPY};
 use crate::state::{Import, Outputs, State};
 use crate::variables::{self, Variable, Variables};
@@ -40,7 +41,7 @@ pub struct Workspace {
     pub(crate) canceller: Canceller,
     pub(crate) folder: Folder,
     pub(crate) pinned: Pins,
-    pub(crate) is_edited: bool,
+    pub(crate) edit: Edit,
     /// The paths of the files of a [`Snapshot`](crate::Snapshot), if the module is one.
     pub(crate) unpacked: Vec<PathBuf>,
     /// The variables that the caller can give again.
@@ -252,8 +253,9 @@ impl Workspace {
     ) -> Result<Self, Error> {
         folder.recover()?;
         let original = module.clone();
+        let layout = tofu.layout;
         let update = move |folder: &Folder| {
-            copy::update(&original, &folder.root, &[INITIALIZED, DECLARATIONS])
+            copy::update(&original, &folder.root, layout, &[INITIALIZED, DECLARATIONS])
         };
         let (folder, ()) = in_background(folder, update).await?;
 
@@ -265,7 +267,7 @@ impl Workspace {
             canceller,
             folder,
             pinned: Pins::default(),
-            is_edited: false,
+            edit: Edit::None,
             unpacked: Vec::new(),
             supplied: Vec::new(),
             destroy_flags: vec!["-destroy"],
@@ -369,6 +371,7 @@ impl Workspace {
         plan.warnings = messages::warnings(&log, &self.secrets);
         if let Some(state) = self.state()? {
             plan.add_unreported_drift(&state);
+            plan.warnings.extend(self.warning_of_moved_paths(&plan, &state));
         }
         self.saved_plan = Arc::downgrade(&plan.variables);
         Ok(plan)

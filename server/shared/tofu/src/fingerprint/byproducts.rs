@@ -16,7 +16,7 @@ const REPORT_WORDS: &[&str] =
     &["apply", "out", "output", "outputs", "plan", "preview", "report", "tfplan"];
 const REPORT_EXTENSIONS: &[&str] = &["json", "jsonl", "md", "out", "txt"];
 
-pub(super) fn is_byproduct(file: &Path) -> bool {
+pub(crate) fn is_byproduct(file: &Path) -> bool {
     let name = file.file_name().and_then(OsStr::to_str).unwrap_or_default();
     name.starts_with(".#")
         || ENDINGS.iter().any(|ending| name.ends_with(ending))
@@ -25,7 +25,7 @@ pub(super) fn is_byproduct(file: &Path) -> bool {
 }
 
 /// Returns true for a typical name of redirected output, such as `staging-plan.txt`.
-pub(super) fn is_report_name(name: &str) -> bool {
+pub(crate) fn is_report_name(name: &str) -> bool {
     let Some((stem, extension)) = name.rsplit_once('.') else { return false };
     let mut words = stem.split(|it: char| !it.is_alphabetic());
     REPORT_EXTENSIONS.contains(&extension) && words.any(|word| REPORT_WORDS.contains(&word))

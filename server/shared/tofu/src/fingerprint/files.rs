@@ -20,7 +20,7 @@ use super::sources::Module;
 use super::values;
 use crate::error::Error;
 use crate::snapshot::copy::{self, COPY, digest};
-use crate::snapshot::{normalize, reachable_files};
+use crate::snapshot::{normalize, reachable_files, relative_path};
 use crate::state::{items, properties, text};
 use crate::workspace::Workspace;
 
@@ -98,12 +98,8 @@ impl<'w> Files<'w> {
             listed.add_outside_scripts();
         }
 
-        // A path that contains a module would hide all its files.
-        for own in &workspace.tofu.own_files {
-            let own = own.canonicalize().or_else(|_| std::path::absolute(own)).unwrap_or_default();
-            if !listed.folders.iter().any(|folder| folder.starts_with(&own)) {
-                listed.by_path.retain(|path, _| !path.starts_with(&own));
-            }
+        for own in workspace.tofu.own_files_among(&listed.folders) {
+            listed.by_path.retain(|path, _| !path.starts_with(&own));
         }
         Ok(listed)
     }
@@ -139,7 +135,7 @@ impl<'w> Files<'w> {
     fn add_outside_scripts(&mut self) {
         for path in &self.mentions.scripts {
             if !self.is_in_module(path) {
-                let name = relative_name(&self.workspace.module, path);
+                let name = relative_path(&self.workspace.module, path).display().to_string();
                 self.by_path.insert(path.clone(), File { name, copied: None });
             }
         }
@@ -244,14 +240,6 @@ fn originals(workspace: &Workspace, modules: &[Module]) -> Vec<(PathBuf, PathBuf
     let levels = levels.take(Path::new(COPY).components().count());
     originals.extend(levels.map(|(used, original)| (used.to_owned(), original.to_owned())));
     originals
-}
-
-/// The way from one absolute path to another, such as `../scripts/run.sh`.
-fn relative_name(root: &Path, path: &Path) -> String {
-    let mut levels = root.ancestors().enumerate();
-    let found = levels.find_map(|(level, above)| Some((level, path.strip_prefix(above).ok()?)));
-    let (level, rest) = found.unwrap_or((0, path));
-    format!("{}{}", "../".repeat(level), rest.display())
 }
 
 fn add_texts<'v>(value: &'v Value, texts: &mut Vec<&'v str>) {

@@ -146,6 +146,11 @@ impl Flow {
         self.definitions.get(argument).is_some_and(|it| it.variation == Variation::Derived)
     }
 
+    /// Whether an argument contains the time or a path, or is computed from them.
+    pub(super) fn varies(&self, argument: &str) -> bool {
+        self.variation_of(argument) != Variation::None
+    }
+
     fn variables_of(&self, addresses: &[String]) -> BTreeSet<String> {
         let references = self.sources_of(addresses).into_iter().flat_map(|it| &it.references);
         let names = references.filter_map(|it| it.target.strip_prefix("var.")?.split('.').next());

@@ -10,10 +10,11 @@
 //! Some values differ between any two plans. [`flow`] finds them, in the [`outline`] of the files.
 //! The variables and the files from which they are computed are compared in their place.
 
-mod byproducts;
+pub(crate) mod byproducts;
 mod files;
 mod flow;
 mod mentions;
+mod moved_paths;
 mod outline;
 mod sources;
 mod tokens;
@@ -32,7 +33,8 @@ use crate::error::{AtPath, Error};
 use crate::pins::lock_file::used_versions;
 use crate::plan::Plan;
 use crate::snapshot::copy::{COPY, digest};
-use crate::state::text;
+use crate::snapshot::normalize;
+use crate::state::{properties, text};
 use crate::variables::Variables;
 use crate::workspace::Workspace;
 
@@ -52,6 +54,7 @@ pub struct Fingerprint {
     values: String,
     public_values: String,
     uncompared: Vec<String>,
+    credentials: Vec<String>,
 }
 
 #[derive(Clone, PartialEq, Eq)]
@@ -76,6 +79,12 @@ impl Fingerprint {
     /// `local_file.page.content`. Their values are not covered, so tell the reviewer.
     pub fn uncompared(&self) -> &[String] {
         &self.uncompared
+    }
+
+    /// The variables for which each job can have its own value: those that are `ephemeral`, and the
+    /// `sensitive` ones that only `provider` blocks use.
+    pub fn credentials(&self) -> &[String] {
+        &self.credentials
     }
 
     /// Whether a text is from [`Workspace::module_fingerprint`].
@@ -153,6 +162,7 @@ impl Workspace {
                 &replacements,
             ),
             uncompared: derived.iter().map(|it| it.trim_end_matches('.').to_owned()).collect(),
+            credentials: credentials(&plan["configuration"], &flow),
         })
     }
 
@@ -197,6 +207,7 @@ impl Workspace {
             values: digest_of(json!([read.in_place, read.secret]), &[]),
             public_values: digest_of(json!(read.in_place), &[]),
             uncompared: Vec::new(),
+            credentials: credentials(&configuration, &flow),
         })
     }
 
@@ -217,11 +228,22 @@ impl Workspace {
     fn local_paths(&self, modules: &[Module]) -> Vec<(String, String)> {
         let mut paths = vec![(self.folder.root.display().to_string(), "<instance>".to_owned())];
         for module in modules.iter().filter(|module| module.folder.is_absolute()) {
-            paths.push((module.folder.display().to_string(), format!("<{}>", module.address)));
+            let absolute = normalize(&self.folder.path(COPY).join(&module.path));
+            for path in [&module.folder, &module.path, &absolute] {
+                paths.push((path.display().to_string(), format!("<{}>", module.address)));
+            }
         }
         paths.sort_by_key(|(path, _)| Reverse(path.len()));
         paths
     }
+}
+
+fn credentials(configuration: &Value, flow: &Flow) -> Vec<String> {
+    let declared = &configuration["root_module"]["variables"];
+    let deciding = flow.deciding_variables(flow.blocks(), declared);
+    let hidden =
+        properties(declared).filter(|(_, it)| it["ephemeral"] == true || it["sensitive"] == true);
+    hidden.map(|(name, _)| name.clone()).filter(|name| !deciding.contains(name)).collect()
 }
 
 fn name_of(part: &str) -> &str {

@@ -19,6 +19,9 @@ pub(super) struct Module {
     /// Such as `module.network.module.subnets.`; empty for the root module.
     pub(super) address: String,
     /// The value of `path.module`.
+    pub(super) path: PathBuf,
+    /// The same, but absolute if the module is outside of the root module. So a fingerprint is the
+    /// same in each [`Layout`](crate::Layout), and a plan that an earlier release has saved holds.
     pub(super) folder: PathBuf,
     /// The texts of the configuration files, by their names.
     pub(super) files: BTreeMap<String, String>,
@@ -51,11 +54,14 @@ pub(super) fn modules(copy: &Path, configuration: &Value) -> Result<Vec<Module>,
         for (name, call) in properties(&module["module_calls"]) {
             pending.push(([calls.as_slice(), &[name.as_str()]].concat(), &call["module"]));
         }
-        let folder = Path::new(folders.get(calls.join(".").as_str()).copied().unwrap_or("."));
+        let path = Path::new(folders.get(calls.join(".").as_str()).copied().unwrap_or("."));
+        let is_outside = path.starts_with("..") && path.file_name().is_some();
+        let real = copy.join(path).canonicalize().ok().filter(|_| is_outside);
         modules.push(Module {
             address: calls.iter().flat_map(|call| ["module.", call, "."]).collect(),
-            folder: folder.to_owned(),
-            files: configuration_files(&copy.join(folder)),
+            path: path.to_owned(),
+            folder: real.unwrap_or_else(|| path.to_owned()),
+            files: configuration_files(&copy.join(path)),
         });
     }
     Ok(modules)

@@ -12,8 +12,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{Call, Revision};
 use crate::error::{AtPath, Error};
-use crate::folder::{Folder, read_if_present};
+use crate::folder::{Folder, read_if_present, remove_folder};
 use crate::snapshot::copy::{COPY, digest};
+use crate::snapshot::relative_path;
 
 /// From a root module. Each download is a folder in it, named by its key.
 const PACKAGES: &str = ".terraform/modules";
@@ -62,7 +63,7 @@ impl Downloads {
 
     pub(super) fn delete(folder: &Folder) -> Result<(), Error> {
         folder.remove(REVISIONS)?;
-        remove_package(&folder.path(COPY).join(PACKAGES))
+        remove_folder(&folder.path(COPY).join(PACKAGES))
     }
 
     pub(super) fn calls(&self) -> BTreeMap<String, Call> {
@@ -100,7 +101,7 @@ impl Downloads {
         let packages = self.copy.join(PACKAGES);
         let package = self.package(key);
         fs::create_dir_all(&packages).at(&packages)?;
-        remove_package(&package)?;
+        remove_folder(&package)?;
         fs::rename(helper.join(PACKAGES).join(name), &package).at(&package)?;
 
         // The source may have other files by now.
@@ -127,13 +128,23 @@ impl Downloads {
         for record in modules.iter_mut().filter(|record| record.is_local()) {
             record.dir.clear();
         }
-        modules.push(Record { dir: ".".to_owned(), ..Record::default() });
-
-        let packages = self.copy.join(PACKAGES);
-        fs::create_dir_all(&packages).at(&packages)?;
-        let list = serde_json::to_vec(&List { modules }).expect("strings can be serialized");
-        folder.write(&format!("{COPY}/{LIST}"), &list)?;
+        write_list(folder, modules)?;
         self.write_revisions(folder)
+    }
+
+    /// Gives the local modules the `path.module` that they have in `original`, the root module.
+    /// `init` has resolved the links around the copy, and so has listed absolute paths.
+    pub(super) fn make_relative(&self, folder: &Folder, original: &Path) -> Result<(), Error> {
+        let mut modules: Vec<Record> = self.records.values().cloned().collect();
+        for record in modules.iter_mut().filter(|record| Path::new(&record.dir).is_absolute()) {
+            let relative = relative_path(original, Path::new(&record.dir));
+            // The links reach only a few folders up.
+            if self.copy.join(&relative).canonicalize().is_ok_and(|it| it == Path::new(&record.dir))
+            {
+                record.dir = relative.display().to_string();
+            }
+        }
+        if modules.is_empty() { Ok(()) } else { write_list(folder, modules) }
     }
 
     /// Finds the revisions of what `init` has downloaded since `self` was written.
@@ -216,9 +227,13 @@ impl Record {
     }
 }
 
-/// Deletes a folder or a link, if it exists.
-pub(super) fn remove_package(path: &Path) -> Result<(), Error> {
-    if path.symlink_metadata().is_ok() { fs::remove_dir_all(path).at(path) } else { Ok(()) }
+/// Adds the record of the root module.
+fn write_list(folder: &Folder, mut modules: Vec<Record>) -> Result<(), Error> {
+    modules.push(Record { dir: ".".to_owned(), ..Record::default() });
+    let packages = folder.path(COPY).join(PACKAGES);
+    fs::create_dir_all(&packages).at(&packages)?;
+    let list = serde_json::to_vec(&List { modules }).expect("strings can be serialized");
+    folder.write(&format!("{COPY}/{LIST}"), &list)
 }
 
 /// The records by their keys, without that of the root module.

@@ -7,10 +7,11 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::downloads::{Downloads, remove_package};
+use super::downloads::Downloads;
 use super::{Call, Pins, Revision, address, lock_file};
 use crate::error::{AtPath, Error};
-use crate::folder::STATE;
+use crate::folder::{STATE, remove_folder};
+use crate::layout::Layout;
 use crate::snapshot::copy::COPY;
 use crate::variables::Variables;
 use crate::workspace::{OUTPUT, VARIABLES, Workspace};
@@ -28,6 +29,8 @@ const WAY_OUT: &str = "take the newest instead with `upgrade-modules`, a flag of
 struct Inputs {
     module: PathBuf,
     pins: Pins,
+    #[serde(default)]
+    layout: Layout,
 }
 
 impl Workspace {
@@ -50,10 +53,15 @@ impl Workspace {
         symlink(self.folder.path(STATE), &link).at(&link)?;
         let installed = self.install().await;
         self.remove_state_link()?;
-        let present = downloads.after_init(&self.folder)?.calls();
+        let downloads = downloads.after_init(&self.folder)?;
         installed?;
+        let layout = self.tofu.layout;
+        if layout == Layout::Checkout {
+            downloads.make_relative(&self.folder, &self.module)?;
+        }
 
         // Only now is it known whether the module still makes these calls.
+        let present = downloads.calls();
         for (key, error) in unavailable {
             if let (Some(pinned), Some(call)) = (self.pinned.calls.get(&key), present.get(&key))
                 && let Some(revision) = &pinned.revision
@@ -67,7 +75,7 @@ impl Workspace {
             }
         }
 
-        let inputs = Inputs { module: self.module.clone(), pins: self.pinned.clone() };
+        let inputs = Inputs { module: self.module.clone(), pins: self.pinned.clone(), layout };
         self.folder.write(INITIALIZED, &serde_json::to_vec(&inputs).unwrap_or_default())
     }
 
@@ -83,7 +91,7 @@ impl Workspace {
     fn is_initialized(&self) -> Result<bool, Error> {
         let inputs = self.folder.read(INITIALIZED)?.unwrap_or_default();
         let Ok(inputs) = serde_json::from_slice::<Inputs>(&inputs) else { return Ok(false) };
-        if inputs.module != self.module {
+        if inputs.module != self.module || inputs.layout != self.tofu.layout {
             return Ok(false);
         }
         if inputs.pins == self.pinned {
@@ -152,7 +160,7 @@ impl Workspace {
             Some(Revision::Digest(_)) | None => json!({ "source": call.source }),
         };
         let helper = self.folder.path(HELPER);
-        remove_package(&helper)?;
+        remove_folder(&helper)?;
         fs::create_dir(&helper).at(&helper)?;
         let module = json!({ "module": { HELPER_CALL: block } });
         self.folder.write(&format!("{HELPER}/main.tf.json"), module.to_string().as_bytes())?;
@@ -161,7 +169,7 @@ impl Workspace {
         let result =
             self.run_tofu(&[&self.path_flag("-chdir", HELPER), "get", "-json"], OUTPUT).await;
         let is_taken = downloads.take((&helper, HELPER_CALL), key, call)?;
-        remove_package(&helper)?;
+        remove_folder(&helper)?;
         if is_taken {
             return Ok(());
         }

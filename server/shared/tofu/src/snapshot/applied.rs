@@ -3,16 +3,16 @@
 //! Two folders take turns, and a record names the valid one, so an interruption leaves the earlier
 //! snapshot whole.
 
-use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
 use super::copy::{self, COPY, Manifest};
-use super::listing::{Links, Listing, normalize};
+use super::listing::{Links, Listing, code_lines, is_configuration, normalize};
 use super::{ROOT, place};
 use crate::error::{AtPath, Error};
-use crate::folder::Folder;
+use crate::fingerprint::byproducts::{is_byproduct, is_report_name};
+use crate::folder::{Folder, remove_folder};
 use crate::pins::Pins;
 use crate::plan::Plan;
 use crate::program::Tofu;
@@ -31,6 +31,16 @@ struct Record {
     pins: Pins,
 }
 
+/// How the user's module differs from the applied one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Edit {
+    None,
+    /// In files that can only matter through a plan, which then has changes.
+    Minor,
+    /// In files that decide what a removal does.
+    OfRemoval,
+}
+
 impl Tofu {
     /// Like [`open`](Self::open), with the module of the latest [`Workspace::keep_snapshot`], if
     /// there was one. Other files are read from around `module`, which need not exist any more.
@@ -43,16 +53,19 @@ impl Tofu {
 
         let original = module.canonicalize().or_else(|_| std::path::absolute(module)).at(module)?;
         let pins = record.pins.clone();
-        let (locked, restored) = in_background(locked, {
-            let original = original.clone();
-            move |folder| record.restore(&original, &folder.root)
+        let own_files = self.own_files_among(std::slice::from_ref(&original));
+        let (locked, (module, edit)) = in_background(locked, move |folder| {
+            // The original is preferred, since its path can be in the `path.module` of a called
+            // module.
+            Ok(match record.compare(&original, &own_files) {
+                Edit::None => (original, Edit::None),
+                edit => (record.restore(&original, &folder.root)?, edit),
+            })
         })
         .await?;
 
-        let is_edited = restored.is_some();
-        let mut workspace =
-            Workspace::open_locked(self.clone(), restored.unwrap_or(original), locked).await?;
-        workspace.is_edited = is_edited;
+        let mut workspace = Workspace::open_locked(self.clone(), module, locked).await?;
+        workspace.edit = edit;
         workspace.pin(pins);
         Ok(workspace)
     }
@@ -71,7 +84,13 @@ impl Workspace {
     /// Whether [`Tofu::open_applied`] has found that any file of the user's module differs from the
     /// applied one.
     pub fn is_edited(&self) -> bool {
-        self.is_edited
+        self.edit != Edit::None
+    }
+
+    /// Whether that edit can matter even if its plan has no changes, as `prevent_destroy` does. It
+    /// is in a configuration file, or in a file that a command of the removal can read.
+    pub fn is_removal_edited(&self) -> bool {
+        self.edit == Edit::OfRemoval
     }
 }
 
@@ -84,18 +103,37 @@ impl Record {
         record.map(Some).ok_or_else(|| Error::State(format!("{} is damaged", path.display())))
     }
 
-    /// Returns the root module of the snapshot, unless the original is still the same. The original
-    /// is preferred, since its path is in the `path.module` of a called module.
-    fn restore(&self, original: &Path, folder: &Path) -> Result<Option<PathBuf>, Error> {
-        if list(original).is_ok_and(|(_, files)| files == self.files) {
-            return Ok(None);
+    fn compare(&self, original: &Path, own_files: &[PathBuf]) -> Edit {
+        let Ok((listing, files)) = list(original) else { return Edit::OfRemoval };
+        if files == self.files {
+            return Edit::None;
         }
 
+        let mut texts = listing.modules.iter().flat_map(|module| listing.configuration(module));
+        let has_command = texts.any(|(_, text)| {
+            code_lines(&text).any(|line| line.contains("when") && line.contains("destroy"))
+        });
+        let decides_removal = |name: &PathBuf| {
+            let is_on_top = name.parent().is_some_and(|folder| listing.modules.contains(folder));
+            let path = normalize(&original.join(name));
+            let file_name = name.file_name().unwrap_or_default().to_string_lossy();
+            let is_incidental = is_byproduct(&path)
+                || is_on_top && is_report_name(&file_name)
+                || own_files.iter().any(|own| path.starts_with(own));
+            is_on_top && is_configuration(name) || has_command && !is_incidental
+        };
+        let names = files.keys().chain(self.files.keys());
+        let mut edited = names.filter(|name| files.get(*name) != self.files.get(*name));
+        if edited.any(decides_removal) { Edit::OfRemoval } else { Edit::Minor }
+    }
+
+    /// Returns the root module of the snapshot.
+    fn restore(&self, original: &Path, folder: &Path) -> Result<PathBuf, Error> {
         let snapshot = folder.join(&self.place);
         for name in &self.surroundings {
             copy::link_entries(&normalize(&original.join(name)), &snapshot.join(place(name)?))?;
         }
-        Ok(Some(snapshot.join(ROOT)))
+        Ok(snapshot.join(ROOT))
     }
 }
 
@@ -156,8 +194,4 @@ fn surroundings(listing: &Listing<'_>) -> Vec<PathBuf> {
     folders.sort();
     folders.dedup();
     folders
-}
-
-fn remove_folder(folder: &Path) -> Result<(), Error> {
-    if folder.exists() { fs::remove_dir_all(folder).at(folder) } else { Ok(()) }
 }

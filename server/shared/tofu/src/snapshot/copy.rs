@@ -1,30 +1,42 @@
 //! Keeps a copy of a module, in which OpenTofu and the module may write.
 //!
 //! The copy lies a few folders deep. Those folders have links to what surrounds the original, so
-//! that a source such as `../network` is found.
+//! that a source such as `../modules/network` is found.
+//!
+//! The `path.module` of a *neighbour*, such as `../network`, would name one of these links itself,
+//! which `find` and `cp -r` do not follow. So with [`Layout::Checkout`], neighbours are copied too.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::os::unix::fs::symlink;
-use std::path::{Path, PathBuf};
+use std::os::unix::fs::{MetadataExt, symlink};
+use std::path::{Component, Path, PathBuf};
 
 use sha2::{Digest, Sha256};
 
-use super::listing::{Entry, Links, Listing, is_configuration};
+use super::listing::{Entry, Links, Listing, is_configuration, normalize};
+use super::place;
 use crate::error::{AtPath, Error};
-use crate::folder::read_if_present;
+use crate::folder::{read_if_present, remove_folder};
+use crate::layout::Layout;
 
 /// The copy, from the folder of the instance. It never moves, because states can contain its path.
 pub(crate) const COPY: &str = "copy/_/_/_/_/_/_";
 const LEVELS: usize = 6;
 const MANIFEST: &str = "copied.json";
+/// The modes of the originals, in the order of the manifest.
+const MODES: &str = "copied.modes";
 
 /// The digests of files and the targets of links, by their paths from the root module.
 pub(crate) type Manifest = BTreeMap<PathBuf, String>;
 
 /// Updates the copy. If it differs from the module, the files `derived` are deleted from the
 /// instance's folder first.
-pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(), Error> {
+pub(crate) fn update(
+    module: &Path,
+    folder: &Path,
+    layout: Layout,
+    derived: &[&str],
+) -> Result<(), Error> {
     let listing = Listing::new(module, Links::Keep)?;
     if listing.configuration(Path::new("")).is_empty() {
         return Err(Error::Module(format!(
@@ -37,11 +49,33 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
     for (name, entry) in &listing.entries {
         files.insert(name.clone(), describe(&module.join(name), *entry)?);
     }
+    let mut modes = Vec::new();
+    if layout == Layout::Checkout {
+        files.extend(files_of_neighbours(module, listing)?);
+        let originals = files.keys().filter_map(|name| module.join(name).metadata().ok());
+        modes.extend(originals.flat_map(|original| original.mode().to_le_bytes()));
+    }
+
     let copy = folder.join(COPY);
-    let copied = manifest(folder)?;
-    if copied != files || !copy.exists() {
+    let in_copy = |name: &Path| normalize(&copy.join(name));
+    let copied = whole_manifest(folder)?;
+    let neighbours: BTreeSet<&Path> = files.keys().filter_map(|name| neighbour(name)).collect();
+    let former: BTreeSet<&Path> = copied.keys().filter_map(|name| neighbour(name)).collect();
+    for name in neighbours.union(&former) {
+        // Through a link, the following steps would delete the user's own files.
+        if in_copy(name).is_symlink() || !neighbours.contains(name) {
+            remove_folder(&in_copy(name))?;
+        }
+    }
+
+    let modes_file = folder.join(MODES);
+    let is_current = copied == files
+        && read_if_present(&modes_file)?.unwrap_or_default() == modes
+        && copy.exists()
+        && neighbours.iter().all(|name| in_copy(name).exists());
+    if !is_current {
         // Files that the module has written itself are in neither list, and stay.
-        let outdated = copied.keys().chain(files.keys()).map(|path| copy.join(path));
+        let outdated = copied.keys().chain(files.keys()).map(|name| in_copy(name));
         for path in derived.iter().map(|name| folder.join(name)).chain(outdated) {
             if path.is_symlink() || path.is_file() {
                 fs::remove_file(&path).at(&path)?;
@@ -49,18 +83,20 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
         }
         // An interrupted copy matches no module, and all its files are listed.
         write_manifest(folder, &files.keys().map(|path| (path.clone(), String::new())).collect())?;
-        for path in files.keys() {
-            copy_entry(&module.join(path), &copy.join(path))?;
+        for name in files.keys() {
+            copy_entry(&module.join(name), &in_copy(name))?;
         }
+        fs::write(&modes_file, modes).at(&modes_file)?;
         write_manifest(folder, &files)?;
     }
 
-    let names_parent = |name: &PathBuf| {
-        is_configuration(name)
-            && fs::read(copy.join(name)).is_ok_and(|text| text.windows(2).any(|two| two == b".."))
+    let leads_out = |(name, description): (&PathBuf, &String)| {
+        let names_parent = |text: Vec<u8>| text.windows(2).any(|two| two == b"..");
+        is_link(description)
+            || is_configuration(name) && fs::read(in_copy(name)).is_ok_and(names_parent)
     };
     // A module outside of the copy can call one that is further up.
-    let levels = if files.keys().any(names_parent) { LEVELS } else { 0 };
+    let levels = if files.iter().any(leads_out) { LEVELS } else { 0 };
     let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(levels);
     surroundings.try_for_each(|(original, links)| link_entries(original, links))
 }
@@ -75,6 +111,11 @@ pub(crate) fn has_values(module: &Path) -> bool {
     })
 }
 
+/// Whether the copy was last updated with [`Layout::Checkout`].
+pub(crate) fn has_modes(folder: &Path) -> bool {
+    folder.join(MODES).metadata().is_ok_and(|file| file.len() > 0)
+}
+
 /// SHA-256 in hexadecimal.
 pub(crate) fn digest(content: &[u8]) -> String {
     let mut text = String::new();
@@ -84,10 +125,11 @@ pub(crate) fn digest(content: &[u8]) -> String {
     text
 }
 
-/// The files that were copied into the folder of an instance.
+/// The files of the root module that were copied into the folder of an instance.
 pub(crate) fn manifest(folder: &Path) -> Result<Manifest, Error> {
-    let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
-    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
+    let mut files = whole_manifest(folder)?;
+    files.retain(|name, _| !name.starts_with(Component::ParentDir));
+    Ok(files)
 }
 
 /// What a [`Manifest`] has for an entry.
@@ -136,6 +178,33 @@ pub(super) fn link_entries(original: &Path, links: &Path) -> Result<(), Error> {
         }
     }
     Ok(())
+}
+
+/// Skips the files that cannot be read. OpenTofu reports those that it needs.
+fn files_of_neighbours(module: &Path, root: Listing<'_>) -> Result<Manifest, Error> {
+    let listing = root.with_called_modules()?;
+    // OpenTofu resolves a link, and the folders above the copy are named `_`.
+    let is_copied = |folder: &Path| {
+        listing.modules.contains(folder)
+            && !module.join(folder).is_symlink()
+            && !folder.ends_with("_")
+            && place(folder).is_ok()
+    };
+    let entries = listing.entries.iter().filter(|(name, _)| neighbour(name).is_some_and(is_copied));
+    let described = entries.filter_map(|(name, entry)| {
+        Some((name.clone(), describe(&module.join(name), *entry).ok()?))
+    });
+    Ok(described.collect())
+}
+
+/// Returns `../network` for `../network/files/a.txt`, and nothing for a file of the root module.
+fn neighbour(name: &Path) -> Option<&Path> {
+    name.ancestors().find(|it| it.parent().is_some_and(|up| up.ends_with(Component::ParentDir)))
+}
+
+fn whole_manifest(folder: &Path) -> Result<Manifest, Error> {
+    let bytes = read_if_present(&folder.join(MANIFEST))?.unwrap_or_default();
+    Ok(serde_json::from_slice(&bytes).unwrap_or_default())
 }
 
 fn write_manifest(folder: &Path, manifest: &Manifest) -> Result<(), Error> {

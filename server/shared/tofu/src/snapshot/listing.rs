@@ -179,6 +179,14 @@ pub(crate) fn normalize(path: &Path) -> PathBuf {
     normal
 }
 
+/// The way from one absolute path to another, such as `../scripts/run.sh`.
+pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
+    let mut levels = from.ancestors().enumerate();
+    let found = levels.find_map(|(level, above)| Some((level, to.strip_prefix(above).ok()?)));
+    let (level, rest) = found.unwrap_or((0, to));
+    Path::new(&"../".repeat(level)).join(rest)
+}
+
 /// Reads what follows the word `source`: ` = "../network"`, or `": "../network"` in JSON.
 fn local_source(rest: &str) -> Option<&str> {
     let value = rest.trim_start_matches('"').trim_start().strip_prefix(['=', ':'])?;

@@ -16,8 +16,9 @@ mod portable;
 
 use std::path::{Component, Path, PathBuf};
 
+pub(crate) use self::applied::Edit;
 pub use self::listing::{is_configuration, is_skipped};
-pub(crate) use self::listing::{normalize, reachable_files};
+pub(crate) use self::listing::{normalize, reachable_files, relative_path};
 pub use self::portable::Snapshot;
 #[cfg(doc)]
 use crate::Pins;

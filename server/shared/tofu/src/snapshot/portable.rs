@@ -15,6 +15,7 @@ use super::listing::{Links, Listing, normalize};
 use super::{ROOT, outside, place};
 use crate::error::{AtPath, Error};
 use crate::folder::read_if_present;
+use crate::layout::Layout;
 use crate::pins::Pins;
 use crate::program::Tofu;
 use crate::workspace::Workspace;
@@ -41,6 +42,9 @@ pub struct Snapshot {
 struct File {
     base64: String,
     is_executable: bool,
+    /// Snapshots of earlier releases lack it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    mode: Option<u32>,
 }
 
 impl Snapshot {
@@ -64,19 +68,21 @@ impl Snapshot {
         for name in listing.entries.keys() {
             let path = module.join(name);
             let file = fs::File::open(&path).at(&path)?;
-            let is_executable = file.metadata().at(&path)?.permissions().mode() & 0o100 != 0;
+            let mode = file.metadata().at(&path)?.permissions().mode() & 0o777;
             let mut content = Vec::new();
             file.take(room + 1).read_to_end(&mut content).at(&path)?;
             room = room.checked_sub(content.len() as u64).ok_or_else(too_large)?;
-            files.insert(name.clone(), File { base64: STANDARD.encode(content), is_executable });
+            let base64 = STANDARD.encode(content);
+            let is_executable = mode & 0o100 != 0;
+            files.insert(name.clone(), File { base64, is_executable, mode: Some(mode) });
         }
         Ok(Self { files, pins: Pins::default(), left_out: outside::unlisted(module, &listing) })
     }
 
     /// Replaces the snapshot in a folder, and returns the place of the root module.
-    fn unpack(&self, folder: &Path) -> Result<PathBuf, Error> {
+    fn unpack(&self, folder: &Path, layout: Layout) -> Result<PathBuf, Error> {
         let root = folder.join(ROOT);
-        create_private(&root).at(&root)?;
+        DirBuilder::new().recursive(true).mode(0o700).create(&root).at(&root)?;
 
         let list = folder.join(LIST);
         let unpacked = read_if_present(&list)?.unwrap_or_else(|| b"[]".to_vec());
@@ -95,7 +101,7 @@ impl Snapshot {
         fs::write(&draft, names).and_then(|()| fs::rename(&draft, &list)).at(&list)?;
         for (name, file) in &self.files {
             let path = folder.join(place(name)?);
-            file.write(&path).at(&path)?;
+            file.write(&path, layout).at(&path)?;
         }
         Ok(root)
     }
@@ -105,14 +111,14 @@ impl Tofu {
     /// Like [`open`](Self::open), for a snapshot, which is unpacked into `place`.
     ///
     /// The caller must keep others from using `place` meanwhile. It should be the same for all
-    /// snapshots of an instance, since it is in the `path.module` of a called module.
+    /// snapshots of an instance, since it can be in the `path.module` of a called module.
     pub async fn open_snapshot(
         &self,
         snapshot: &Snapshot,
         place: &Path,
         folder: &Path,
     ) -> Result<Workspace, Error> {
-        let module = snapshot.unpack(place)?;
+        let module = snapshot.unpack(place, self.layout)?;
         let mut workspace = self.open(&module, folder).await?;
         workspace.pin(snapshot.pins.clone());
         let paths = snapshot.files.keys().map(|name| normalize(&workspace.module.join(name)));
@@ -129,7 +135,13 @@ impl fmt::Debug for Snapshot {
 }
 
 impl File {
-    fn write(&self, path: &Path) -> io::Result<()> {
+    /// The folder of the snapshot is private, whatever the modes in it are.
+    fn write(&self, path: &Path, layout: Layout) -> io::Result<()> {
+        let (mode, folder_mode) = match self.mode {
+            // The original may belong to another user.
+            Some(mode) if layout == Layout::Checkout => ((mode & 0o777) | 0o400, 0o777),
+            _ => (if self.is_executable { 0o700 } else { 0o600 }, 0o700),
+        };
         let content = STANDARD.decode(&self.base64).map_err(io::Error::other)?;
         // An earlier snapshot had a folder of this name.
         if path.is_dir() {
@@ -137,16 +149,17 @@ impl File {
         }
         // A running command, such as that of a followed log, may be reading the file.
         if fs::read(path).ok().as_ref() != Some(&content) {
-            path.parent().map_or(Ok(()), create_private)?;
+            if let Some(parent) = path.parent() {
+                DirBuilder::new().recursive(true).mode(folder_mode).create(parent)?;
+            }
+            // The earlier file may be read-only.
+            if path.is_file() {
+                fs::remove_file(path)?;
+            }
             fs::write(path, content)?;
         }
-        let mode = if self.is_executable { 0o700 } else { 0o600 };
         fs::set_permissions(path, Permissions::from_mode(mode))
     }
-}
-
-fn create_private(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }
 
 fn too_large() -> Error {

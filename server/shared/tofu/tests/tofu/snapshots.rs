@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_test_support::components::soak_tests;
-use counterpart_tofu::{Effect, Pins, Snapshot, Variables, Workspace};
+use counterpart_tofu::{Effect, Layout, Pins, Snapshot, Variables, Workspace};
 use serde_json::json;
 
 use crate::{Fixture, variables};
@@ -176,4 +176,39 @@ fn a_snapshot_names_the_files_that_it_leaves_out() {
     }
     let snapshot = Snapshot::read(&fixture.path("module")).unwrap();
     assert_eq!(snapshot.left_out(), ["../list", "../pages", "../policies"].map(Path::new));
+}
+
+#[tokio::test]
+async fn a_neighbour_is_copied_only_while_it_is_called_and_its_original_stays() {
+    let call = "module \"app\" { source = \"../app\" }\noutput \"v\" { value = module.app.v }";
+    let Some(mut fixture) = Fixture::new(call) else { return };
+    fixture.write("app/main.tf", r#"output "v" { value = path.module }"#);
+    fixture.write("app/more.tf", r#"resource "terraform_data" "a" {}"#);
+    assert!(apply(fixture.open().await).await.0.starts_with('/'));
+    assert_eq!(Layout::for_folder(&fixture.path("instance")), Layout::Legacy);
+
+    // The folder has a link to the original by now.
+    fixture.tofu = fixture.tofu.with_layout(Layout::Checkout);
+    assert_eq!(apply(fixture.open().await).await.0, "../app");
+    assert_eq!(Layout::for_folder(&fixture.path("instance")), Layout::Checkout);
+
+    fixture.write("module/main.tf", r#"output "v" { value = file("../app/note") }"#);
+    fixture.write("app/note", "read in place");
+    assert_eq!(apply(fixture.open().await).await.0, "read in place");
+    assert!(fixture.path("app/main.tf").exists());
+}
+
+#[tokio::test]
+async fn a_computed_source_and_one_behind_a_link_have_the_paths_of_plain_opentofu() {
+    let module = r#"
+        variable "name" { default = "app" }
+        module "computed" { source = "../modules/${var.name}" }
+        module "linked" { source = "./linked/app" }
+        output "v" { value = "${module.computed.v} ${module.linked.v}" }
+    "#;
+    let Some(mut fixture) = Fixture::new(module) else { return };
+    fixture.tofu = fixture.tofu.with_layout(Layout::Checkout);
+    fixture.write("modules/app/main.tf", r#"output "v" { value = path.module }"#);
+    symlink("../modules", fixture.path("module/linked")).unwrap();
+    assert_eq!(apply(fixture.open().await).await.0, "../modules/app ../modules/app");
 }

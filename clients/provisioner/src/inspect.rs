@@ -26,6 +26,9 @@ use crate::secrets::is_sealed;
 /// update repairs.
 pub const DAMAGE: &str = "x-damage";
 
+/// The [`DAMAGE`] with which `counterpart-provisioner` asks for an update that changes no resource.
+const EDITED: &str = "the module has changed since the last apply";
+
 const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
 
 /// The contract's limit for resources in a request.
@@ -52,6 +55,15 @@ pub enum Inspection {
 impl Inspection {
     pub(crate) fn is_not_implemented(&self) -> bool {
         matches!(self, Self::Unknown(reason) if reason == NOT_IMPLEMENTED)
+    }
+
+    /// Drops the damage that provisioners up to the release 0.1.4 have not reported.
+    pub(crate) fn ignore_edit(&mut self) {
+        if let Self::Present(actual) = self
+            && actual.get(DAMAGE).is_some_and(|damage| damage == EDITED)
+        {
+            actual.remove(DAMAGE);
+        }
     }
 
     /// Whether the state is unknown, although the provisioner implements inspections.

@@ -21,6 +21,10 @@ pub struct Scope {
     /// applies work even if a provisioner reads data that always differs.
     #[serde(default)]
     pub(crate) is_saved: bool,
+    /// Whether it is the scope of a plan that a release up to 0.1.4 has saved, which must be
+    /// proposed again by the rules of that release.
+    #[serde(default = "is_absent")]
+    pub(crate) is_legacy: bool,
     /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
     #[serde(skip)]
     pub(crate) flags: RiskFlags,
@@ -201,6 +205,11 @@ impl Proposal {
         let meant = self.sent().filter(|change| is_meant(change));
         list(&meant.map(|change| change.key.to_string()).collect::<Vec<_>>())
     }
+}
+
+/// Only the plans of earlier releases lack `is_legacy`.
+fn is_absent() -> bool {
+    true
 }
 
 fn is_created_again(change: &PlannedChange) -> bool {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_clients::journal::JournalError;
+use counterpart_clients::journal::{Entry, JournalError};
 use provisioner::types::Action;
 use tokio::task::JoinSet;
 
@@ -53,6 +53,9 @@ impl ControlPlane {
         self.find_under_former_names(&resources, &all_records, &mut new_names, &mut inspections)
             .await;
         self.confirm_missing_inspection(&resources, &records, &mut inspections).await;
+        if scope.is_legacy {
+            inspections.values_mut().for_each(Inspection::ignore_edit);
+        }
         let seal = |key: &ResourceKey, settings: &_| self.seal(key, settings);
         let knowledge = Knowledge {
             records: &records,
@@ -67,7 +70,11 @@ impl ControlPlane {
             self.lifecycle.guard(change, &knowledge, scope);
         }
 
-        let basis = Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
+        let (relevant, latest) = match &scope.environment {
+            Some(name) if !scope.is_legacy => (&records, self.latest_in(name, &resources).await?),
+            _ => (&sealed, self.history(1).await?.pop()),
+        };
+        let basis = Basis::new(&self.files_digest, relevant, latest.as_ref(), &knowledge)
             .bound_to(&self.state_name, &resources)
             .take_fingerprints(&mut changes);
         if scope.is_saved {
@@ -145,6 +152,23 @@ impl ControlPlane {
         Ok(move |key: &ResourceKey| {
             environment.is_none() || key.environment == environment || used.contains(key)
         })
+    }
+
+    /// The latest entry about an environment, one of its `resources`, which include tools, or the
+    /// state as a whole.
+    async fn latest_in(
+        &self,
+        environment: &str,
+        resources: &[&Resource],
+    ) -> Result<Option<Entry>, JournalError> {
+        let prefix = format!("{environment}/");
+        let names: BTreeSet<String> = resources.iter().map(|it| it.key.to_string()).collect();
+        // The detail is the type and the name of a resource.
+        let is_relevant = |entry: &Entry| {
+            let name = entry.detail.split_once(' ').map(|(_, name)| name);
+            name.is_none_or(|name| name.starts_with(&prefix) || names.contains(name))
+        };
+        Ok(self.history(u32::MAX).await?.into_iter().find(is_relevant))
     }
 
     fn unrecorded(&self, records: &Records) -> Vec<&ResourceKey> {

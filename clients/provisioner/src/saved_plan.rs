@@ -54,12 +54,12 @@ impl Basis {
     pub(crate) fn new(
         files: &str,
         records: &Records,
-        latest: &[Entry],
+        latest: Option<&Entry>,
         knowledge: &Knowledge<'_>,
     ) -> Self {
         let record =
             |record: &Record| json!([record, record.sent, record.earlier, record.past_moves]);
-        let latest = latest.first().map(|entry| json!([entry.id.0, entry.action, entry.detail]));
+        let latest = latest.map(|entry| json!([entry.id.0, entry.action, entry.detail]));
         // Provisioners may report more than the settings, such as the present size.
         let inspections = knowledge.inspections.iter().map(|(key, inspection)| match inspection {
             Inspection::Present(_) => {

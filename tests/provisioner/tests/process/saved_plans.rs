@@ -65,6 +65,25 @@ fn a_saved_plan_keeps_its_environment_and_the_rule_for_renames() {
 }
 
 #[test]
+fn a_plan_for_one_environment_depends_only_on_its_part_of_the_state() {
+    let site = Site::new();
+    for size in [1, 2] {
+        site.declare(&[&format!("db, settings: {{size: {size}}}")], "environments: [prod, test]");
+        site.expect(0, "plan --environment test --out test.plan", "");
+        site.expect(0, "plan --environment prod --out prod.plan", "");
+        site.expect(0, "plan --out all.plan", "");
+        site.expect(0, "apply test.plan", "test/db: succeeded");
+        site.expect(2, "apply all.plan", "the state has changed");
+        site.expect(0, "apply prod.plan", "prod/db: succeeded");
+    }
+
+    // An update that leaves the same record is still a change of the state.
+    site.expect(0, "plan --environment prod --refresh --out prod.plan", "");
+    site.expect(0, "apply prod.plan", "prod/db: succeeded");
+    site.expect(2, "apply prod.plan", "the state has changed");
+}
+
+#[test]
 fn only_plans_without_errors_are_saved_and_only_over_plans() {
     let site = Site::applied(&["db"]);
     site.expect(2, "plan --out application.yaml", "it exists, and is not a plan");

@@ -61,6 +61,23 @@ fn settings_are_variables_and_secrets_stay_secret() {
 }
 
 #[test]
+fn the_file_of_a_sensitive_output_is_inspected_and_repaired() {
+    let Some(scene) = Scene::with_note() else { return };
+    let settings = json!({ "note": "a", "key": "two\nlines\n" });
+    let damage = || scene.inspect(&settings)["spec"]["x-damage"].take();
+    let created = scene.change("/apply", "created", &settings).unwrap();
+    let file =
+        created["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
+
+    scene.world.write(&file, "outdated");
+    assert_eq!(damage(), "the file of the output `key` has another value");
+    std::fs::remove_file(scene.world.file(&file)).unwrap();
+    assert_eq!(damage(), "the file of the output `key` is missing");
+    scene.change("/apply", "updated", &settings).unwrap();
+    assert_eq!(damage(), Value::Null);
+}
+
+#[test]
 fn a_replacement_is_only_made_if_the_plans_have_shown_it() {
     let Some(mut scene) = Scene::with_note() else { return };
     let effect = |scene: &Scene, settings: &Value| {

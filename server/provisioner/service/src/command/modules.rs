@@ -7,7 +7,7 @@ use std::time::Duration;
 use counterpart_process::command::CommandError;
 use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_starter::{Failure, Kind};
-use counterpart_tofu::Tofu;
+use counterpart_tofu::{Layout, Tofu};
 
 use crate::secrets::Secrets;
 use crate::tofu::{Declaration, Instances, Module};
@@ -76,7 +76,8 @@ impl ModuleFlags {
         let folders = [&register, &self.module_states, secrets.folder()];
         let tofu = tofu
             .with_own_files(folders.into_iter().chain(surroundings.directories).map(Path::to_owned))
-            .with_own_files(database_files(surroundings.database));
+            .with_own_files(database_files(surroundings.database))
+            .with_layout(Layout::Checkout);
 
         let open = |declaration: Declaration| -> Result<Module, Failure> {
             let name = &declaration.name;

@@ -2,13 +2,20 @@
 //!
 //! These variables fit the module as it was then, so that is used too. The edited module only tells
 //! what an apply would change, and helps out if the applied one no longer works.
+//!
+//! An edit such as `prevent_destroy` changes no resource, but must reach later removals. So it is
+//! reported as drift, for which the control plane sends an update.
 
 use counterpart_provisioner_starter::{Failure, Inspected, Target};
-use counterpart_tofu::{Plan, Variables, Workspace};
+use counterpart_tofu::{Pins, Plan, Variables, Workspace};
 use serde_json::Map;
 
 use super::instance::Instance;
 use super::{Module, review};
+
+/// The damage of such an edit. Keep the words: the control plane skips this very text for the plans
+/// of earlier releases, which have not reported it.
+const EDITED: &str = "the module has changed since the last apply";
 
 /// What a plan with the variables of the last apply is for.
 #[derive(Clone, Copy)]
@@ -43,18 +50,25 @@ impl Module {
             return Ok(None);
         }
         let declared = workspace.variables().await?;
-        let is_outdated = workspace.is_edited() || self.has_other_pins(&workspace, &plan)?;
+        let pins = workspace.pins(&plan)?;
+        let is_outdated = workspace.is_edited() || self.has_other_pins(&pins)?;
+        let mut needs_snapshot = workspace.is_removal_edited();
+        let secrets = self.damaged_secrets(target, workspace.outputs()?).await?;
         drop(workspace);
 
         let mut damage = review::damage(&plan);
         if is_outdated {
             match self.plan_edited(instance, target, Purpose::Inspection).await {
-                Ok(edited) => damage = review::damage(&edited.plan),
+                Ok(edited) => {
+                    damage = review::damage(&edited.plan);
+                    needs_snapshot |= edited.workspace.pins(&edited.plan)? != pins;
+                }
                 Err(failure) => damage.push(format!(
                     "the module has changed, and has no plan for the applied settings: {failure}"
                 )),
             }
         }
+        damage.extend(secrets);
         if !damage.is_empty() {
             // No variable can be read from a resource, so it is unknown which of them still hold.
             return Ok(Some(Inspected::new(Map::new(), damage)));
@@ -64,7 +78,10 @@ impl Module {
             declared.iter().any(|variable| variable.name == name && !variable.sensitive)
         };
         variables.retain(|name, _| is_public(name) && !self.declaration.fixes(name));
-        Ok(Some(Inspected::new(variables, Vec::new())))
+        if needs_snapshot {
+            damage.push(EDITED.to_owned());
+        }
+        Ok(Some(Inspected::new(variables, damage)))
     }
 
     pub(super) async fn plan_applied(
@@ -104,7 +121,7 @@ impl Module {
         target: &Target,
         purpose: Purpose,
     ) -> Result<Replanned, Failure> {
-        let (workspace, _) = self.open(&instance.workspace(), target).await?;
+        let (workspace, _) = self.open(instance, &instance.workspace(), target).await?;
         self.plan_again(workspace, instance, purpose).await
     }
 
@@ -122,9 +139,9 @@ impl Module {
         Ok(Replanned { workspace, variables, plan })
     }
 
-    /// Whether the type has gone on to other downloads than those of this plan.
-    fn has_other_pins(&self, workspace: &Workspace, plan: &Plan) -> Result<bool, Failure> {
+    /// Whether the type has gone on to other downloads than these.
+    fn has_other_pins(&self, pins: &Pins) -> Result<bool, Failure> {
         let Some(shared) = self.instances.pins.read()? else { return Ok(false) };
-        Ok(!shared.is_empty() && shared != workspace.pins(plan)?)
+        Ok(!shared.is_empty() && shared != *pins)
     }
 }

@@ -1,7 +1,7 @@
 //! What a reviewer sees of a plan besides its description.
 
 use counterpart_provisioner_starter::{Details, Failure};
-use counterpart_tofu::{Plan, SecretSettings, State, Variables, Workspace};
+use counterpart_tofu::{Plan, SecretSettings, Variables, Workspace, local_states};
 
 use super::Module;
 use super::instance::Instance;
@@ -48,15 +48,14 @@ impl Module {
         }
         details.secret_addresses = Some(addresses);
 
-        if instance.is_empty()
-            && let Ok(Some(left)) = State::read(&self.declaration.folder)
-            && !left.resources().is_empty()
-        {
-            details.warnings.push(
-                "the module's folder has a `terraform.tfstate`, which is ignored, so its resources \
-                 are created a second time; `counterpart-provisioner import-state` takes them over"
-                    .to_owned(),
-            );
+        if instance.is_empty() {
+            for file in local_states(&self.declaration.folder) {
+                details.warnings.push(format!(
+                    "the module's folder has a `{}`, which is ignored, so its resources are \
+                     created a second time; `counterpart-provisioner import-state` takes them over",
+                    file.display()
+                ));
+            }
         }
         Ok(())
     }

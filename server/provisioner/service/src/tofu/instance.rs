@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_provisioner_starter::api::types::Action;
 use counterpart_provisioner_starter::{Failure, Target};
-use counterpart_tofu::State;
+use counterpart_tofu::{Layout, State};
 use ring::rand::{SecureRandom, SystemRandom};
 use tokio::fs;
 
@@ -45,6 +45,8 @@ pub(super) struct Instance {
     pub(super) name: String,
     /// Whether its state was imported, and no apply has succeeded since.
     pub(super) is_imported: bool,
+    /// That of its first apply.
+    pub(super) layout: Layout,
 }
 
 impl Instances {
@@ -96,6 +98,7 @@ impl Instances {
             state: None,
             name,
             is_imported: false,
+            layout: Layout::Checkout,
         };
         // In this order, a first apply that ends in between does not look like a loss.
         let is_registered = exists(&instance.entry).await?;
@@ -112,6 +115,9 @@ impl Instances {
         let record = Record::read(&instance).await?;
         instance.name = record.name.unwrap_or(instance.name);
         instance.is_imported = record.is_imported;
+        if !instance.is_empty() {
+            instance.layout = record.layout;
+        }
         Ok(instance)
     }
 

@@ -53,7 +53,7 @@ impl Module {
         }
 
         let instance = self.instances.find(target).await?;
-        let (mut workspace, _) = self.open(&instance.workspace(), target).await?;
+        let (mut workspace, _) = self.open(&instance, &instance.workspace(), target).await?;
         if workspace.state()?.is_some_and(|stored| !stored.resources().is_empty()) {
             return Err(Failure::new(
                 "the resource has a state already; `export-state --release` gives that up",
@@ -64,6 +64,7 @@ impl Module {
         record.forget_plans();
         record.name = name.map(str::to_owned);
         record.is_imported = true;
+        record.layout = instance.layout;
         record.write(&instance).await?;
         workspace.replace_state(state)?;
         instance.register().await

@@ -19,6 +19,7 @@ mod record;
 mod review;
 
 use std::collections::BTreeSet;
+use std::io::ErrorKind;
 use std::path::Path;
 use std::time::Duration;
 
@@ -128,11 +129,12 @@ impl DynamicResource for Module {
     ) -> Result<Map<String, Value>, Failure> {
         let instance = self.instances.find_for(target, action).await?;
         let variables = self.declaration.complete(&instance.name, settings)?;
-        let (mut workspace, pins) = self.open(&instance.workspace(), target).await?;
+        let (mut workspace, pins) = self.open(&instance, &instance.workspace(), target).await?;
         let plan = workspace.plan(&variables).await?;
         self.require_saved(&mut workspace, &instance, target, (&plan, &variables)).await?;
 
         let mut record = Record::read(&instance).await?;
+        record.layout = instance.layout;
         let admitted = record.admit(&variables, &Review::new(&plan, action, &instance).risks());
         record.write(&instance).await?;
         admitted?;
@@ -225,17 +227,19 @@ impl Module {
     ) -> Result<(Workspace, Option<Pins>), Failure> {
         let has_folder = instance.has_folder().await?;
         let folder = if has_folder { instance.workspace() } else { self.instances.scratch() };
-        self.open(&folder, target).await
+        self.open(instance, &folder, target).await
     }
 
     /// Locks a folder until the workspace is dropped. It gets the module as it is now, and the pins
     /// of the type, which are returned too.
     async fn open(
         &self,
+        instance: &Instance,
         folder: &Path,
         target: &Target,
     ) -> Result<(Workspace, Option<Pins>), Failure> {
-        let mut workspace = self.tofu.open(&self.declaration.folder, folder).await?;
+        let tofu = self.tofu.clone().with_layout(instance.layout);
+        let mut workspace = tofu.open(&self.declaration.folder, folder).await?;
         let pins = self.instances.pins.read()?;
         if let Some(pins) = &pins {
             workspace.pin(pins.clone());
@@ -250,7 +254,8 @@ impl Module {
         target: &Target,
     ) -> Result<Workspace, Failure> {
         let folder = instance.workspace();
-        Ok(self.prepare(self.tofu.open_applied(&self.declaration.folder, &folder).await?, target))
+        let tofu = self.tofu.clone().with_layout(instance.layout);
+        Ok(self.prepare(tofu.open_applied(&self.declaration.folder, &folder).await?, target))
     }
 
     /// Reports the progress of OpenTofu, and keeps the operator's ephemeral values off the disk.
@@ -306,6 +311,27 @@ impl Module {
         }
         record.secrets = stored;
         Ok(published)
+    }
+
+    /// Describes the sensitive outputs whose files are not as [`publish`](Self::publish) has left
+    /// them.
+    async fn damaged_secrets(
+        &self,
+        target: &Target,
+        outputs: Outputs,
+    ) -> Result<Vec<String>, Failure> {
+        let mut damage = Vec::new();
+        for (name, output) in outputs.into_iter().filter(|(_, output)| output.sensitive) {
+            let path = self.secrets.path(&self.secret_name(target, &name));
+            let fault = match tokio::fs::read(&path).await {
+                Ok(stored) if stored == output.text().as_bytes() => continue,
+                Ok(_) => "has another value",
+                Err(error) if error.kind() == ErrorKind::NotFound => "is missing",
+                Err(error) => return Err(Failure::in_file(&path, &error)),
+            };
+            damage.push(format!("the file of the output `{name}` {fault}"));
+        }
+        Ok(damage)
     }
 
     /// No part contains a dot, so the names of different outputs differ. A URL has only ASCII,

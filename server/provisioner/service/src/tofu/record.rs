@@ -7,7 +7,7 @@ use std::io::{self, ErrorKind};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use counterpart_provisioner_starter::Failure;
-use counterpart_tofu::Variables;
+use counterpart_tofu::{Layout, Variables};
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -30,6 +30,8 @@ pub(super) struct Record {
     /// Whether the state was imported, and no apply has succeeded since.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) is_imported: bool,
+    #[serde(default)]
+    pub(super) layout: Layout,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -134,3 +134,40 @@ fn the_time_for_an_inspection_has_a_setting() {
     scene.restart();
     scene.expect(&["drift"], 1, "did not find out in time; its limit is 50ms");
 }
+
+#[test]
+fn an_edit_without_changes_is_drift_only_if_a_removal_depends_on_it() {
+    let Some(scene) = Scene::with_note() else { return };
+    let settings = json!({ "note": "a" });
+    let damage = || scene.inspect(&settings)["spec"]["x-damage"].take();
+    scene.change("/apply", "created", &settings).unwrap();
+    scene.world.write("module/README.md", "new");
+    assert_eq!(damage(), Value::Null);
+
+    let lifecycle = "lifecycle { prevent_destroy = true }\ntriggers_replace";
+    scene.world.write("module/main.tf", &NOTE.replace("triggers_replace", lifecycle));
+    assert_eq!(damage(), "the module has changed since the last apply");
+    scene.change("/apply", "updated", &settings).unwrap();
+    assert_eq!(damage(), Value::Null);
+    let refusal = scene.change("/apply", "removed", &Value::Null).unwrap_err();
+    assert_contains(&refusal, "prevent_destroy");
+}
+
+#[test]
+fn a_renewed_commit_without_changes_reaches_the_removal() {
+    if !soak_tests() {
+        return;
+    }
+    let Some(scene) = Scene::with_note() else { return };
+    let commit = |body: &str| scene.commit(&format!("resource terraform_data db {{\n{body}\n}}"));
+    scene.world.write("module/more.tf", &commit(""));
+    scene.declare(&[resource("one", &json!({ "note": "a" }))]);
+    scene.expect(&["apply"], 0, "");
+
+    commit("lifecycle { prevent_destroy = true }");
+    assert!(scene.operate(&["upgrade-modules"]).0);
+    scene.expect(&["apply"], 0, "the module has changed");
+    scene.expect(&["drift", "--exit-code"], 0, "");
+    scene.declare(&[]);
+    scene.expect(&["apply", "--yes"], 1, "prevent_destroy");
+}

@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
+use crate::config::Block;
 use crate::event::action;
 use crate::host::Project;
 use crate::secrets::Secrets;
@@ -35,6 +36,8 @@ pub(crate) struct Proposal<'p> {
     pub(crate) changes: Option<&'p ChangeReport>,
     /// Nothing if the provider has none.
     pub(crate) fingerprint: Option<&'p str>,
+    /// The JSON pointers of the settings in which each job can have its own `!env` and `!file`.
+    pub(crate) credentials: &'p [String],
     pub(crate) risks: &'p [Risk],
     /// What stacks that are no longer in the configuration demand.
     pub(crate) for_names: Agreement,
@@ -117,14 +120,15 @@ impl SavedPlan {
         let changed = self.fingerprint().filter(|saved| Some(*saved) != present.fingerprint());
         let difference =
             changed.map(|saved| plan_file::fingerprint_difference(saved, present.fingerprint()));
+        // The digest of an earlier release includes the credentials.
+        let has_same_settings = self.basis.settings == present.basis.settings
+            || self.basis.settings
+                == Basis::new(project, &Proposal { credentials: &[], ..*proposal })?.settings;
         let causes = [
             (self.stack != present.stack, "it was made for another stack"),
             (self.basis.location != present.basis.location, "it was made for another state"),
             (self.basis.state != present.basis.state, "the state has changed"),
-            (
-                self.basis.settings != present.basis.settings,
-                "the configuration, or a value of `!env` or `!file`, has changed",
-            ),
+            (!has_same_settings, "the configuration, or a value of `!env` or `!file`, has changed"),
             (self.provider != present.provider, "it was made with another version of the provider"),
             (difference.is_some(), difference.as_deref().unwrap_or_default()),
             (
@@ -154,7 +158,7 @@ impl Basis {
         let record = record.unwrap_or_default().concat();
         let settings = json!([
             environment.target.provider,
-            environment.target.to_json(),
+            without_credentials(&environment.target, proposal.credentials),
             environment.runtime,
             environment.ends_protection,
             environment.owner,
@@ -171,6 +175,20 @@ impl Basis {
             fingerprint: proposal.fingerprint.map(str::to_owned),
         })
     }
+}
+
+/// A value that is written in the file stays, so that any edit of the block makes a plan stale.
+fn without_credentials(block: &Block, credentials: &[String]) -> Json {
+    let mut settings = block.to_json();
+    for path in block.reference_paths() {
+        let is_inside = |outer: &String| format!("{path}/").starts_with(&format!("{outer}/"));
+        if credentials.iter().any(is_inside)
+            && let Some(value) = settings.pointer_mut(&path)
+        {
+            *value = Json::Null;
+        }
+    }
+    settings
 }
 
 /// The same for everyone who uses a state: the members of a team have their own logins.

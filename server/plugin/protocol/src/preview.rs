@@ -21,6 +21,10 @@ pub const FINGERPRINT: &str = "x-fingerprint";
 /// Asks for the fingerprint of a plan that is about to be saved.
 pub const NEW_FINGERPRINT: &str = "new";
 
+/// The source of a line next to a fingerprint, with the JSON pointer of a setting that decides none
+/// of the changes. A saved plan holds for any values of `!env` and `!file` in that setting.
+pub const CREDENTIAL: &str = "x-credential";
+
 /// The metadata with which a host asks for the changes as a text for people, and the source of its
 /// lines. It also asks for the lines of [`ACTION`].
 pub const DESCRIPTION: &str = "x-description";

@@ -4,7 +4,9 @@
 //! Send the lines with [`Steps::log`](crate::event::Steps::log).
 
 use counterpart_grpc::Call;
-use counterpart_plugin_protocol::preview::{ACTION, FINGERPRINT, MISSING, NEW_FINGERPRINT};
+use counterpart_plugin_protocol::preview::{
+    ACTION, CREDENTIAL, FINGERPRINT, MISSING, NEW_FINGERPRINT,
+};
 pub use counterpart_plugin_protocol::preview::{DESCRIPTION, NAMES_MISSING};
 use plugin::types::LogLine;
 use plugin::types::log_line::Level;
@@ -44,6 +46,12 @@ pub fn fingerprint(text: &str) -> LogLine {
         message: text.to_owned(),
         truncated: false,
     }
+}
+
+/// A line next to the [`fingerprint`], for a setting such as `/token` that decides none of the
+/// changes. If it comes from `!env` or `!file`, a saved plan holds for any value of it.
+pub fn credential(pointer: &str) -> LogLine {
+    LogLine { source: CREDENTIAL.to_owned(), ..fingerprint(pointer) }
 }
 
 /// A line of the text that describes the changes. Send it only if the host has

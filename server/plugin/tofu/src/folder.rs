@@ -43,9 +43,13 @@ impl Folder {
             return Err(Invalid::new(Outcome::NothingChanged, message).into());
         }
         let failed = machine("use the folder of the stack");
-        let path = root().map_err(&failed)?.join("stacks").join(name);
+        let path = Self::path_of(name).map_err(&failed)?;
         let lock = wait_for_lock(&path).await.map_err(&failed)?;
         Ok(Self { name: name.to_owned(), path, _lock: lock })
+    }
+
+    pub(crate) fn path_of(name: &str) -> io::Result<PathBuf> {
+        Ok(root()?.join("stacks").join(name))
     }
 
     /// Call it before OpenTofu changes resources.

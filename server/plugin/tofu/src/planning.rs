@@ -3,11 +3,10 @@
 use counterpart_plugin_sdk::extensions::{AS_APPLIED, NATIVE_STATE, is_requested};
 use counterpart_plugin_sdk::operations::PlanError;
 use counterpart_plugin_sdk::problem::Invalid;
-use counterpart_plugin_sdk::settings::{invalid, read, warning};
+use counterpart_plugin_sdk::settings::{error, invalid, read, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
 use counterpart_plugin_sdk::{Call, Outcome, State};
-use counterpart_tofu::SecretSettings;
-use counterpart_tofu::State as TofuState;
+use counterpart_tofu::{Layout, SecretSettings, State as TofuState};
 
 use crate::ephemeral::{Supplied, Withheld};
 use crate::folder::{Folder, WORK};
@@ -26,7 +25,7 @@ pub(crate) async fn state(
             return Ok(state);
         }
         Some(stored) => StackState::load(Some(stored))?,
-        None => return with_present_module(request, supplied).await,
+        None => return for_new_stack(request, supplied).await,
     };
 
     if is_requested(call, AS_APPLIED) {
@@ -44,6 +43,7 @@ pub(crate) async fn state(
     earlier.extend(state.secret_settings.texts(&prior.settings.variables));
     state.secret_settings.note_replaced(earlier, &state.settings.variables);
     state.module.pins = prior.module.pins;
+    state.layout = prior.layout;
     state.tofu = prior.tofu;
     Ok(state)
 }
@@ -68,6 +68,22 @@ pub(crate) fn ignored(request: &PlanRequest) -> Option<Problem> {
     let message =
         format!("this provider ignores {}; the module gets only `variables`", names.join(", "));
     (!names.is_empty()).then(|| warning("", "ignored", &message))
+}
+
+async fn for_new_stack(
+    request: &PlanRequest,
+    supplied: &Supplied,
+) -> Result<StackState, PlanError> {
+    let mut state = with_present_module(request, supplied).await?;
+    if let Some(message) = state.settings.ignored_states() {
+        return Err(invalid(vec![error("/module", "module", &message)]).into());
+    }
+
+    let name = request.envelope.as_ref().map_or("", |envelope| &envelope.stack);
+    if let Ok(folder) = Folder::path_of(name) {
+        state.layout = Layout::for_folder(&folder.join(WORK));
+    }
+    Ok(state)
 }
 
 async fn with_present_module(

@@ -15,10 +15,14 @@ use counterpart_plugin_sdk::preview::{self, FingerprintRequest};
 use counterpart_plugin_sdk::problem::Conflict;
 use counterpart_plugin_sdk::types::log_line::Level;
 use counterpart_plugin_sdk::types::{LogLine, StackRequest};
-use counterpart_tofu::{Effect, Fingerprint, Pins, Plan};
+use counterpart_tofu::{Effect, Fingerprint, Layout, Pins, Plan};
 
 use crate::failure::{machine, unchanged};
-use crate::stack::Stack;
+use crate::settings;
+use crate::stack::{Stack, StackState};
+
+/// Begins the fingerprint for a first apply with [`Layout::Checkout`].
+const CHECKOUT: &str = "layout=checkout.";
 
 /// What `Preview` has reported, by the ID of the host's plan.
 #[derive(Default)]
@@ -28,6 +32,7 @@ pub(crate) struct Previews(Mutex<HashMap<String, Preview>>);
 struct Preview {
     digest: String,
     pins: Pins,
+    layout: Layout,
     /// Only for a saved plan. Other applies work even if the module reads data that always differs.
     fingerprint: Option<Fingerprint>,
 }
@@ -42,7 +47,9 @@ impl Previews {
         plan: &Plan,
     ) -> Result<Vec<LogLine>, PreviewError> {
         let pins = stack.workspace.pins(plan).map_err(unchanged::<PreviewError>)?;
-        let mut preview = Preview { digest: plan.digest().to_owned(), pins, fingerprint: None };
+        let layout = stack.state.layout;
+        let mut preview =
+            Preview { digest: plan.digest().to_owned(), pins, layout, fingerprint: None };
         let mut lines = Vec::new();
         if let Some(asked) = asked {
             let fingerprint =
@@ -53,9 +60,13 @@ impl Previews {
                 fingerprint.with_key(state.lineage().as_bytes())
             } else {
                 let key = stack.folder.key().map_err(machine("store the key for plans"))?;
-                before_first_apply(&fingerprint, &key, asked.saved())
+                let mark = if layout == Layout::Checkout { CHECKOUT } else { "" };
+                let saved = asked.saved().map(|saved| saved.trim_start_matches(CHECKOUT));
+                format!("{mark}{}", before_first_apply(&fingerprint, &key, saved))
             };
             lines.push(preview::fingerprint(&text));
+            let credentials = fingerprint.credentials().iter();
+            lines.extend(credentials.map(|name| preview::credential(&settings::pointer(name))));
             lines.extend(fingerprint.uncompared().iter().map(|argument| warning(argument)));
             preview.fingerprint = Some(fingerprint);
         }
@@ -64,9 +75,12 @@ impl Previews {
         Ok(lines)
     }
 
-    /// The revisions that the preview has used. They can be newer than those in the state.
-    pub(crate) fn pins(&self, request: &StackRequest) -> Option<Pins> {
-        self.lock().get(plan_id(request)).map(|preview| preview.pins.clone())
+    /// Gives a state the layout and the revisions that its preview has used.
+    pub(crate) fn restore(&self, request: &StackRequest, state: &mut StackState) {
+        if let Some(preview) = self.lock().get(plan_id(request)) {
+            state.module.pins = preview.pins.clone();
+            state.layout = preview.layout;
+        }
     }
 
     /// A host that has not asked for a preview gets only changes that keep all data.
@@ -108,6 +122,15 @@ impl Previews {
 
     fn lock(&self) -> MutexGuard<'_, HashMap<String, Preview>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The layout for a preview. If an earlier release has saved the plan for a new stack, the reviewer
+/// has seen the values of its layout.
+pub(crate) fn layout(state: &StackState, asked: Option<&FingerprintRequest>) -> Layout {
+    match asked.and_then(FingerprintRequest::saved) {
+        Some(saved) if state.tofu.is_none() && !saved.starts_with(CHECKOUT) => Layout::Legacy,
+        _ => state.layout,
     }
 }
 

@@ -30,7 +30,7 @@ use crate::change::Change;
 use crate::ephemeral::Supplied;
 use crate::failure::{unchanged, unsupported};
 use crate::folder::Folder;
-use crate::previews::Previews;
+use crate::previews::{self, Previews};
 use crate::stack::{Stack, StackState};
 use crate::{backups, exec, logs, outputs, planning, reports, settings, teardown};
 
@@ -107,9 +107,11 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: PreviewEventSender,
     ) -> Result<types::ChangeReport, PreviewError> {
-        let mut stack =
-            Stack::open::<PreviewError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
+        let envelope = request.envelope.as_ref();
+        let asked = FingerprintRequest::from_call(&call);
+        let mut state = StackState::open(envelope, request.plan.as_ref())?;
+        state.layout = previews::layout(&state, asked.as_ref());
+        let mut stack = Stack::with_state::<PreviewError>(&call, envelope, state).await?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, "resources", "compare them with the module").await?;
         let failed = unchanged::<PreviewError>;
@@ -135,7 +137,6 @@ impl Provider for TofuProvider {
         for address in plan.vanished() {
             steps.log(preview::missing(address)).await?;
         }
-        let asked = FingerprintRequest::from_call(&call);
         for line in self.previews.note(&request, asked, &stack, &plan)? {
             steps.log(line).await?;
         }
@@ -148,12 +149,10 @@ impl Provider for TofuProvider {
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let mut stack =
-            Stack::open::<ApplyError>(&call, request.envelope.as_ref(), request.plan.as_ref())
-                .await?;
-        if let Some(previewed) = self.previews.pins(&request) {
-            stack.workspace.pin(previewed);
-        }
+        let envelope = request.envelope.as_ref();
+        let mut state = StackState::open(envelope, request.plan.as_ref())?;
+        self.previews.restore(&request, &mut state);
+        let mut stack = Stack::with_state::<ApplyError>(&call, envelope, state).await?;
         // Planning again also finds what has changed while the user was reading the preview.
         let plan = stack.plan(&self.supplied).await.map_err(unchanged::<ApplyError>)?;
         self.previews.require(&request, &stack, &plan)?;

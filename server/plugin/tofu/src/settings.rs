@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use counterpart_formats::json_pointer;
 use counterpart_plugin_sdk::settings::{error, read, warning};
 use counterpart_plugin_sdk::types::{Problem, TargetBlock};
-use counterpart_tofu::{Commands, Error, SecretSettings, Snapshot, Tofu, Variable, Variables};
+use counterpart_tofu::{
+    Commands, Error, Layout, SecretSettings, Snapshot, Tofu, Variable, Variables, local_states,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::ephemeral::Withheld;
@@ -20,6 +22,23 @@ pub(crate) struct Settings {
     #[serde(default)]
     pub(crate) commands: Commands,
     pub(crate) backup_folder: Option<PathBuf>,
+}
+
+impl Settings {
+    /// Names the states of OpenTofu's workspaces. They stop a new stack, and are only a warning for
+    /// one that exists, since earlier releases have accepted them.
+    pub(crate) fn ignored_states(&self) -> Option<String> {
+        let states = local_states(&self.module);
+        let names: Vec<String> = states.iter().map(|it| format!("`{}`", it.display())).collect();
+        (!names.is_empty()).then(|| {
+            format!(
+                "a new stack would create the resources in {} a second time; move each state out \
+                 of the module `{}`, and take it in with `import-state`",
+                names.join(", "),
+                self.module.display()
+            )
+        })
+    }
 }
 
 /// The schema of [`Settings`]. That of the variables depends on the module, so [`check`] covers
@@ -67,12 +86,14 @@ pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<Checked, Vec<Pr
 
     let mut warnings = changed_numbers(&declared, &settings.variables);
     warnings.extend(left_out(&module));
+    warnings.extend(settings.ignored_states().map(|text| warning("/module", "state", &text)));
     let names = |is_wanted: fn(&Variable) -> bool| -> Vec<String> {
         declared.iter().filter(|it| is_wanted(it)).map(|it| it.name.clone()).collect()
     };
     let state = StackState {
         settings,
         module,
+        layout: Layout::Checkout,
         sensitive: names(|variable| variable.sensitive),
         withheld: Withheld::default(),
         secret_settings: SecretSettings::default(),
@@ -169,6 +190,6 @@ fn join_missing(problems: Vec<Problem>, given: &Variables) -> Vec<Problem> {
     placed
 }
 
-fn pointer(variable: &str) -> String {
+pub(crate) fn pointer(variable: &str) -> String {
     format!("/variables/{}", json_pointer::escape(variable))
 }

@@ -9,8 +9,8 @@ use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_plugin_sdk::{Call, Outcome, State};
 use counterpart_tofu::{
-    Error, Import, Outputs, Plan, SecretSettings, Snapshot, State as TofuState, Tofu, Variables,
-    Workspace,
+    Error, Import, Layout, Outputs, Plan, SecretSettings, Snapshot, State as TofuState, Tofu,
+    Variables, Workspace,
 };
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
@@ -27,6 +27,8 @@ use crate::settings::Settings;
 pub(crate) struct StackState {
     pub(crate) settings: Settings,
     pub(crate) module: Snapshot,
+    #[serde(default)]
+    pub(crate) layout: Layout,
     /// The names of the sensitive variables.
     pub(crate) sensitive: Vec<String>,
     #[serde(default, skip_serializing_if = "Withheld::is_empty")]
@@ -89,9 +91,17 @@ impl Stack {
         envelope: Option<&Envelope>,
         plan: Option<&StoredPlan>,
     ) -> Result<Self, E> {
-        let state = StackState::open(envelope, plan)?;
+        Self::with_state(call, envelope, StackState::open(envelope, plan)?).await
+    }
+
+    pub(crate) async fn with_state<E: StackError>(
+        call: &Call,
+        envelope: Option<&Envelope>,
+        state: StackState,
+    ) -> Result<Self, E> {
         let folder = Folder::lock::<E>(envelope.map_or("", |envelope| &envelope.stack)).await?;
         let tofu = Tofu::find().map_err(unchanged::<E>)?.wait_for_lock(LOCK_WAIT);
+        let tofu = tofu.with_layout(state.layout);
         let place = folder.path.join(MODULE);
         let work = folder.path.join(WORK);
         let opened = tokio::select! {

@@ -3,7 +3,9 @@
 
 use counterpart_clients::console::Failure;
 use counterpart_grpc::standard::Transport;
-use counterpart_plugin_launcher::preview::{DESCRIPTION, FINGERPRINT, MISSING, NAMES_MISSING};
+use counterpart_plugin_launcher::preview::{
+    CREDENTIAL, DESCRIPTION, FINGERPRINT, MISSING, NAMES_MISSING,
+};
 use plugin::client::Client;
 use plugin::types::log_line::Level;
 use plugin::types::preview_event::Event;
@@ -25,6 +27,8 @@ pub(super) struct Preview {
     pub(super) missing: Vec<String>,
     /// Only if the client asks for one, and the provider has one.
     pub(super) fingerprint: Option<String>,
+    /// The JSON pointers of the settings that the fingerprint leaves out on purpose.
+    pub(super) credentials: Vec<String>,
     /// The provider's other lines with the level `warn`.
     pub(super) warnings: Vec<String>,
     /// The lines of a text for people. Like `words`, only if the client asks for it.
@@ -62,6 +66,7 @@ impl Preview {
                 match source.as_str() {
                     MISSING if names_missing => preview.missing.push(message),
                     FINGERPRINT => preview.fingerprint = Some(message),
+                    CREDENTIAL => preview.credentials.push(message),
                     DESCRIPTION => preview.description.push(message),
                     MISSING => {}
                     _ if level == i32::from(Level::Warn) => preview.warnings.push(message),

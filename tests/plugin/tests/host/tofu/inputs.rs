@@ -7,7 +7,7 @@ use super::{DATA, Project};
 
 impl Project {
     /// For settings that JSON cannot express.
-    fn configure_variables(&self, variables: &str) {
+    pub(super) fn configure_variables(&self, variables: &str) {
         self.world.configure(&format!(
             "project: shop\napplication: {{version: '2'}}\n\
              environments:\n  staging: {{region: moon}}\n\

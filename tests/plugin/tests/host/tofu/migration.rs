@@ -20,8 +20,12 @@ fn a_state_comes_in_is_changed_and_goes_back() {
         assert!(output.as_ref().unwrap().status.success(), "{arguments:?}: {output:?}");
     };
     project.write("main.tf", DATA);
-    tofu(&["apply", "-auto-approve", "-state=../old.tfstate"]);
-    project.world.succeed(&["import-state", "staging", "old.tfstate"]);
+    tofu(&["workspace", "new", "old"]);
+    tofu(&["apply", "-auto-approve"]);
+    tofu(&["workspace", "select", "default"]);
+    let old = "terraform.tfstate.d/old/terraform.tfstate";
+    project.refuse(&["apply", "staging"], &[old, "a second time", "`import-state`"]);
+    project.world.succeed(&["import-state", "staging", &format!("module/{old}")]);
 
     project.write("second.tf", &DATA.replace("first", "second"));
     let counts = project.result(&["apply", "staging"])["counts"].take();

@@ -94,6 +94,28 @@ fn a_plan_holds_in_spite_of_what_differs_in_each_job() {
 }
 
 #[test]
+fn each_job_can_have_its_own_token_in_the_configuration() {
+    let Some(mut project) = Project::new() else { return };
+    let module = r#"
+        variable "login" { ephemeral = true }
+        variable "login_2" { sensitive = true }
+        variable "key" { sensitive = true }
+        resource "terraform_data" "a" { input = var.login_2 }
+    "#;
+    project.write("main.tf", module);
+    project.configure_variables("{login: {token: !env JOB}, key: !env JOB, login_2: !env WORD}");
+    project.world.set("JOB", "of the first job");
+    project.world.set("WORD", "reviewed");
+    project.world.succeed(SAVE);
+
+    project.world.set("JOB", "of the second job");
+    project.world.set("WORD", "unreviewed");
+    project.refuse(APPLY_SAVED, &["a value of `!env` or `!file`, has changed"]);
+    project.world.set("WORD", "reviewed");
+    project.world.succeed(APPLY_SAVED);
+}
+
+#[test]
 fn a_changed_script_is_noticed() {
     let Some(project) = Project::new() else { return };
     let ran = project.world.path("ran");

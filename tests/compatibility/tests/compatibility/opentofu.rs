@@ -1,8 +1,11 @@
 //! The provisioner and the plugin provider continue with the folders of OpenTofu, and apply the
 //! plans that the release saved.
 //!
-//! The module of both samples has a disk and a server with random IDs. The plan replaces the server
+//! The module of each sample has a disk and a server with random IDs. The plan replaces the server
 //! with a large one, and keeps the disk.
+
+mod absolute_paths;
+mod table;
 
 use counterpart_test_support::tofu::offline;
 use serde_json::Value;
@@ -12,7 +15,10 @@ use crate::stored_data::{APPLY_SAVED_PLAN, PLUGIN_HOST, install_provider};
 
 /// `None` if OpenTofu is not installed.
 fn open(name: &str) -> Option<Sample> {
-    let mut sample = Sample::open("29a69570", name);
+    with_tofu(Sample::open("29a69570", name))
+}
+
+fn with_tofu(mut sample: Sample) -> Option<Sample> {
     for (name, value) in offline(&sample.path(""))?.environment {
         sample = sample.with_variable(&name, &value);
     }

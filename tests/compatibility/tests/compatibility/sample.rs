@@ -43,9 +43,17 @@ impl Sample {
     }
 
     pub fn copy(source: &Path) -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        copy_private(source, folder.path());
+        let sample = Self::in_folder(tempfile::tempdir().unwrap());
+        sample.fill_from(source);
+        sample
+    }
+
+    pub fn in_folder(folder: TempDir) -> Self {
         Self { folder, variables: Vec::new() }
+    }
+
+    pub fn fill_from(&self, source: &Path) {
+        copy_private(source, self.folder.path());
     }
 
     pub fn with_variable(mut self, name: &str, value: &str) -> Self {

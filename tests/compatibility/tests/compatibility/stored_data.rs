@@ -105,7 +105,7 @@ fn in_postgres(sample: Sample, sqlite_file: &str, variable: &str) -> Option<(Sam
 
 /// A sample whose state is a new file, into which the program has imported the export of the
 /// release.
-fn imported(sample: Sample, program: &str) -> Sample {
+pub fn imported(sample: Sample, program: &str) -> Sample {
     fs::remove_dir_all(sample.path(".counterpart")).unwrap();
     sample.run(&format!("{program} state import export.json"));
     sample
@@ -113,7 +113,7 @@ fn imported(sample: Sample, program: &str) -> Sample {
 
 /// An export has what no other command shows, such as the digests of secrets and the data of
 /// providers.
-fn check_state(sample: &Sample, program: &str) {
+pub fn check_state(sample: &Sample, program: &str) {
     sample.check_adjusted_commands("commands.tsv", drop_imports);
     sample.run(&format!("{program} state export present.json"));
     let read = |file| {
@@ -298,12 +298,12 @@ pub fn install_provider(sample: &Sample, executable: &str, id: &str) {
     sample.run(&format!("{PLUGIN_HOST} install ./{id} {signer} --update"));
 
     // A saved plan is for one version of a provider, and this one stands in for the released one.
-    if sample.path("next.plan").exists() {
+    for file in ["next.plan", "first.plan"].into_iter().filter(|file| sample.path(file).exists()) {
         let read = |file| serde_json::from_str::<Value>(&sample.read(file)).unwrap();
         let version = read("providers.lock.json")["providers"][id]["version"].take();
-        let mut plan = read("next.plan");
+        let mut plan = read(file);
         plan["provider"] = format!("{id} {}", version.as_str().unwrap()).into();
-        fs::write(sample.path("next.plan"), plan.to_string()).unwrap();
+        fs::write(sample.path(file), plan.to_string()).unwrap();
     }
 }
 

@@ -4,7 +4,10 @@
 //! It refers to values by their names in JSON. Those stay the same when types are renamed, split or
 //! replaced.
 
-use crate::{Content, Media, Member, OneWay, Operation, Shape, Status, Type, Types};
+use crate::{
+    Content, Media, Member, OneWay, Operation, Parameter, ParameterStyle, Shape, Status, Type,
+    Types,
+};
 use std::collections::BTreeSet;
 
 /// The names of nested properties, the outermost first. The empty path is the value itself.
@@ -123,6 +126,17 @@ impl Operation {
                 accept: (response.media.len() > 1).then_some(media.media_type.as_str()),
             })
         })
+    }
+}
+
+impl Parameter {
+    /// The properties of a `deepObject`, each with its name in the query: `page[number]`.
+    pub fn bracketed_properties<'t>(&'t self, types: &'t Types) -> Vec<(String, &'t Member)> {
+        if !matches!(self.style, ParameterStyle::DeepObject) {
+            return Vec::new();
+        }
+        let name = |member: &Member| format!("{}[{}]", self.name.wire, member.name.wire);
+        types.properties_of(&self.ty).map(|member| (name(member), member)).collect()
     }
 }
 

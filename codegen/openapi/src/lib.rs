@@ -47,5 +47,7 @@ pub use remainder::remainder;
 pub use {
     legacy::{load, lower, resolve},
     lower::lower_with_patterns,
-    lower::paging::{CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS},
+    lower::paging::{
+        CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS, is_remark,
+    },
 };

@@ -364,6 +364,32 @@ fn the_items_of_scim_are_its_resources() {
 }
 
 #[test]
+fn nothing_is_suggested_that_would_guess_among_arrays() {
+    let page = "name: page, schema: { type: integer }";
+    for (other, is_suggested) in [
+        ("log: { properties: { entries: { type: array } } }", false),
+        ("events: { type: array }", false),
+        ("meta: { properties: { warnings: { type: array } } }", true),
+    ] {
+        let printed = suggested("pages-arrays", &[(page, other)], &[]);
+        assert_eq!(printed.contains("[[pages]]"), is_suggested, "{other}: {printed}");
+
+        let printed = suggested("pages-arrays", &[(page, ""), (page, ""), (page, other)], &[]);
+        let is_excepted = printed.contains("except = [\"list2\"]");
+        assert_eq!(is_excepted, other.starts_with("log"), "{other}: {printed}");
+    }
+}
+
+#[test]
+fn a_property_of_a_deep_object_is_suggested_with_its_first_number() {
+    let page = "name: page, style: deepObject, \
+                schema: { type: object, properties: { number: { type: integer, default: 1 } } }";
+    let printed = suggested("pages-deep", &[(page, "")], &[]);
+    assert!(printed.contains(r#"parameter = "page[number]""#), "{printed}");
+    assert!(!printed.contains("first = ?"), "{printed}");
+}
+
+#[test]
 fn documented_header_fields_are_suggested() {
     let token = "name: continuationToken, schema: { type: string }";
     for (header, keywords, expected) in [

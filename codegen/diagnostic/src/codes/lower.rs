@@ -537,4 +537,47 @@ crate::code::codes! {
     /// The same happens to a value that two schemas of a `oneOf` list in `enum`, if another keyword
     /// excludes it from one of them. Remove it there.
     LOST_VALUE = "CP1165" "the Rust type lacks a valid value";
+
+    /// The fields of a type come from `properties` and `required`, also through `$ref`, `allOf`
+    /// and the variants of a union. Keywords such as `then`, `else`, `dependentSchemas` and
+    /// `contains` are only checked. A property that only they declare has no field, so a received
+    /// value is dropped, and none can be sent.
+    ///
+    /// ```yaml
+    /// properties: { by: { enum: [cash, bank] } }
+    /// if: { properties: { by: { const: bank } } }
+    /// then: { required: [iban], properties: { iban: { type: string } } }
+    /// ```
+    ///
+    /// Also list the property in the object's own `properties`. The condition is still checked.
+    ///
+    /// ```yaml
+    /// properties: { by: { enum: [cash, bank] }, iban: { type: string } }
+    /// ```
+    ///
+    /// The overlay in the help lists it as `{}`, which allows the same values as before, and gives
+    /// a field of the type `Json`. Replace `{}` with a schema to get a more precise type. For
+    /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
+    /// Next to `unevaluatedProperties`, both changes exempt the properties from that keyword.
+    UNHELD_PROPERTY = "CP1170" "a declared property has no field";
+    /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
+    /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.
+    /// Responses then have a `writeOnly` property, so a handler can send a secret back, and
+    /// requests need a required `readOnly` one.
+    ///
+    /// ```yaml
+    /// password:
+    ///   anyOf: [{ type: string, writeOnly: true }, { type: 'null' }]
+    /// ```
+    ///
+    /// pydantic writes this for `Optional[SecretStr]`. Add the keyword to the outermost schema:
+    ///
+    /// ```yaml
+    /// password:
+    ///   anyOf: [{ type: string }, { type: 'null' }]
+    ///   writeOnly: true
+    /// ```
+    ///
+    /// If a property has both keywords, neither takes effect. Remove the wrong one.
+    UNHELD_DIRECTION = "CP1171" "`readOnly` or `writeOnly` has no effect";
 }

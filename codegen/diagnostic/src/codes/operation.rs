@@ -261,6 +261,9 @@ crate::code::codes! {
     ///   content: { application/json: { schema: { type: object } } }
     /// ```
     ///
+    /// If the parameter is optional and you can do without it, remove it with the overlay in the
+    /// help.
+    ///
     /// Parameters can have several types, such as `anyOf` with a string and an array. The form of
     /// the request then decides: a single value, a list (a repeated parameter, or `name[0]=` with
     /// `deepObject`), or an object (`name[property]=`). A single value is read as the first type
@@ -437,6 +440,24 @@ crate::code::codes! {
     /// Set `interface = "v4"` in `counterpart.toml`. To keep the interface, move the schema of
     /// `data` into `contentSchema`, or give the lines the media type `application/jsonl`.
     STREAM_TYPE = "CP1548" "stream lacks its type";
+    /// A part or a body is only read as bytes if its schema allows nothing but a file. If a file is
+    /// one of several alternatives, it is read as a string, and one that is not UTF-8 is refused.
+    ///
+    /// ```yaml
+    /// anyOf: [{ type: string, format: binary }, { type: string }]
+    /// ```
+    ///
+    /// Describe it as a file. The other alternatives then arrive as bytes too:
+    ///
+    /// ```yaml
+    /// type: string
+    /// format: binary
+    /// ```
+    ///
+    /// Likewise, a body with `type: string` under `application/*` or `*/*` is read as a JSON
+    /// string, with quotes. Add `format: binary` for a file, or name a media type such as
+    /// `text/plain` or `application/json`.
+    UNHELD_FILE = "CP1549" "a file is read as a string";
 
     /// The keys of `responses` are statuses such as `'404'`, ranges such as `4XX`, and `default`.
     /// This response is ignored.
@@ -555,4 +576,24 @@ crate::code::codes! {
     /// rule names the operation in `operation`. `counterpart conform URL --pages counterpart.toml`
     /// finds the number on a running server.
     FIRST_POSITION = "CP1570" "uncertain first page or offset";
+    /// A rule in `[[pages]]` has no `items`, so the pager reads the only array at the top of the
+    /// response. But an object in the response has another array. If the server fills that one, the
+    /// pager delivers an empty list without an error.
+    ///
+    /// ```yaml
+    /// properties:
+    ///   log: { properties: { entries: { type: array } } }
+    ///   raw: { type: array }
+    /// ```
+    ///
+    /// Name the array in the rule, or call `items` on the `PageRule` of a build script:
+    ///
+    /// ```toml
+    /// items = "/log/entries"
+    /// ```
+    ///
+    /// If the operations of the rule have different arrays, put a rule with `items` and
+    /// `operation` before it. `counterpart conform URL --pages counterpart.toml` finds the array on
+    /// a running server.
+    UNCERTAIN_ITEMS = "CP1571" "uncertain array of items";
 }

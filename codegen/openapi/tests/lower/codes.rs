@@ -22,6 +22,23 @@ fn every_code_fires() {
     assert!(silent.is_empty(), "no snapshot shows {}", silent.join(", "));
 }
 
+#[test]
+fn a_rule_that_leaves_the_array_open_is_reported() {
+    let path = counterpart_test_support::root().join("tests/toolkit/diagnostics/CP1571.yaml");
+    let text = std::fs::read(path).expect("the document");
+    let files = |_: &Path| Ok(text.clone());
+    let printed = |rule: PageRule| {
+        let mut options = Options::default();
+        options.pages.rules.push(rule);
+        let lowered = crate::lowered_with(Path::new("test.yaml"), &files, &options);
+        crate::print::diagnostics(&lowered.diagnostics, &lowered.sources)
+    };
+
+    let rule = PageRule::cursor("cursor", "/next");
+    insta::assert_snapshot!("open_array", printed(rule.clone()));
+    assert_eq!(printed(rule.items("/log/entries")), "");
+}
+
 /// The other codes need no options, and have their documents next to the tests of their subject.
 #[test]
 fn a_rule_without_a_first_page_is_reported() {

@@ -19,6 +19,7 @@ mod problems;
 mod responses;
 mod security;
 mod subtypes;
+mod unheld;
 mod xml;
 
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};

@@ -190,6 +190,8 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
     let build = Build::new(&fixture.path);
     if fixture.code == codes::operation::FIRST_POSITION.id {
         Some(build.sides(Sides::Client).pages(PageRule::page_number("page")))
+    } else if fixture.code == codes::operation::UNCERTAIN_ITEMS.id {
+        Some(build.sides(Sides::Client).pages(PageRule::cursor("cursor", "/next")))
     } else if fixture.code == codes::lint::NULL_NOT_SENT.id {
         Some(build.interface(Interface::V3))
     } else if fixture.code == codes::lint::TOLERANCE_LIMIT.id {

@@ -5,7 +5,7 @@ use super::super::media_type::{Family, essence, family, words};
 use super::super::names::{Claim, Scope, pascal};
 use super::super::parameter::kind::{is_scalar, kind};
 use super::super::schema::Hint;
-use super::{events, form, multipart, synonyms, xml};
+use super::{events, files, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::{Member, Node};
 use counterpart_model::interface::Difference;
@@ -182,6 +182,10 @@ fn plain<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, family: Famil
         Family::JsonLines if is_text(lowering, schema) => Content::Text(text(lowering, medium)),
         Family::JsonLines => Content::JsonLines(value(lowering, medium)),
         _ if is_gateway_stream(lowering, medium) => Content::JsonLines(value(lowering, medium)),
+        Family::Any => {
+            files::report_range(lowering, medium);
+            Content::Json(value(lowering, medium))
+        }
         _ => Content::Json(value(lowering, medium)),
     }
 }

@@ -1,6 +1,7 @@
 //! Request bodies.
 
 mod events;
+mod files;
 mod form;
 pub(super) mod header;
 pub(super) mod media;

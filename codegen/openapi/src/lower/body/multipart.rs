@@ -6,8 +6,8 @@ use super::super::media_type::{Family, essence, family};
 use super::super::names::fields;
 use super::super::parameter::kind::{is_scalar, kind};
 use super::form::{encodings, unused_members};
-use super::header;
 use super::media::Medium;
+use super::{files, header};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
@@ -35,6 +35,9 @@ pub(super) fn content<'a>(
     }
     across(lowering, medium);
     let names: Vec<&str> = properties.iter().map(|property| property.name).collect();
+    if let Some(schema) = medium.node.get("schema") {
+        lowering.schemas.note_parts(schema, &names);
+    }
     let encodings = encodings(lowering, medium, &names);
     let mut parts = Vec::new();
     for (property, field) in properties.iter().zip(fields(names.iter().copied())) {
@@ -174,6 +177,9 @@ fn part<'a>(
         None => Vec::new(),
     };
     let (media_type, content) = part_content(lowering, medium, property.name, schema, declared)?;
+    if content != Content::Bytes {
+        files::report_alternative(lowering, &format!("part `{}`", property.name), schema);
+    }
     Ok(Part {
         name: Name::new(property.name, field),
         docs,

@@ -7,7 +7,7 @@ use super::agreement::has_url_format;
 use super::extensions::property;
 use super::fit::{json_request, query, response_headers};
 use super::rule::PageRule;
-use counterpart_model::{Docs, Operation, Place, Type, Types};
+use counterpart_model::{Docs, Member, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.
 const ENVELOPES: &[&str] = &[
@@ -187,14 +187,25 @@ pub(super) fn mentions(text: &str, names: &[&str]) -> bool {
 }
 
 fn inputs<'t>(operation: &'t Operation, types: &'t Types) -> Vec<Named<'t>> {
-    let parameters = query(operation).map(|parameter| {
+    let parameters = query(operation).flat_map(|parameter| {
         let name = &parameter.name.wire;
-        Named {
+        // JSON:API reserves `page` for pages. `filter[after]` would be no cursor.
+        let properties = parameter.bracketed_properties(types);
+        if name == "page" && !properties.is_empty() {
+            let named = |(written, member): (String, &'t Member)| Named {
+                written,
+                folded: folded(&member.name.wire),
+                ty: &member.ty,
+                docs: &member.docs,
+            };
+            return properties.into_iter().map(named).collect();
+        }
+        vec![Named {
             written: name.clone(),
             folded: folded(name),
             ty: &parameter.ty,
             docs: &parameter.docs,
-        }
+        }]
     });
     parameters
         .chain(json_request(operation).into_iter().flat_map(|body| properties(types, body, "", 0)))

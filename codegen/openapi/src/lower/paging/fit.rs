@@ -158,8 +158,8 @@ impl Trial<'_> {
             return path.map(PageInput::Body).ok_or_else(misfit);
         }
         let missing = format!("it has no query parameter `{name}`");
-        let Some(parameter) = query(self.operation).find(|parameter| parameter.name.wire == name)
-        else {
+        let input = PageInput::Query(name.to_owned());
+        let Some(parameter) = declaration(&input, self.operation, self.types) else {
             return Err(
                 match nearest_name(
                     name,
@@ -172,8 +172,8 @@ impl Trial<'_> {
                 },
             );
         };
-        match self.find(&parameter.ty, "", Expected::Scalar) {
-            Some(_) => Ok(PageInput::Query(name.to_owned())),
+        match self.find(parameter.ty, "", Expected::Scalar) {
+            Some(_) => Ok(input),
             None => Err(Stage::Request
                 .misfit(format!("its parameter `{name}` is neither a string nor a number"))),
         }
@@ -348,18 +348,25 @@ pub(super) fn declaration<'a>(
         presence,
         origin,
     };
+    let of_member = |Member { docs, ty, presence, origin, .. }: &'a Member| Declaration {
+        docs,
+        ty,
+        presence,
+        origin,
+    };
     match input {
         PageInput::Query(name) => {
-            query(operation).find(|parameter| parameter.name.wire == *name).map(of_parameter)
+            let parameter = query(operation).find(|parameter| parameter.name.wire == *name);
+            let mut properties = query(operation).flat_map(|one| one.bracketed_properties(types));
+            let property = properties.find(|(bracketed, _)| bracketed == name);
+            parameter.map(of_parameter).or(property.map(|(_, member)| of_member(member)))
         }
         PageInput::Header(name) => request_header(operation, name).map(of_parameter),
         PageInput::Body(path) => {
             let (name, outer) = path.split_last()?;
             let objects = types.values_at(json_request(operation)?, outer);
             let mut members = objects.into_iter().flat_map(|object| types.properties_of(object));
-            let Member { docs, ty, presence, origin, .. } =
-                members.find(|member| member.name.wire == *name)?;
-            Some(Declaration { docs, ty, presence, origin })
+            members.find(|member| member.name.wire == *name).map(of_member)
         }
     }
 }
@@ -377,7 +384,7 @@ pub(super) fn path_of(pointer: &str) -> PropertyPath {
     pointer.split('/').skip(1).map(unescape).collect()
 }
 
-fn is_array(types: &Types, ty: &Type) -> bool {
+pub(super) fn is_array(types: &Types, ty: &Type) -> bool {
     let values = types.values_at(ty, &[]);
     !values.is_empty() && values.iter().all(|value| matches!(value, Type::Array(_)))
 }

@@ -1,12 +1,11 @@
 //! Recognizes operations that have the names and types of a paged list, but are none, or are paged
 //! in another way. No rule is suggested for them.
 
+use super::arrays::is_remark;
 use super::conventions::{PAGE_COUNTS, folded, mentions};
 use super::fit::{declaration, query};
 use counterpart_model::{Operation, PageInput, Paging, PagingStyle, Types};
 
-/// Arrays that accompany the content of a response.
-const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
 /// Parts of the names of parameters that select a page or its size.
 const PAGE_WORDS: &[&str] = &[
     "page", "cursor", "token", "marker", "offset", "start", "skip", "after", "since", "limit",
@@ -90,6 +89,6 @@ fn has_pages_as_items(paging: &Paging, operation: &Operation, types: &Types) -> 
 fn has_only_remarks(paging: &Paging, operation: &Operation) -> bool {
     paging.items.last().map(|name| folded(name)).is_some_and(|name| {
         let subject = name.trim_end_matches('s');
-        REMARKS.contains(&name.as_str()) && !folded(&operation.path.text).contains(subject)
+        is_remark(&name) && !folded(&operation.path.text).contains(subject)
     })
 }

@@ -1,6 +1,7 @@
 //! Applies the user's rules for pages to the operations of a contract, and suggests further ones.
 
 mod agreement;
+mod arrays;
 mod conventions;
 mod extensions;
 mod first;
@@ -9,6 +10,7 @@ mod look_alikes;
 mod rule;
 mod suggest;
 
+pub use arrays::is_remark;
 pub use conventions::{
     CURSOR_PARAMETERS, LAST_ITEM_PARAMETERS, OFFSET_PARAMETERS, PAGE_PARAMETERS,
 };
@@ -96,9 +98,9 @@ pub(super) fn apply(
                 let types = &contract.types;
                 let missing =
                     first::error(rule, number, &covered, types).filter(|_| requires_first);
-                if let Some(found) =
-                    missing.or_else(|| first::warning(rule, number, &covered, types))
-                {
+                let first = missing.or_else(|| first::warning(rule, number, &covered, types));
+                let items = arrays::warning(rule, number, &covered, types);
+                for found in first.into_iter().chain(items) {
                     diagnostics.push(found);
                 }
             }

@@ -9,8 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// `counterpart.toml`.
 ///
 /// An operation fits if it has every parameter and property that the rule names. A *parameter* is
-/// the name of a query parameter, or a JSON pointer into the request body. All other places are
-/// JSON pointers into the response.
+/// the name of a query parameter, a property of a `deepObject` such as `page[number]`, or a JSON
+/// pointer into the request body. All other places are JSON pointers into the response.
 ///
 /// ```
 /// # use counterpart_openapi::PageRule;

@@ -1,6 +1,7 @@
 //! Finds a few rules that cover most of the paged operations that have none.
 
 use super::agreement::types_agree;
+use super::arrays::other_array;
 use super::conventions::candidates;
 use super::extensions::extension;
 use super::first;
@@ -70,7 +71,7 @@ fn suggestion(
     unpaged: &mut Vec<Unpaged<'_, '_>>,
     types: &Types,
 ) -> Option<PageSuggestion> {
-    let covered = unpaged.extract_if(.., |one| is_suitable(&rule, one.operation, types));
+    let covered = unpaged.extract_if(.., |one| is_suitable(&rule, one, types));
     let covered: Vec<&Operation> = covered.map(|one| one.operation).collect();
     if covered.is_empty() {
         return None;
@@ -102,14 +103,21 @@ fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
         Some(found) => (found.rule.into_iter().collect(), Some(found.name)),
         None => (candidates(operation, types), None),
     };
-    let rule = rules.into_iter().find(|rule| is_suitable(rule, operation, types))?;
+    let rule = rules.into_iter().find(|rule| is_suitable(rule, unpaged, types))?;
     Some(Proposal { rule, extension, votes: 1 })
 }
 
-fn is_suitable(rule: &PageRule, operation: &Operation, types: &Types) -> bool {
-    paging(rule, operation, types).is_some_and(|paging| {
-        types_agree(&paging, operation, types) && !is_look_alike(&paging, operation, types)
-    })
+fn is_suitable(rule: &PageRule, unpaged: &Unpaged<'_, '_>, types: &Types) -> bool {
+    let operation = unpaged.operation;
+    let Some(paging) = paging(rule, operation, types) else { return false };
+
+    // Among several arrays, only an extension can tell which one has the items.
+    let stated = extension(unpaged.node).and_then(|found| found.rule?.items);
+    let has_certain_items = stated.is_some() && stated == rule.items
+        || other_array(&paging.items, operation, types).is_none();
+    has_certain_items
+        && types_agree(&paging, operation, types)
+        && !is_look_alike(&paging, operation, types)
 }
 
 fn paging(rule: &PageRule, operation: &Operation, types: &Types) -> Option<Paging> {

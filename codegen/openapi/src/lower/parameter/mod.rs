@@ -11,6 +11,7 @@ pub(super) use field::BODY;
 use super::body::media;
 use super::context::{Lowering, Reported, origin, resolved_docs};
 use super::operation::Site;
+use super::overlay;
 use super::path;
 use super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, codes};
@@ -306,6 +307,12 @@ fn styleless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> R
     } else {
         "send it as JSON, with `content: { application/json: … }`"
     };
+    let help = match removal(lowering, written) {
+        Some(target) => format!(
+            "{help}; or do without it, in an overlay: `{{ target: {target:?}, remove: true }}`"
+        ),
+        None => help.to_owned(),
+    };
     lowering.report(
         Diagnostic::skipped(
             codes::operation::PARAMETER_STYLE,
@@ -314,6 +321,23 @@ fn styleless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> R
         .at(written.origin.span, "the operation is skipped")
         .help(help),
     )
+}
+
+/// The JSONPath of the entries that declare a parameter, if requests are valid without it.
+fn removal(lowering: &Lowering<'_>, written: &Written<'_>) -> Option<String> {
+    let is_required = written.node.get("required").and_then(Node::as_bool) == Some(true);
+    let list = written.node.parent().filter(|_| !is_required && written.place != Place::Path)?;
+    let workspace = lowering.resolver.workspace();
+    let path = overlay::target(workspace, &origin(list))?;
+    if list.is_array() {
+        return Some(format!("{path}[?@.name == {}]", overlay::quoted(written.name)));
+    }
+
+    // Without the component, the references to it would be errors.
+    let pointer = written.origin.pointer.as_str();
+    let in_swagger = pointer.strip_prefix("/components").filter(|_| lowering.is_swagger());
+    let reference = overlay::quoted(&format!("#{}", in_swagger.unwrap_or(pointer)));
+    Some(format!("$.paths..parameters[?@['$ref'] == {reference}]"))
 }
 
 fn content_form<'a>(

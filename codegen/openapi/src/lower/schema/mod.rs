@@ -9,7 +9,8 @@
 //! 3. Otherwise, [`shape`] creates a type. Structs, enums and other types with a name get a
 //!    definition. Components keep their name, and inline schemas get one from their position.
 //!    Identical inline schemas use the same definition ([`share`]).
-//! 4. Keywords for which there is no type become assertions ([`assert`]).
+//! 4. Keywords for which there is no type become assertions ([`assert`]). What only they declare
+//!    is reported ([`unheld`]).
 //! 5. [`finish`] inserts boxes into recursive types, and determines which types are used in
 //!    requests and responses.
 //!
@@ -56,6 +57,7 @@ mod report;
 mod shapes;
 #[cfg(test)]
 mod tests;
+mod unheld;
 mod union;
 
 pub(crate) use hint::Hint;
@@ -79,6 +81,7 @@ use reading::facts::All;
 use reading::reader::SchemaReader;
 use shapes::share::Sharing;
 use std::collections::{HashMap, HashSet, VecDeque};
+use unheld::Declarations;
 
 /// Lowers all schemas of a document.
 pub(crate) struct Schemas<'a> {
@@ -99,6 +102,7 @@ pub(crate) struct Schemas<'a> {
     /// `xml` keywords that were used. All others are reported at the end.
     modelled: HashSet<Identity>,
     inlining: Inlining,
+    declarations: Declarations<'a>,
     /// Current depth of inline schemas.
     depth: usize,
     /// The combinations of schemas that are being lowered, to detect recursion.
@@ -155,6 +159,7 @@ impl<'a> Schemas<'a> {
             roots: Vec::new(),
             modelled: HashSet::new(),
             inlining: Inlining::default(),
+            declarations: Declarations::default(),
             depth: 0,
             combining: Vec::new(),
             budget: Budget::new(most),
@@ -237,11 +242,13 @@ impl<'a> Schemas<'a> {
     /// Returns all definitions.
     pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas {
         self.settle();
+        let unheld = self.unheld();
         let aliases = self.unify();
         finish::finish(&mut self);
         for (alias, main) in aliases {
             self.types.get_mut(alias).direction = self.types.get(main).direction;
         }
+        self.report_unheld(unheld);
         let unenforced = self.reader.report.unenforced();
         for node in std::mem::take(&mut self.reader.xml) {
             if !self.modelled.contains(&node.identity()) {

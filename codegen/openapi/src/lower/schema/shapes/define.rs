@@ -94,6 +94,8 @@ impl<'a> Schemas<'a> {
         }
         let facts = self.reader.facts(node);
         if let Some(union) = self.inherited(node, &facts, &hint) {
+            // A `mapping` can name schemas that do not extend the base.
+            self.note_beside(Facts::clone(&facts), union.clone(), Some(node));
             return (union, Vec::new());
         }
         let LoweredSchema { shape, assertions, .. } = self.shape(&facts, &hint);

@@ -57,6 +57,7 @@ impl<'a> Schemas<'a> {
                 Pin { wire: found.name.to_owned(), value: value.literal.clone(), required: true };
             return LoweredProperty::Pin(pin);
         }
+        self.note_property(found.node, &found.all, &facts);
         let hint = self.declaring(found).unwrap_or(hint).then(found.name);
         let ty = self.lower_all(&found.all, &hint);
         let presence = if found.required {

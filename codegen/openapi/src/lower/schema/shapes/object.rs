@@ -37,6 +37,7 @@ impl<'a> Schemas<'a> {
             return None;
         }
         let mut lowered = self.object_shape(&facts, hint);
+        self.note_checks(&facts, &lowered.shape);
         let asserted = self.asserted(&facts);
         lowered.assertions.extend(asserted);
         for union in &facts.unions {

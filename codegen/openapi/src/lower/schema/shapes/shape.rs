@@ -133,6 +133,7 @@ impl<'a> Schemas<'a> {
         } else {
             self.by_type(facts, types, nullable, hint)
         };
+        self.note_checks(facts, &lowered.shape);
         let asserted = self.asserted(facts);
         lowered.assertions.extend(asserted);
         lowered.nullable |= nullable;

@@ -57,6 +57,8 @@ const DOCUMENTS: &[(&str, &str)] = &[
     ),
     ("CP1164", "A: { oneOf: [{ type: string }, { enum: [a] }] }"),
     ("CP1165", "A: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] }"),
+    ("CP1170", "A: { properties: { a: {} }, dependentRequired: { a: [b] } }"),
+    ("CP1171", "A: { properties: { a: { anyOf: [{ type: string, writeOnly: true }] } } }"),
 ];
 
 #[test]

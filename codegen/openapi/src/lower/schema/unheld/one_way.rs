@@ -1,0 +1,119 @@
+//! Finds `readOnly` and `writeOnly` in places where they have no effect on a property.
+
+use super::{branches, item_schemas, value_schemas, variants};
+use crate::lower::overlay;
+use crate::lower::schema::reading::facts::{All, Facts};
+use crate::lower::schema::{SchemaReader, origin};
+use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
+use counterpart_document::load::{Node, Version};
+use counterpart_model::{Member, OneWay, Presence, Shape, TypeId, Types};
+use std::collections::{HashMap, HashSet};
+
+const READ_ONLY: &str = "readOnly";
+const WRITE_ONLY: &str = "writeOnly";
+
+/// A keyword that the field of a property does not follow.
+pub(super) struct IgnoredKeyword {
+    owner: TypeId,
+    keyword: &'static str,
+    pub(super) property: Span,
+    pub(super) diagnostic: Diagnostic,
+}
+
+impl IgnoredKeyword {
+    /// Returns true if the type is used in the direction that the keyword excludes.
+    pub(super) fn matters(&self, types: &Types) -> bool {
+        let direction = types.get(self.owner).direction;
+        if self.keyword == WRITE_ONLY { direction.response } else { direction.request }
+    }
+}
+
+pub(super) fn compare<'a>(
+    reader: &mut SchemaReader<'a>,
+    types: &Types,
+    schemas: &HashMap<Span, All<'a>>,
+) -> Vec<IgnoredKeyword> {
+    let mut ignored = Vec::new();
+    for (owner, definition) in types.iter() {
+        let Shape::Object(object) = &definition.shape else { continue };
+        for member in &object.members {
+            let property = member.origin.span;
+            let Some(all) = schemas.get(&property) else { continue };
+            let (read_only, write_only) = keywords(reader, all);
+
+            // `readOnly` changes nothing about an optional property.
+            let is_required = member.one_way.is_none() && member.presence == Presence::Required;
+            let is_sent = !matches!(member.one_way, Some(OneWay::WriteOnly { .. }));
+            let found = [
+                (WRITE_ONLY, write_only.filter(|_| is_sent), read_only.is_some()),
+                (READ_ONLY, read_only.filter(|_| is_required), write_only.is_some()),
+            ];
+            for (keyword, place, has_both) in found {
+                let Some(place) = place else { continue };
+                let help = if has_both {
+                    "a property cannot have both `readOnly` and `writeOnly`; remove one".to_owned()
+                } else {
+                    help(reader, member, all, keyword)
+                };
+                let diagnostic = warning(member, keyword, place).help(help);
+                ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
+            }
+        }
+    }
+    ignored
+}
+
+/// The schemas for the value of a property or for parts of it, which are no properties themselves.
+pub(super) fn inner_schemas<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
+    let mut inner = [branches(facts), item_schemas(facts), value_schemas(facts)].concat();
+    inner.extend(variants(facts));
+    inner.extend(facts.array.parts.iter().flat_map(|part| &part.prefix));
+    inner
+}
+
+/// The position of a `readOnly: true`, and of a `writeOnly: true`.
+fn keywords<'a>(reader: &mut SchemaReader<'a>, all: &All<'a>) -> (Option<Span>, Option<Span>) {
+    let mut found = (None, None);
+    let mut visited = HashSet::new();
+    let mut waiting = all.clone();
+    while let Some(schema) = waiting.pop() {
+        if !visited.insert(schema.identity()) {
+            continue;
+        }
+        let facts = reader.facts(schema);
+        let place = |keyword: &str| {
+            let mut values = facts.sources.iter().filter_map(|source| source.get(keyword));
+            values.find(|value| value.as_bool() == Some(true)).map(Node::place)
+        };
+        found = (found.0.or_else(|| place(READ_ONLY)), found.1.or_else(|| place(WRITE_ONLY)));
+        waiting.extend(inner_schemas(&facts));
+    }
+    found
+}
+
+fn warning(member: &Member, keyword: &str, place: Span) -> Diagnostic {
+    let message = format!("`{keyword}` has no effect on the property `{}`", member.name.wire);
+    let result = match keyword {
+        WRITE_ONLY => "responses have this property, so a handler can send it back",
+        _ => "requests must have this property",
+    };
+    Diagnostic::warning(codes::UNHELD_DIRECTION, message)
+        .at(place, "ignored")
+        .at(member.origin.span, result)
+}
+
+fn help<'a>(
+    reader: &mut SchemaReader<'a>,
+    member: &Member,
+    all: &All<'a>,
+    keyword: &str,
+) -> String {
+    // OpenAPI 3.0 ignores keywords next to `$ref`.
+    let first = all.first().filter(|_| reader.version == Version::V3_0);
+    let referred = first.and_then(|schema| reader.facts(*schema).place());
+    let target = referred.map_or_else(|| member.origin.clone(), origin);
+
+    let advice = format!("write `{keyword}: true` in the outermost schema of the property");
+    let update = format!("{{ {keyword}: true }}");
+    overlay::with_update(&advice, reader.resolver.workspace(), &target, &update)
+}

@@ -1,0 +1,14 @@
+openapi: 3.1.0
+info: { title: Things, version: 1.0.0 }
+paths:
+  /things:
+    get:
+      operationId: getThings
+      responses:
+        '200': { description: The things., content: { application/json: { schema: { $ref: '#/components/schemas/Things' } } } }
+components:
+  schemas:
+    Things:
+      type: object
+      properties:
+        password: { anyOf: [{ type: string, writeOnly: true }, { type: 'null' }] }

@@ -31,13 +31,14 @@ each, such as a missing property. Ids come from earlier responses. The report li
   - new resources that cannot be read, and deleted ones that can
   - the statuses and error codes that no request has reached, and trials that did not take place
 
+Each failure shows its request as a `curl` command and the start of the response, both without
+credentials.
+
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
-invented data, so use it on a server for tests. It sends changes and deletions only for resources
-that it has created, or that you name, and lists those that it leaves behind. A new resource may
-still refer to an existing one, if it cannot be created without that or the reference is not
-recognised, and the server may then delete both together. At its end, the run warns if existing data
-that it has seen is gone, has changed, or could not be checked. Each failure shows its request as a
-`curl` command and the start of the response, both without credentials.
+invented data, so use it only on a server whose data you can restore. The run avoids the ids, names
+and keys of the data that responses have shown. It can still replace data that it has not seen, and
+the server may delete existing data together with the run's own. At its end, the run deletes its
+resources, lists those that it knows to be left, and warns if data that it has read has changed.
 
 `--pages` checks the rules for pages of a client instead. It reads each list with two page sizes,
 and reports items that are missing or repeated, with the key to correct.
@@ -83,7 +84,7 @@ pub(crate) struct Conform {
     /// `--overlay`, add to it.
     #[arg(long, value_name = "FILE")]
     pub(crate) write_overlay: Option<PathBuf>,
-    /// Also call operations that may change data.
+    /// Also call operations that may change data. Only for a server whose data you can restore.
     #[arg(long)]
     pub(crate) all: bool,
     /// Header field for each request, such as credentials. Can be repeated.

@@ -144,7 +144,7 @@ pub(super) fn is_unguessable(id: &str) -> bool {
 }
 
 /// Many servers trim names, and ignore their case.
-fn folded(text: &str) -> String {
+pub(super) fn folded(text: &str) -> String {
     text.trim().to_lowercase()
 }
 

@@ -87,6 +87,7 @@ impl Resources {
 
     pub(super) fn set_keys(&mut self, path: &ItemPath, keys: Vec<Key>) {
         if !keys.is_empty() {
+            self.kinds.shown_keys(path).retain(|name| keys.iter().any(|key| key.contains(name)));
             self.keys.insert(path.template.clone(), keys);
         }
     }

@@ -11,7 +11,7 @@ use counterpart_values::build::{Place as Part, Policy, walk};
 use counterpart_values::json::{constant, literal};
 use counterpart_values::names::{has_word, is_id, is_name, stem};
 use counterpart_values::resources::{
-    Address, ItemPath, fits_in_path, is_reading, item_paths, key_names, template,
+    Address, ItemPath, fits_in_path, is_reading, item_paths, template,
 };
 use counterpart_values::union::variant_of;
 use serde_json::{Value, json};
@@ -185,7 +185,8 @@ impl<'c> Builder<'_, 'c> {
         let resources = self.resources;
         let operation = self.operation;
         let collection = resources.kinds.collected_by(operation);
-        let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name)))
+        let is_key = collection
+            .is_some_and(|path| resources.kinds.key_names(path).contains(&stem(name)))
             || stem(name) == "id";
         let is_in_path = operation
             .parameters

@@ -114,6 +114,22 @@ fn a_user_beyond_the_limit_is_named() {
 }
 
 #[test]
+fn a_list_without_ids_is_checked() {
+    let report = visit_users(|history| {
+        let first = if history.has_written() { "Eve" } else { "Ann" };
+        json!([{ "rollNo": 1, "name": first }, { "rollNo": 2, "name": "Bob" }])
+    });
+    let resource = "/users, the item whose `rollNo` is 1";
+    let expected = json!({ "resource": resource, "state": "changed", "properties": ["/name"] });
+    assert_eq!(changes(&report), json!([expected]));
+
+    let report =
+        visit_users(|history| json!(["ann", "bob"][..if history.has_written() { 1 } else { 2 }]));
+    let expected = json!({ "resource": "/users, item 2", "state": "gone", "properties": [] });
+    assert_eq!(changes(&report), json!([expected]));
+}
+
+#[test]
 fn a_clock_is_no_change() {
     let start = Instant::now();
     let report = visit_users(move |history| {

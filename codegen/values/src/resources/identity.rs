@@ -62,7 +62,15 @@ impl Identity {
     /// `sent` has the properties of the request that has created the resource, for those that the
     /// response lacks.
     pub fn new(path: &ItemPath, leading: &[String], object: &Value, sent: &Value) -> Self {
-        let keys = key_names(path);
+        Self::with_keys(path, key_names(path), leading, [object, sent])
+    }
+
+    pub(super) fn with_keys(
+        path: &ItemPath,
+        keys: Vec<String>,
+        leading: &[String],
+        [object, sent]: [&Value; 2],
+    ) -> Self {
         // A secret in a path would appear in the report.
         let shown =
             members(object).filter(|(name, _)| !is_secret(name) || keys.contains(&stem(name)));

@@ -6,7 +6,7 @@ use counterpart_model::{Contract, Method, Operation, Type};
 use serde_json::Value;
 
 use super::address::Address;
-use super::identity::{Identity, id_in};
+use super::identity::{Identity, id_in, key_names};
 use super::paths::{
     ItemPath, declares_created, item_paths, json_response, partial_templates, template,
 };
@@ -28,6 +28,8 @@ pub struct Kinds {
     collections: HashSet<String>,
     /// The stems of the last segments of the paths at which a `POST` may create a resource.
     collection_nouns: HashSet<String>,
+    /// The stems of the properties that a server has shown a path to take, by its template.
+    shown_keys: HashMap<String, Vec<String>>,
 }
 
 impl Kinds {
@@ -106,9 +108,21 @@ impl Kinds {
         self.leading.get(&path.template).map_or(&[], Vec::as_slice)
     }
 
+    /// The stems of the properties that a path takes although no name suggests it, as
+    /// `/students/{id}` may take `rollNo`. A caller adds those that the server has shown.
+    pub fn shown_keys(&mut self, path: &ItemPath) -> &mut Vec<String> {
+        self.shown_keys.entry(path.template.clone()).or_default()
+    }
+
+    /// The [`key_names`] of a path, and its [`shown_keys`](Self::shown_keys).
+    pub fn key_names(&self, path: &ItemPath) -> Vec<String> {
+        let shown = self.shown_keys.get(&path.template).into_iter().flatten().cloned();
+        key_names(path).into_iter().chain(shown).collect()
+    }
+
     /// The identifying values of a resource; see [`Identity::new`].
     pub fn identity(&self, path: &ItemPath, object: &Value, sent: &Value) -> Identity {
-        Identity::new(path, self.leading(path), object, sent)
+        Identity::with_keys(path, self.key_names(path), self.leading(path), [object, sent])
     }
 
     /// The address that the names of an object's properties suggest, below the resources with the

@@ -8,9 +8,11 @@ use std::collections::HashSet;
 
 use counterpart_model::Method;
 use counterpart_values::json::scalar;
-use counterpart_values::resources::{Address, item_paths, items_in, last_segment};
+use counterpart_values::resources::{Address, item_paths, items_in, last_segment, lists_in};
 use serde_json::Value;
 
+use super::learning::pathless::has_pages;
+use super::safety::keys::{Listing, distinct_properties};
 use super::{Calls, Campaign};
 use crate::http::client::Request;
 use crate::http::names::is_removal;
@@ -30,6 +32,8 @@ pub(super) struct ExistingData {
     /// The labels of the resources that a list has shown, and of those that were read singly.
     listed: HashSet<String>,
     read_singly: HashSet<String>,
+    /// The paths of the lists that the run has read, without their queries.
+    paths: HashSet<String>,
     /// Resources that the server has added to those of the run, such as the first team of a new
     /// organisation.
     side_effects: Vec<Address>,
@@ -52,8 +56,8 @@ pub(super) struct Seen {
     /// `/notes/1`, or ``/notes, the item whose `id` is 1`` if it has no path.
     pub(super) label: String,
     pub(super) address: Option<Address>,
-    /// The property by which the resource is recognised in its list.
-    pub(super) key: Option<String>,
+    /// The properties by which the resource is recognised in its list, the most reliable first.
+    pub(super) keys: Vec<String>,
     pub(super) value: Value,
 }
 
@@ -118,11 +122,14 @@ impl<'c> Campaign<'c> {
         let mut resources = match single {
             Some(address) => {
                 let value = success.body.clone();
-                vec![Seen { label: address.path(), address: Some(address), key: None, value }]
+                vec![Seen {
+                    label: address.path(),
+                    address: Some(address),
+                    keys: Vec::new(),
+                    value,
+                }]
             }
-            None => items_in(&success.body)
-                .filter_map(|item| self.listed(request, success, item))
-                .collect(),
+            None => self.listed(request, success),
         };
 
         // What appears after the first write may be a result of it.
@@ -130,6 +137,23 @@ impl<'c> Campaign<'c> {
         resources.retain(|seen| self.is_existing(seen));
         if follows_write {
             resources.retain(|seen| !self.note_side_effect(seen));
+        }
+
+        if length.is_some() {
+            let kind = self.known.resources.kinds.collected_by(operation);
+            let existing: HashSet<&Value> = resources.iter().map(|seen| &seen.value).collect();
+            for list in lists_in(&success.body) {
+                let items: Vec<&Value> = list.iter().collect();
+                let mut old = items.clone();
+                old.retain(|item| existing.contains(item));
+                self.known.keys.note_list(&Listing {
+                    at,
+                    noun: kind.map(|kind| kind.noun.clone()),
+                    items: &items,
+                    existing: &old,
+                    may_have_pages: has_pages(operation) || !success.body.is_array(),
+                });
+            }
         }
         self.existing.add(Read { at, request: request.clone(), length, follows_write, resources });
     }
@@ -148,27 +172,45 @@ impl<'c> Campaign<'c> {
         has_test_data || is_below
     }
 
-    fn listed(&self, request: &Request, success: &Success<'_, 'c>, item: &Value) -> Option<Seen> {
+    /// The items of the lists in a response.
+    fn listed(&mut self, request: &Request, success: &Success<'_, 'c>) -> Vec<Seen> {
+        let path = request.path.split('?').next().unwrap_or_default();
+        let is_first = self.existing.paths.insert(path.to_owned()) || !self.existing.has_written;
         let resources = &self.known.resources;
         let kind = resources.kinds.collected_by(success.draft.layout.operation);
-        let address = kind.and_then(|kind| resources.listed(kind, item, &success.draft.ids()));
+        let parents = success.draft.ids();
 
-        let path_id = address.as_ref().and_then(|address| address.ids.last());
-        let mut properties = item.as_object().into_iter().flatten();
-        let key = if item.get("id").and_then(scalar).is_some() {
-            Some("id".to_owned())
-        } else {
-            let is_in_path = |value: &Value| path_id.is_some() && scalar(value).as_ref() == path_id;
-            properties.find(|(_, value)| is_in_path(value)).map(|(name, _)| name.clone())
-        };
+        let mut all = Vec::new();
+        for list in lists_in(&success.body) {
+            let distinct = distinct_properties(&list.iter().collect::<Vec<_>>());
+            for item in list {
+                let address = kind.and_then(|kind| resources.listed(kind, item, &parents));
+                let id = id_property(item, address.as_ref());
+                // Without an id, nothing tells the test data in a later response from older items.
+                let may_be_own = !is_first
+                    || scalar(item).is_some_and(|text| self.known.provenance.is_own_id(&text));
+                if address.is_none() && id.is_none() && may_be_own {
+                    continue;
+                }
 
-        let label = if let Some(address) = &address {
-            address.path()
-        } else {
-            let path = request.path.split('?').next().unwrap_or_default();
-            format!("{path}, the item whose `id` is {}", item.get(key.as_ref()?)?)
-        };
-        Some(Seen { label, address, key, value: item.clone() })
+                // A property that the run only assumes the path to take may be the one to change.
+                let is_reliable = id.as_deref() == Some("id")
+                    || kind.is_some_and(|kind| {
+                        resources.has_key(kind)
+                            || resources.kinds.guessed(kind, item, &parents).is_some()
+                    });
+                let others = distinct.iter().filter(|_| !is_reliable).cloned();
+                let keys: Vec<String> = id.into_iter().chain(others).collect();
+
+                let label = match (&address, keys.first()) {
+                    (Some(address), _) => address.path(),
+                    (None, Some(key)) => format!("{path}, the item whose `{key}` is {}", item[key]),
+                    (None, None) => format!("{path}, item {}", all.len() + 1),
+                };
+                all.push(Seen { label, address, keys, value: item.clone() });
+            }
+        }
+        all
     }
 
     /// Returns false for a resource that the run may have created, or that the user has named.
@@ -185,7 +227,7 @@ impl<'c> Campaign<'c> {
             && !is_named
     }
 
-    fn has_made_up_text(&self, value: &Value) -> bool {
+    pub(super) fn has_made_up_text(&self, value: &Value) -> bool {
         match value {
             Value::String(text) => self.known.is_made_up(text),
             Value::Array(items) => items.iter().any(|item| self.has_made_up_text(item)),
@@ -193,4 +235,15 @@ impl<'c> Campaign<'c> {
             _ => false,
         }
     }
+}
+
+/// `id`, or else the property of an item whose value is in its path.
+fn id_property(item: &Value, address: Option<&Address>) -> Option<String> {
+    if item.get("id").and_then(scalar).is_some() {
+        return Some("id".to_owned());
+    }
+
+    let id = address?.ids.last()?;
+    let mut properties = item.as_object()?.iter();
+    properties.find(|(_, value)| scalar(value).as_ref() == Some(id)).map(|(name, _)| name.clone())
 }

@@ -9,6 +9,7 @@ use counterpart_values::resources::{Address, ItemPath, declares_created, is_read
 
 use super::Plan;
 use super::safety::fields::{Role, Target};
+use super::safety::keys::Keys;
 use super::safety::path_keys::PathKey;
 use crate::http::draft::{Draft, Input, Spot};
 use crate::http::provenance::Provenance;
@@ -23,6 +24,7 @@ pub(super) struct Knowledge<'c> {
     pub(super) validator: Validator<'c>,
     pub(super) resources: Resources,
     pub(super) provenance: Provenance,
+    pub(super) keys: Keys,
     /// One for each operation of the contract.
     pub(super) operations: Vec<Facts<'c>>,
     /// The operation that has created resources, by the template of their path.
@@ -98,6 +100,7 @@ impl<'c> Knowledge<'c> {
             validator: Validator::new(&contract.types, Side::Request),
             resources,
             provenance: Provenance::new(contract, &plan.hints),
+            keys: Keys::default(),
             operations,
             creators: HashMap::new(),
             lookups: HashMap::new(),

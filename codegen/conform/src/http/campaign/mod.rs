@@ -19,6 +19,22 @@
 //! | `DELETE /folders/9`, `DELETE /notes/4` | The test data is removed. | `clean_up` |
 //! | `GET /notes` | The notes 1 to 3 are as they were. | `damage` |
 //!
+//! # Whose data it is
+//!
+//! The run looks at a collection before it first adds to it (`survey`), and takes the resource in
+//! a response for its own by these rules (`ownership`, and `distant` if the paths differ):
+//!
+//! | the response has | the run |
+//! |---|---|
+//! | a number at which it has seen a resource, even with status 201 | never deletes it |
+//! | status 201, or the number at which it has found nothing | takes it for its own |
+//! | any other id, for the first time | leaves it, unless the list has since grown by it |
+//! | a second id, for a request that differs only in made-up values | takes it and later ones |
+//!
+//! A request that writes stays away from all other data in three ways. It has unique names
+//! (`unique`), no value that tells existing items apart (`keys`), and only references to resources
+//! of the run (`own_references`).
+//!
 //! # The files
 //!
 //! - [`Campaign`] has the results, and the files in [`steps`] choose the requests. `agenda` shares
@@ -163,6 +179,8 @@ struct Progress<'c> {
     has_reported_absence: bool,
     /// The number of resources in its responses that were searched in vain.
     misses: usize,
+    /// The number of resources in its responses whose properties were all tried in a path.
+    key_searches: usize,
     /// The last `POST` that has succeeded.
     last_posted: Option<Request>,
     /// The resource that was created for this operation to change.
@@ -190,6 +208,7 @@ impl<'c> Progress<'c> {
 
             has_reported_absence: false,
             misses: 0,
+            key_searches: 0,
             last_posted: None,
             reserved: None,
             whole_list: None,
@@ -296,10 +315,13 @@ impl<'c> Campaign<'c> {
             let operation = self.operation(*at);
             let needs_values =
                 operation.parameters.iter().any(|one| one.presence == Presence::Required);
+            let template = &self.known.operations[*at].template;
+            let is_collection =
+                !template.ends_with("{}") && self.known.find(Method::Post, template).is_some();
             let stage = match operation.method {
                 Method::Get if self.known.resources.kinds.collected_by(operation).is_some() => 0,
                 // This may be a list whose items have no path.
-                Method::Get if !needs_values => 1,
+                Method::Get if !needs_values || is_collection => 1,
                 _ if self.known.resources.kinds.is_creator(operation) => 2,
                 Method::Put => 3,
                 _ => 4,

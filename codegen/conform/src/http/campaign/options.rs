@@ -18,8 +18,8 @@ pub enum Calls {
     /// Only `GET`, `HEAD` and the other methods that change nothing.
     #[default]
     Reading,
-    /// Also `POST`, `PUT`, `PATCH` and `DELETE`, for resources that the run creates or
-    /// [`Options::values`] names.
+    /// Also `POST`, `PUT`, `PATCH` and `DELETE`. The run avoids the existing data that responses
+    /// show, but cannot rule out a change, so this is for a server whose data can be restored.
     All,
 }
 

@@ -8,13 +8,14 @@ mod replacements;
 use std::rc::Rc;
 
 use counterpart_model::{Contract, Place, Type};
-use counterpart_values::names::{has_word, is_id};
+use counterpart_values::names::{has_word, is_id, stem};
 
 use super::knowledge::Knowledge;
 use super::steps::baseline::Baseline;
 use super::steps::renewal::Renewal;
 use crate::http::client::Client;
 use crate::http::draft::{Draft, Input, Layout, Spot};
+use crate::http::provenance::is_unguessable;
 use crate::http::values::{Builder, Recipe};
 use crate::http::wire;
 use crate::{Random, Sampler};
@@ -126,9 +127,15 @@ impl<'c> RequestBuilder<'c> {
         let renews_all = baseline.is_some_and(|baseline| baseline.renewal >= Renewal::Texts);
         let recipe = baseline.map(|baseline| baseline.recipe).unwrap_or_default();
 
+        let keys = known.key_names(known.operations[at].target.path.as_ref());
+
         let before = draft.clone();
         for (spot, leaf) in known.leaves(&before) {
-            let may_be_unique = matches!(leaf.ty, Type::Text(_)) || is_id(leaf.name);
+            // A large number stands in for one that may be a key.
+            let is_large = before.at(&spot).is_some_and(|old| is_unguessable(&old.to_string()));
+            let is_key = matches!(leaf.ty, Type::Integer(_))
+                && (is_large || keys.contains(&stem(leaf.name)));
+            let may_be_unique = matches!(leaf.ty, Type::Text(_)) || is_id(leaf.name) || is_key;
             // With a known key, the server repeats its first response.
             let is_wanted =
                 (renews_all && may_be_unique) || has_word(leaf.name, &["idempotency", "nonce"]);
@@ -149,7 +156,7 @@ impl<'c> RequestBuilder<'c> {
             // An invalid value is the point of its request.
             let mut builder = self.values(known, at, Recipe::default());
             if let Some(old) = draft.at_mut(&spot).filter(|old| builder.is_valid(leaf.ty, old))
-                && let Some(new) = builder.invented(leaf.name, leaf.ty)
+                && let Some(new) = builder.invented(if is_key { "id" } else { leaf.name }, leaf.ty)
             {
                 *old = new;
             }

@@ -11,6 +11,7 @@ use serde_json::Value;
 use super::RequestBuilder;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::fields::{Field, Kind};
+use crate::http::campaign::safety::keys::Clash;
 use crate::http::draft::{Draft, Spot};
 use crate::http::provenance::{is_unguessable, is_varied};
 use crate::http::resources::State;
@@ -19,6 +20,8 @@ use crate::http::resources::State;
 const SUFFIX: usize = 6;
 /// The number of values that are drawn for a type that allows no suffix.
 const SAMPLES: usize = 12;
+/// The search for a small number that no existing item has ends here.
+const MAX_SMALL: u32 = 1_000;
 
 /// A request after its values were made unique.
 pub(in crate::http::campaign) struct Rewritten<'c> {
@@ -73,6 +76,20 @@ impl<'c> RequestBuilder<'c> {
                 && !places.contains(&field.place)
             {
                 places.push(field.place.clone());
+            }
+        }
+
+        // A number that may be a key is replaced by a large one. It may also be an amount, so a
+        // server that refuses this gets the smallest that no item is known to have.
+        for (field, clash) in known.clashes(at, &draft) {
+            let is_kept =
+                kept.contains(&field.place) || known.operations[at].verbatim.contains(&field.place);
+            let is_number = field.value.is_number() && field.ty.is_some();
+            if is_number && !is_kept && self.replace(known, &mut draft, &field) {
+                places.push(field.place.clone());
+            }
+            if is_number && clash == Clash::Certain {
+                avoid_listed_number(known, at, &mut draft, &field);
             }
         }
         Rewritten { draft, places }
@@ -177,6 +194,24 @@ impl<'c> RequestBuilder<'c> {
             }
         }
         false
+    }
+}
+
+/// Keeps the number that a request now has in a field, or takes the smallest that is not listed. An
+/// invalid one is the point of its request, and stays.
+fn avoid_listed_number<'c>(known: &Knowledge<'c>, at: usize, draft: &mut Draft<'c>, field: &Field) {
+    let fits = |value: &Value| field.ty.iter().all(|ty| known.validator.check(ty, value).is_ok());
+    let is_free = |value: &Value| {
+        let other = Field { value: value.clone(), ..field.clone() };
+        fits(value) && known.clash(at, &other) != Some(Clash::Certain)
+    };
+
+    let present = draft.at(&field.spot).cloned();
+    let mut numbers = present.into_iter().chain((1..=MAX_SMALL).map(Value::from));
+    if fits(&field.value)
+        && let Some(number) = numbers.find(is_free)
+    {
+        draft.insert(&field.spot, number);
     }
 }
 

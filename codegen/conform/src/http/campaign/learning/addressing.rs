@@ -4,14 +4,20 @@
 //! run reads both paths, and keeps the key at which it finds the same resource. If another
 //! operation does not find the team there, it is tried with the other values, and gets a
 //! [`PathKey`].
+//!
+//! If the names of the properties lead to nothing, all others are tried: `/students/{id}` takes
+//! `rollNo` if `/students/3` has the same student as the item with that number.
 
 use counterpart_model::Method;
+use counterpart_values::json::scalar;
+use counterpart_values::names::stem;
 use counterpart_values::resources::{
     Address, Identity, ItemPath, find, item_paths, resource_in, serial_number, template,
 };
 use serde_json::Value;
 
 use crate::http::campaign::Campaign;
+use crate::http::campaign::safety::keys::distinct_properties;
 use crate::http::campaign::safety::path_keys::PathKey;
 use crate::http::campaign::sending::exchange::{Exchange, Probe};
 use crate::http::provenance::is_unguessable;
@@ -124,7 +130,62 @@ impl<'c> Campaign<'c> {
         let identity = self.known.resources.kinds.identity(&path, item, &Value::Null);
         let parents = success.draft.ids();
         let guess = self.known.resources.kinds.guessed(&path, item, &parents);
-        self.search(at, &Unlocated { path: &path, identity: &identity, parents: &parents }, guess);
+        let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
+        if self.search(at, &unlocated, guess).is_none() {
+            self.learn_key(at, &path, &success.listed().collect::<Vec<_>>(), &parents);
+        }
+    }
+
+    /// Reads a path with the values of the last item, unless its key is known. Returns true if one
+    /// of them leads to that item.
+    pub(crate) fn learn_key(
+        &mut self,
+        at: usize,
+        path: &ItemPath,
+        items: &[&Value],
+        parents: &[String],
+    ) -> bool {
+        let Some(item) = items.last() else { return false };
+        let resources = &self.known.resources;
+        let is_known =
+            resources.has_key(path) || resources.kinds.guessed(path, item, parents).is_some();
+        let has_parents =
+            resources.kinds.leading(path).is_empty() && parents.len() + 1 >= path.depth;
+        if is_known || !has_parents || self.progress[at].key_searches >= MAX_MISSES {
+            return false;
+        }
+        self.progress[at].key_searches += 1;
+
+        let names = distinct_properties(items).into_iter().take(2 * MAX_CANDIDATES);
+        let names = names.filter(|name| self.is_found_by(name, item, path, parents));
+        let keys: Vec<String> = names.map(|name| stem(&name)).collect();
+
+        self.known.resources.kinds.shown_keys(path).clone_from(&keys);
+        self.known.resources.set_keys(path, keys.iter().map(|key| vec![key.clone()]).collect());
+        !keys.is_empty()
+    }
+
+    fn is_found_by(
+        &mut self,
+        name: &str,
+        item: &Value,
+        path: &ItemPath,
+        parents: &[String],
+    ) -> bool {
+        let id = scalar(&item[name]).unwrap_or_default();
+        let is_conclusive = is_unguessable(&id) || self.known.is_made_up(&id);
+        let response = self.peek(&Address::below(path, parents, id));
+        let body = response.filter(|one| one.status == 200).and_then(|one| one.json());
+        let Some(read) = body.as_ref().map(|body| resource_in(body, path)) else { return false };
+
+        // A small number may lead to another resource that happens to have it too. A creation has
+        // to show a made-up text there, since the run will delete what it takes for its own.
+        let differs = |(name, value): (&String, &Value)| {
+            scalar(value).is_some() && read.get(name).is_some_and(|other| other != value)
+        };
+        let is_same = !item.as_object().into_iter().flatten().any(differs)
+            && self.has_made_up_text(item) == self.has_made_up_text(read);
+        read.get(name) == item.get(name) && (is_conclusive || is_same)
     }
 
     /// Returns true if the resource can be read at an address. `is_guess` is true if the names of

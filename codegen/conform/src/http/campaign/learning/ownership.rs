@@ -201,11 +201,13 @@ impl<'c> Campaign<'c> {
 
         let guess = in_body.or_else(|| self.known.resources.kinds.guessed(&path, &sent, &parents));
         let identity = self.known.resources.kinds.identity(&path, object, &sent);
-        let address = self.locate(
-            at,
-            &Unlocated { path: &path, identity: &identity, parents: &parents },
-            guess,
-        )?;
+        let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
+        let Some(address) = self.locate(at, &unlocated, guess) else {
+            // Only a made-up text shows that the resource at a path is that of this request.
+            let new = [object, &sent].into_iter().find(|one| self.has_made_up_text(one))?;
+            let has_learned = self.learn_key(at, &path, &[new], &parents);
+            return if has_learned { self.addressed(at, success) } else { None };
+        };
         self.known.resources.set_aliases(&address, &identity);
         Some(address)
     }

@@ -114,8 +114,7 @@ impl<'c> Campaign<'c> {
     /// Keeps the length of a list, if its growth can show how many resources a `POST` has added.
     pub(crate) fn note_whole_list(&mut self, at: usize, request: &Request, body: &Value) {
         let operation = self.operation(at);
-        let has_pages = operation.parameters.iter().any(|one| has_word(&one.name.wire, &PAGING));
-        if operation.method == Method::Get && !has_pages && !self.existing.has_written {
+        if operation.method == Method::Get && !has_pages(operation) && !self.existing.has_written {
             let list = body.as_array().map(Vec::len);
             let list = list.map(|length| WholeList { request: request.clone(), length });
             self.progress[at].whole_list = self.progress[at].whole_list.take().or(list);
@@ -157,6 +156,10 @@ impl<'c> Campaign<'c> {
         let body = response.json().filter(|_| response.status == 200)?;
         items_in(&body).count().checked_sub(list.length).filter(|growth| *growth > 0)
     }
+}
+
+pub(crate) fn has_pages(operation: &Operation) -> bool {
+    operation.parameters.iter().any(|one| has_word(&one.name.wire, &PAGING))
 }
 
 /// Whether a path ends like `/jobs` or `/submit`, and its operation has no other status for a new

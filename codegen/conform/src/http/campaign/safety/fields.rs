@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 use counterpart_model::{Method, Operation, Shape, Type};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_id, is_name, stem};
-use counterpart_values::resources::{Address, ItemPath, item_paths, key_names, template};
+use counterpart_values::resources::{Address, ItemPath, item_paths, template};
 use serde_json::Value;
 
 use crate::http::campaign::builder::free_part;
@@ -62,8 +62,6 @@ pub(crate) enum Role {
 #[derive(Debug)]
 pub(crate) struct Target {
     pub(crate) path: Option<ItemPath>,
-    /// The stems of the properties that hold its id.
-    keys: Vec<String>,
     /// The stems of the segments of the operation's path.
     nouns: Vec<String>,
 }
@@ -75,10 +73,9 @@ impl Target {
             .collected_by(operation)
             .cloned()
             .or_else(|| item_paths(operation).pop());
-        let keys = path.as_ref().map_or_else(|| vec!["id".to_owned()], key_names);
         let nouns =
             template(operation).split('/').map(stem).filter(|noun| !noun.is_empty()).collect();
-        Self { path, keys, nouns }
+        Self { path, nouns }
     }
 }
 
@@ -89,8 +86,8 @@ impl Field {
 }
 
 impl<'c> Knowledge<'c> {
-    /// The strings, ids and names of a request. It need not be valid.
-    pub(crate) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
+    /// All values without structure outside the path of a request, without their kinds.
+    pub(crate) fn scalars(&self, draft: &Draft<'c>) -> Vec<Field> {
         let types: HashMap<Spot, &Type> =
             self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
         let mut fields = Vec::new();
@@ -109,6 +106,12 @@ impl<'c> Knowledge<'c> {
         }
 
         fields.iter_mut().for_each(|field| field.ty = types.get(&field.spot).copied().cloned());
+        fields
+    }
+
+    /// The strings, ids and names of a request. It need not be valid.
+    pub(crate) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
+        let mut fields = self.scalars(draft);
         let present = fields.len();
         fields.extend(self.defaults(draft));
         let mut kinds = HashMap::new();
@@ -138,8 +141,13 @@ impl<'c> Knowledge<'c> {
         kept.map(|(_, field)| field).collect()
     }
 
+    /// The stems of the properties that hold the id of a resource, which may have no path.
+    pub(crate) fn key_names(&self, path: Option<&ItemPath>) -> Vec<String> {
+        path.map_or_else(|| vec!["id".to_owned()], |path| self.resources.kinds.key_names(path))
+    }
+
     /// The kind of a field by its name and its place.
-    fn guess_kind(&self, at: usize, field: &Field) -> Kind {
+    pub(super) fn guess_kind(&self, at: usize, field: &Field) -> Kind {
         let target = &self.operations[at].target;
         let name = stem(&field.name);
         // True for `name`, `metadata/name` and `job/name`, but not for `owner/name`.
@@ -148,7 +156,7 @@ impl<'c> Knowledge<'c> {
             return Kind::Other;
         }
 
-        if target.keys.contains(&name) {
+        if self.key_names(target.path.as_ref()).contains(&name) {
             return Kind::Id;
         }
 
@@ -284,6 +292,13 @@ fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {
         .inputs
         .get(spot.input)
         .is_some_and(|input| matches!(input.carrier, Carrier::Body(_)))
+}
+
+/// The values without structure in a part of a response.
+pub(crate) fn fields_in(value: &Value) -> Vec<Field> {
+    let mut fields = Vec::new();
+    collect_fields(Spot { input: 0, pointer: String::new() }, "", value, &mut fields);
+    fields
 }
 
 /// Adds the values without structure that are at or below a place. Their types and kinds are not

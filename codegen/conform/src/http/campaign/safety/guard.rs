@@ -21,7 +21,7 @@ use counterpart_model::{Format, Method, Operation, Place, Type};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_id, stem};
 use counterpart_values::resources::{
-    Address, ItemPath, is_reading, item_paths, key_names, last_segment, serial_number, template,
+    Address, ItemPath, is_reading, item_paths, last_segment, serial_number, template,
 };
 
 use super::fields::{Field, Kind};
@@ -47,7 +47,7 @@ pub(crate) enum Decision {
 pub(crate) enum Risk {
     /// Its path or its ids may address an existing resource.
     Target,
-    /// It has the name of a resource that may exist, which the server may replace.
+    /// It has the name or the key of a resource that may exist, which the server may replace.
     Name,
     /// It may refer to an existing resource, which may then move, or be deleted with the run's.
     Reference,
@@ -143,12 +143,13 @@ impl<'c> Knowledge<'c> {
             || (!self.provenance.is_replacement(id) && self.resources.is_foreign(id))
     }
 
-    /// Whether a request has the name of a resource that may exist, or lets the server choose the
-    /// name.
+    /// Whether a request has the name or the key of a resource that may exist, or lets the server
+    /// choose the name.
     fn may_select_others(&self, at: usize, probe: &Probe<'c>) -> bool {
         let is_risky = |draft: &Draft<'c>| {
             let fields = self.fields(at, draft);
             self.lacks_selector(at, &fields)
+                || self.has_existing_key(at, draft)
                 || fields.iter().any(|field| self.is_risky_name(at, draft, field))
         };
         stores_values(probe.draft.layout.operation) && drafts_as_read(probe).iter().any(is_risky)
@@ -236,7 +237,7 @@ impl<'c> Knowledge<'c> {
             .collected_by(operation)
             .cloned()
             .or_else(|| item_paths(operation).pop());
-        let keys = path.as_ref().map(key_names).unwrap_or_default();
+        let keys = self.key_names(path.as_ref());
         let is_header = |name: &str| {
             draft.present().any(|(input, _)| input.is_in(Place::Header) && input.name == name)
         };
@@ -282,7 +283,7 @@ impl<'c> Knowledge<'c> {
     /// A `POST` with the id of an existing resource may replace it.
     fn has_free_key(&self, draft: &Draft<'c>) -> Step<bool> {
         let path = self.resources.kinds.collected_by(draft.layout.operation);
-        let keys = path.map_or_else(|| vec!["id".to_owned()], key_names);
+        let keys = self.key_names(path);
         let mut ids = draft.fields();
         ids.retain(|(name, _)| keys.contains(&stem(name)));
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use counterpart_model::{Fault, Method, Operation, Problem, Status};
-use counterpart_values::resources::{Address, is_reading};
+use counterpart_values::resources::{Address, is_reading, resource_in};
 use serde_json::Value;
 
 use super::sender::{Delivery, is_postponement};
@@ -185,8 +185,7 @@ impl<'c> Campaign<'c> {
             return None;
         }
 
-        // The survey may use up the time.
-        self.survey(at, &probe.draft);
+        // The lookups may use up the time.
         if !self.may_send_uncounted(at) {
             return None;
         }
@@ -284,6 +283,11 @@ impl<'c> Campaign<'c> {
 
         // A new resource is claimed first, since the rest of the response counts as existing data.
         let written = self.learn_written(at, &success, &links);
+        let kind = self.known.operations[at].target.path.as_ref();
+        if let Some((new, kind)) = written.created.as_ref().zip(kind) {
+            let object = resource_in(&success.body, kind);
+            self.known.keys.note_created(&self.known.resources, new, object);
+        }
         self.locate_listed(at, &success);
         self.known.resources.learn(&success, &links);
         self.known.provenance.note_response(&success.body);

@@ -8,12 +8,13 @@
 use std::collections::HashSet;
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, ItemPath, items_in, serial_number};
+use counterpart_values::resources::{Address, ItemPath, items_in, resource_in, serial_number};
 use serde_json::Value;
 
 use super::exchange::has_string;
 use crate::http::campaign::Campaign;
 use crate::http::campaign::learning::distant::says_it_creates;
+use crate::http::campaign::safety::keys::Listing;
 use crate::http::draft::Draft;
 
 /// The search for a vacant number gives up at this distance, since a mock finds every number.
@@ -85,10 +86,24 @@ impl<'c> Campaign<'c> {
         // `POST /user/repos` lacks the owner for `/repos/{owner}/{repo}`.
         let has_parents = parents.len() + 1 >= kind.depth;
         let start = Address::below(&kind, &parents, highest.to_string());
+        let listed = list.as_ref().map(|list| list.items.clone()).filter(|all| !all.is_empty());
         self.progress[at].creations.survey =
-            Survey { parents: Some(parents), list, taken, ..Survey::default() };
-        if has_parents {
-            self.search_vacancy(at, &start, highest);
+            Survey { parents: Some(parents.clone()), list, taken, ..Survey::default() };
+        let found = if has_parents { self.search_vacancy(at, &start, highest) } else { Vec::new() };
+
+        // Without a list, the resources that the search has read show the keys.
+        let may_have_pages = listed.is_none();
+        let found = found.iter().map(|body| resource_in(body, &kind));
+        let items: Vec<&Value> =
+            listed.as_ref().map_or_else(|| found.collect(), |all| all.iter().collect());
+        let mut existing = items.clone();
+        existing.retain(|item| !self.has_made_up_text(item));
+
+        let noun = Some(kind.noun.clone());
+        let listing = Listing { at, noun, items: &items, existing: &existing, may_have_pages };
+        self.known.keys.note_list(&listing);
+        if may_have_pages {
+            self.learn_key(at, &kind, &existing, &parents);
         }
     }
 
@@ -150,16 +165,20 @@ impl<'c> Campaign<'c> {
         Some(items_in(&body).cloned().collect())
     }
 
-    /// Searches the numbers above `start` next to an address, and keeps the result.
-    fn search_vacancy(&mut self, at: usize, sibling: &Address, start: u32) {
+    /// Searches the numbers above `start` next to an address, and keeps the result. Returns the
+    /// bodies of the resources on the way.
+    fn search_vacancy(&mut self, at: usize, sibling: &Address, start: u32) -> Vec<Value> {
         let mut taken = Vec::new();
+        let mut bodies = Vec::new();
         let vacant = first_vacant(start, |number| {
             let address = with_number(sibling, number);
-            match self.peek(&address)?.status {
+            let response = self.peek(&address)?;
+            match response.status {
                 404 | 410 => Some(false),
                 // The resource may be that of another user.
                 200..300 | 403 => {
                     taken.push(address);
+                    bodies.extend(response.json().filter(|_| response.status != 403));
                     Some(true)
                 }
                 _ => None,
@@ -172,6 +191,7 @@ impl<'c> Campaign<'c> {
         if vacant.is_some() {
             survey.taken.extend(taken);
         }
+        bodies
     }
 }
 

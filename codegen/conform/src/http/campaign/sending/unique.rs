@@ -29,6 +29,11 @@ impl<'c> Campaign<'c> {
     ) -> Option<Exchange> {
         let operation = probe.draft.layout.operation;
         let writes = stores_values(operation);
+        // The values that the request must avoid are among the results.
+        if self.hindrance(at).is_none() {
+            self.survey(at, &probe.draft);
+        }
+
         // Even a creation that may overwrite is tried with unique values first, since only then can
         // the run delete its resource.
         let may_overwrite = self.plan.may_overwrite(operation);

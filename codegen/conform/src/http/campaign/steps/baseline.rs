@@ -5,9 +5,7 @@ use std::rc::Rc;
 
 use counterpart_model::Method;
 use counterpart_values::names::stem;
-use counterpart_values::resources::{
-    Address, ItemPath, is_reading, item_paths, key_names, template,
-};
+use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths, template};
 use serde_json::Value;
 
 use super::renewal::Renewal;
@@ -302,7 +300,7 @@ impl<'c> Campaign<'c> {
             } else if leaf.name.eq_ignore_ascii_case("if-match") {
                 let read = self.read(&address);
                 read.and_then(|read| read.response.header("etag").map(str::to_owned))
-            } else if is_top && key_names(&path).contains(&stem(leaf.name)) {
+            } else if is_top && self.known.key_names(Some(&path)).contains(&stem(leaf.name)) {
                 address.ids.last().cloned()
             } else {
                 None

@@ -228,7 +228,7 @@ impl<'b> Index<'b> {
         }
 
         let keys: HashSet<&str> =
-            read.resources.iter().filter_map(|seen| seen.key.as_deref()).collect();
+            read.resources.iter().flat_map(|seen| &seen.keys).map(String::as_str).collect();
         let mut index = Self::default();
         for item in items_in(body) {
             index.length += 1;
@@ -243,10 +243,9 @@ impl<'b> Index<'b> {
     }
 
     fn find(&self, seen: &'b Seen) -> Option<&'b Value> {
-        let by_key = || {
-            let key = seen.key.as_deref()?;
-            self.by_key.get(&(key, seen.value.get(key)?)).copied()
-        };
+        let with_key =
+            |key: &'b String| self.by_key.get(&(key.as_str(), seen.value.get(key)?)).copied();
+        let by_key = || seen.keys.iter().find_map(with_key);
         self.single.or_else(|| self.items.get(&seen.value).copied()).or_else(by_key)
     }
 }

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use counterpart_conform::http::{Options, Outcome, Plan, Report};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen, run};
+use crate::support::{Received, Reply, all, complaints, listen, object, run, writing_operation};
 
 /// The server has the paths of the document, and nothing else.
 fn check(paths: &Value, plan: Plan, status: fn(&Received) -> u16) -> Report {
@@ -213,4 +213,26 @@ fn an_operation_without_a_success_keeps_its_warning() {
     );
     let accepting = ids(&report).iter().fold(Plan::new(all()), |plan, id| plan.accept(id));
     assert!(complaints(&check(&paths, accepting, status)).starts_with(warning));
+}
+
+#[test]
+fn a_failure_and_a_warning_for_one_value_each_show_their_own_request() {
+    let schema = object(&json!({ "count": { "type": "integer" } }), &["count"]);
+    let mut post = writing_operation(204, &schema);
+    post["responses"]["204"] = json!({ "description": "Done." });
+    let status = |request: &Received| {
+        let count = &request.json()["count"];
+        let is_digits = count.as_str().is_some_and(|text| text.parse::<u8>().is_ok());
+        if count.is_number() || is_digits { 204 } else { 400 }
+    };
+    let report = check(&json!({ "/a": { "post": post } }), Plan::new(all()), status);
+
+    let line = |heading: &str| {
+        let mut checks = report.checks().iter();
+        checks.find(|check| check.message.starts_with(heading)).and_then(|one| one.curl.clone())
+    };
+    let converted = line("invalid values are converted").unwrap_or_default();
+    let accepted = line("invalid requests are accepted").unwrap_or_default();
+    assert!(converted.contains(r#"{"count":""#), "{converted}");
+    assert!(accepted.contains(".5}"), "{accepted}");
 }

@@ -200,8 +200,8 @@ impl Campaign<'_> {
         let progress = &self.progress[at];
         let has_succeeded = progress.reach.has_succeeded;
 
-        // A command line may write a file, so there is only one for each cause.
-        let mut lines: HashMap<String, String> = HashMap::new();
+        // A command line may write a file, so there is only one for each heading and cause.
+        let mut lines = HashMap::new();
         for Finding { cause, gist, outcome, message, case, sent, response } in &progress.findings.0
         {
             let check = check(&title(progress.operation), *outcome, message.clone());
@@ -212,7 +212,7 @@ impl Campaign<'_> {
                 continue;
             }
 
-            let key = if case.is_some() { symptom.cause.clone() } else { message.clone() };
+            let key = (message, case.is_some().then(|| symptom.cause.clone()));
             let line = lines.entry(key).or_insert_with(|| self.command_line(sent));
             symptom.check.curl = Some(line.clone());
             symptom.response.clone_from(response);

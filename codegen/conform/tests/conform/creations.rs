@@ -315,3 +315,52 @@ fn a_list_shows_how_many_alerts_the_server_has_merged() {
         count(&json!({ "post": post, "get": operation(200) }), merge, |_| json!({}));
     assert_eq!(listed, stored);
 }
+
+/// Returns the numbers of the listed and of the remaining new users.
+fn sign_up(paths: &Value, status: u16) -> (usize, usize) {
+    let id = |number: usize| format!("3f2a9c1e-7b4d-4e8a-9c21-{number:012x}");
+    let old = json!({ "id": id(0), "comment": "old" });
+    let users = Arc::new(Mutex::new(vec![old.clone()]));
+    let shared = Arc::clone(&users);
+    let mut count = 0;
+    let url = listen(move |request| {
+        let mut users = shared.lock().unwrap();
+        let comment = request.json()["comment"].clone();
+        let segments = request.segments();
+        let index = users.iter().position(|user| user["id"].as_str() == segments.get(1).copied());
+        match (request.method.as_str(), index) {
+            ("POST", None) if comment.is_string() => {
+                count += 1;
+                users.push(json!({ "id": id(count), "comment": comment }));
+                Reply::json(status, users.last().unwrap())
+            }
+            ("GET", None) if segments == ["users"] => Reply::json(200, &json!(*users)),
+            ("GET", Some(index)) => Reply::json(200, &users[index]),
+            ("DELETE", Some(index)) => Reply::json(200, &users.remove(index)),
+            _ => Reply::json(404, &json!({})),
+        }
+    });
+
+    let report = run(&url, &document(paths), &[], Plan::new(all()));
+    assert!(has_succeeded(&report, "POST /users/signup"));
+    let users = users.lock().unwrap();
+    assert_eq!(users.first(), Some(&old));
+    (leftovers(&report), users.len() - 1)
+}
+
+#[test]
+fn the_users_of_a_second_creation_are_deleted_or_listed() {
+    for status in [200, 201] {
+        let post = json!({ "post": writing_operation(status, &comment()) });
+        let (listed, left) = sign_up(&json!({ "/users/signup": post }), status);
+        assert!(left > 5 && listed == left, "status {status}: {listed} of {left}");
+
+        let user = item("id", "string");
+        let mut paths = json!({ "/users": post, "/users/signup": post, "/users/{id}": user });
+        let (listed, left) = sign_up(&paths, status);
+        assert!(left > 5 && listed == left, "status {status}: {listed} of {left}");
+
+        paths["/users"]["get"] = operation(200);
+        assert_eq!(sign_up(&paths, status), (0, 0), "status {status}");
+    }
+}

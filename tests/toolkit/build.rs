@@ -21,6 +21,7 @@ fn main() {
     conventions("conventions").compile();
     conventions("conventions-sdk").sides(Sides::Client).tolerant().compile();
     shared_types();
+    grpc_services();
     let gateway =
         |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
     gateway("gateway", Interface::V2).compile();
@@ -54,6 +55,17 @@ fn main() {
         .interface(Interface::V3)
         .tolerant()
         .compile();
+}
+
+fn grpc_services() {
+    Build::new("grpc/protos/shop.proto")
+        .input("grpc/protos/ledger.proto")
+        .include("grpc/protos")
+        .include("protos")
+        .name("shop")
+        .compile();
+    Build::new("grpc/desk/desk.proto").name("office").interface(Interface::V3).compile();
+    Build::new("grpc/sizes/sizes.proto").interface(Interface::V4).compile();
 }
 
 /// A server and a client with different interfaces use one module of types.

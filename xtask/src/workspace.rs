@@ -1,5 +1,6 @@
 //! The repository's folder, and commands that run in it.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -130,4 +131,13 @@ pub(crate) fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
     }
     found.sort();
     found
+}
+
+/// The name and version of each crate that `cargo tree` lists for Linux with these arguments.
+pub(crate) fn dependency_tree(arguments: &[&str]) -> Outcome<BTreeSet<String>> {
+    let format = ["--target=x86_64-unknown-linux-gnu", "--prefix=none", "--color=never"];
+    let tree = output(cargo().arg("tree").args(arguments).args(format))?;
+    // A folder or a remark such as `(*)` follows the version.
+    let without_remark = |line: &str| line.split(" (").next().unwrap_or(line).to_owned();
+    Ok(tree.lines().map(without_remark).collect())
 }

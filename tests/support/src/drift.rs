@@ -28,7 +28,7 @@ pub enum Expected {
 }
 
 /// A change of the contract and its consequences.
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 pub struct Row {
     /// The change in a few words.
     pub name: &'static str,

@@ -3,7 +3,6 @@
 //! `CONTRIBUTING.md` describes the tiers of tests.
 
 mod build;
-mod changes;
 mod part;
 mod report;
 mod schedule;
@@ -16,7 +15,6 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use self::build::Selection;
-use self::changes::State;
 pub(crate) use self::part::Part;
 use self::suite::{Kind, Suite};
 use crate::components;
@@ -48,9 +46,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let begun = Instant::now();
     let selection = Selection::of_run(arguments)?;
     let variables = variables(arguments, &selection)?;
-    let sources = State::of_sources();
     let mut suites = build::test_programs(&selection)?;
-    let state = sources.with_programs(&suites);
     println!("built the workspace in {}", report::duration(begun.elapsed()));
 
     suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
@@ -59,21 +55,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {
         suites.extend(other_suites(selection));
     }
-    let is_whole = arguments.part.is_none() && arguments.filter.is_none();
-    let may_skip = is_whole && !arguments.all;
-    let unaffected = if may_skip {
-        state.take_unaffected(&State::last_passed(), &mut suites)
-    } else {
-        Vec::new()
-    };
 
     let results = schedule::run_all(suites, arguments, &variables)?;
-    let spared = report::list_unaffected(&unaffected)?;
-    report::summarize(&results, spared, begun.elapsed())?;
-    if is_whole {
-        state.save_as_passed();
-    }
-    Ok(())
+    report::summarize(&results, begun.elapsed())
 }
 
 fn other_suites(selection: Selection) -> [Suite; 3] {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::suite::{Suite, SuiteResult};
+use super::suite::SuiteResult;
 use crate::components;
 use crate::workspace::Outcome;
 
@@ -25,27 +25,8 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
     }
 }
 
-/// Lists the suites that no change affects, and returns the number of their tests.
-pub(super) fn list_unaffected(suites: &[Suite]) -> Outcome<usize> {
-    if !suites.is_empty() {
-        println!(
-            "\nskipped, as only other systems have changed since they passed; run the command again for all:"
-        );
-    }
-    let mut total = 0;
-    for suite in suites {
-        let tests = suite.count_tests()?;
-        if tests > 0 {
-            println!("  {}: {tests} skipped", suite.name);
-        }
-        total += tests;
-    }
-    Ok(total)
-}
-
-/// Lists skipped tests, prints the output of failed suites, and ends with the totals. `unaffected`
-/// tests count as skipped.
-pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Duration) -> Outcome {
+/// Lists skipped tests, prints the output of failed suites, and ends with the totals.
+pub(super) fn summarize(results: &[SuiteResult], elapsed: Duration) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
         println!("\nskipped; the files `*.skipped` next to the logs name the tests:");
@@ -64,7 +45,6 @@ pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Dur
 
     let passed: usize = results.iter().map(|result| result.passed).sum();
     let failed: usize = failures.iter().map(|result| result.failed).sum();
-    let skipped = skipped + unaffected;
     println!(
         "\nfinished in {}\n{passed} passed, {failed} failed, {skipped} skipped",
         duration(elapsed)

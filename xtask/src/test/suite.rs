@@ -94,14 +94,6 @@ impl Suite {
         Ok(result)
     }
 
-    /// The number of tests in a program, without running them.
-    pub(super) fn count_tests(&self) -> Outcome<usize> {
-        let Kind::Program(path) = &self.kind else { return Ok(0) };
-        Ok(workspace::output(Command::new(path).args(["--list", "--format=terse"]))?
-            .lines()
-            .count())
-    }
-
     /// The error is the variable of a missing component.
     fn command(
         &self,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::workspace::{self, Outcome, cargo};
+use crate::workspace::{self, Outcome};
 
 pub(crate) const MOST_CRATES: usize = 79;
 
@@ -11,17 +11,7 @@ const RUN_TIME_CRATES: [&str; 3] = ["hyper", "tokio", "tonic"];
 
 /// The name and version of `counterpart-build` and of each crate that it needs.
 pub(crate) fn crates() -> Outcome<BTreeSet<String>> {
-    let tree = workspace::output(cargo().args([
-        "tree",
-        "--package=counterpart-build",
-        "--edges=normal,build",
-        "--target=x86_64-unknown-linux-gnu",
-        "--prefix=none",
-        "--color=never",
-    ]))?;
-    // A folder or a remark such as `(*)` follows the version.
-    let without_remark = |line: &str| line.split(" (").next().unwrap_or(line).to_owned();
-    Ok(tree.lines().map(without_remark).collect())
+    workspace::dependency_tree(&["--package=counterpart-build", "--edges=normal,build"])
 }
 
 pub(super) fn check(crates: &BTreeSet<String>) -> Vec<String> {

@@ -6,6 +6,7 @@ mod files;
 mod layers;
 mod matches;
 mod packages;
+mod quick_tests;
 
 use crate::workspace::Outcome;
 
@@ -15,6 +16,7 @@ pub(crate) fn run() -> Outcome {
     let mut findings = edges::check(&packages);
     findings.extend(packages::check_counts(packages.iter().map(|package| package.folder.as_str())));
     findings.extend(build_script::check(&build_script::crates()?));
+    findings.extend(quick_tests::check(&quick_tests::crates()?));
     findings.extend(files::check());
     findings.extend(layers::check());
     findings.extend(matches::check());

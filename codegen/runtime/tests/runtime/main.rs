@@ -4,7 +4,12 @@ mod assertions;
 mod closed;
 mod constructs;
 mod hostile;
-#[cfg(all(feature = "client", feature = "cursors", feature = "reqwest", feature = "server"))]
+#[cfg(all(
+    feature = "client",
+    feature = "cursors",
+    feature = "reqwest-no-tls",
+    feature = "server"
+))]
 mod http;
 mod limits;
 mod missing_tags;

@@ -37,12 +37,6 @@ fn fastapi() {
 
 /// The services that the tests call.
 fn grpc() {
-    Build::new("../grpc/protos/shop.proto")
-        .input("../grpc/protos/ledger.proto")
-        .include("../grpc/protos")
-        .include("../protos")
-        .name("shop")
-        .compile();
     Build::new("../grpc/rest/library.proto")
         .include("../grpc/rest")
         .include("../protos")
@@ -53,8 +47,6 @@ fn grpc() {
         .include("../protos")
         .interface(Interface::V4)
         .compile();
-    Build::new("../grpc/desk/desk.proto").interface(Interface::V3).compile();
-    Build::new("../grpc/sizes/sizes.proto").interface(Interface::V4).compile();
 }
 
 /// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which

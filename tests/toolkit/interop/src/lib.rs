@@ -15,13 +15,7 @@ pub mod library;
 #[cfg(not(test))]
 pub mod library_client;
 #[cfg(not(test))]
-pub mod office;
-#[cfg(not(test))]
 pub mod progenitor;
-#[cfg(not(test))]
-pub mod services;
-#[cfg(not(test))]
-pub mod sizes;
 pub mod spector;
 pub mod stripe;
 #[cfg(not(test))]

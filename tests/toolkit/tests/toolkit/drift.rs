@@ -18,22 +18,35 @@ use rows::{ROWS, V1_ROWS};
 const BASE: &str = include_str!("../../drift/base.yaml");
 
 /// Code that is written for the base contract, and the changes that it is compiled against.
-struct Table {
+struct Table<'r> {
     prefix: &'static str,
     interface: Interface,
     server: &'static str,
     client: &'static str,
-    rows: &'static [Row],
+    rows: &'r [Row],
 }
+
+/// The rows that plain `cargo test` checks.
+const QUICK_ROWS: [&str; 5] = [
+    "operation added",
+    "required parameter added",
+    "response property removed",
+    "problem code added where all are matched",
+    "problem code removed from an operation",
+];
 
 #[test]
 fn changes_break_the_code_that_uses_them_and_no_other() {
+    let is_selected = |row: &&Row| cfg!(feature = "full") || QUICK_ROWS.contains(&row.name);
+    let rows: Vec<Row> = ROWS.iter().filter(is_selected).copied().collect();
+    assert!(rows.len() >= QUICK_ROWS.len(), "a quick row is not in the table");
+
     check(&Table {
-        prefix: "openapi",
+        prefix: if cfg!(feature = "full") { "openapi" } else { "openapi-quick" },
         interface: Interface::V4,
         server: include_str!("../../drift/server.rs"),
         client: include_str!("../../drift/client.rs"),
-        rows: ROWS,
+        rows: &rows,
     });
 }
 

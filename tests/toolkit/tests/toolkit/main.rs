@@ -1,58 +1,64 @@
 //! Tests of the generator as a whole.
 
+#[cfg(feature = "full")]
 mod agreement;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod browser;
 mod build_script;
 mod calls;
 mod camara;
+#[cfg(feature = "full")]
 mod codes;
 mod conventions;
 mod coverage;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod crds;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod demo;
-#[cfg(feature = "compile-tests")]
 mod drift;
 mod features;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod forms;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod generated_crates;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod grpc_service;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod guide;
 mod habits;
 mod handler_results;
+#[cfg(feature = "full")]
+mod https;
+#[cfg(feature = "full")]
 mod init;
 mod interfaces;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod languages;
 mod long_chains;
+#[cfg(feature = "full")]
 mod mock;
 mod oauth;
 mod paging;
 mod pass_through;
 mod plain;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod readme;
+#[cfg(feature = "full")]
 mod rest_service;
 mod rustfmt;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod sdk;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod seeded;
 mod shared_types;
 mod studio;
 mod swagger;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod tag_features;
 mod taxonomy;
 mod tolerance;
 mod validators;
 mod values;
 mod webhooks;
-#[cfg(feature = "compile-tests")]
+#[cfg(feature = "full")]
 mod workspaces;

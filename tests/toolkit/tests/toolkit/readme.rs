@@ -47,7 +47,8 @@ fn follow(reader: &Sandbox, page: &str) -> usize {
 fn run_line(reader: &Sandbox, line: &str) -> Option<String> {
     // These are for a clone. The sandbox has installed the command, and `demo.rs` runs the
     // demonstration.
-    if line.starts_with("cargo xtask ") || line.starts_with("cargo install ") {
+    let of_clone = ["cargo install ", "cargo test ", "cargo xtask "];
+    if of_clone.iter().any(|command| line.starts_with(command)) {
         return None;
     }
     let printed = reader.run(line);

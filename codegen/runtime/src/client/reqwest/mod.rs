@@ -105,6 +105,7 @@ impl ReqwestTransport {
     ///
     /// ```no_run
     /// # use counterpart::client::ReqwestTransport;
+    /// # #[cfg(feature = "reqwest")]
     /// # fn transport() -> Result<ReqwestTransport, Box<dyn std::error::Error>> {
     /// let authority = reqwest::Certificate::from_pem(&std::fs::read("authority.pem")?)?;
     /// let builder = reqwest::Client::builder().tls_certs_merge([authority]);

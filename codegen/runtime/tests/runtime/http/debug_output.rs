@@ -37,7 +37,7 @@ fn clients_show_neither_header_values_nor_more_of_a_url_than_its_origin() {
         "x-session",
     );
 
-    let builder = || reqwest::Client::builder().tls_certs_only([]).default_headers(headers());
+    let builder = || super::harness::reqwest_builder().default_headers(headers());
     check(&SubscriberPool::new(builder()).unwrap(), "SubscriberPool");
     for rest in [
         "ada:s3cret@a.example",

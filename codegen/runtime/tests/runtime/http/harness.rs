@@ -72,3 +72,11 @@ pub async fn logged<T>(work: impl Future<Output = T>) -> String {
     drop(guard);
     String::from_utf8(log.0.lock().unwrap().clone()).unwrap()
 }
+
+/// A builder that does not load the certificates of the system, which takes long.
+pub(crate) fn reqwest_builder() -> reqwest::ClientBuilder {
+    let builder = reqwest::Client::builder();
+    #[cfg(feature = "reqwest")]
+    let builder = builder.tls_certs_only([]);
+    builder
+}

@@ -26,7 +26,6 @@ mod guards;
 mod harness;
 mod headers;
 mod hostile;
-mod https;
 mod labels;
 mod memory;
 #[cfg(target_os = "linux")]

@@ -330,7 +330,7 @@ async fn token_urls_are_resolved_against_the_base_url_without_its_credentials() 
 async fn the_secret_follows_no_redirect() {
     let log = Script::default();
     let base = format!("http://{}", serve(log.clone()).await);
-    let builder = || reqwest::Client::builder().tls_certs_only([]);
+    let builder = super::harness::reqwest_builder;
     for client in [
         signed_in(ReqwestTransport::new(&base), "moved"),
         signed_in(ReqwestTransport::with_builder(builder(), &base).unwrap(), "moved"),

@@ -126,11 +126,8 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
 #[tokio::test]
 async fn only_a_client_that_the_program_has_built_follows_redirects() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
-    let builder = || {
-        reqwest::Client::builder()
-            .tls_certs_only([])
-            .redirect(reqwest::redirect::Policy::limited(5))
-    };
+    let builder =
+        || super::harness::reqwest_builder().redirect(reqwest::redirect::Policy::limited(5));
     let cases: [(Connect, u16); 7] = [
         (&|url| Client::new(ReqwestTransport::new(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),
@@ -169,7 +166,7 @@ async fn only_a_client_that_the_program_has_built_follows_redirects() {
 #[tokio::test]
 async fn a_refusal_after_a_redirect_does_not_deny_the_work() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
-    let following = || reqwest::Client::builder().tls_certs_only([]).build().unwrap();
+    let following = || super::harness::reqwest_builder().build().unwrap();
     let cases: [Connect; 2] =
         [&|url| Client::new(ReqwestTransport::with_client(following(), url)), &|url| {
             Client::new(MiddlewareTransport::with_client(following().into(), url))
@@ -210,7 +207,7 @@ fn twice<'a>(
 #[tokio::test]
 async fn a_request_that_middleware_has_repeated_does_not_count_as_not_sent() {
     let (address, server) = once(Vec::new()).await;
-    let builder = reqwest::Client::builder().tls_certs_only([]);
+    let builder = super::harness::reqwest_builder();
     let add = |client: ClientBuilder| {
         client.with(twice).with_init(|request: RequestBuilder| request.header("x-tenant", "acme"))
     };

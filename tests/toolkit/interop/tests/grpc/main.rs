@@ -3,16 +3,8 @@
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod archive;
-mod backends;
-mod calls;
-mod client_failures;
-mod connections;
-mod coverage;
 mod declarations;
-mod decoded_size;
-mod desk;
 mod drift;
-mod errors;
 mod etcd;
 mod guide;
 mod interop;
@@ -23,6 +15,3 @@ mod proto_json;
 mod public;
 mod rest;
 mod rest_document;
-mod shop;
-mod streams;
-mod strict;

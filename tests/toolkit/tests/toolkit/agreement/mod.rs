@@ -3,7 +3,6 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-#[cfg(feature = "compile-tests")]
 mod generated;
 mod table;
 

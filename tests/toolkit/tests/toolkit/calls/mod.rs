@@ -24,7 +24,7 @@ use kennel::types::Dog;
     clippy::pedantic,
     reason = "a library in a test"
 )]
-mod kennel {
+pub(crate) mod kennel {
     include!(concat!(env!("OUT_DIR"), "/kennel/mod.rs"));
 }
 

@@ -1,14 +1,14 @@
 //! The errors that standard and strict services record, and the report about them.
 
+use crate::generated::services::grpc;
+use crate::generated::services::ledger::client::Client;
+use crate::generated::services::ledger::operations::BookError;
+use crate::generated::services::ledger::problem::Internal;
+use crate::generated::services::ledger::server::{Ledger, ledger};
+use crate::generated::services::types::ledger::v1::Entry;
 use counterpart_build::Build;
 use counterpart_build::coverage::{Coverage, State};
 use counterpart_grpc::{Call, Outcome};
-use counterpart_interop_tests::services::grpc;
-use counterpart_interop_tests::services::ledger::client::Client;
-use counterpart_interop_tests::services::ledger::operations::BookError;
-use counterpart_interop_tests::services::ledger::problem::Internal;
-use counterpart_interop_tests::services::ledger::server::{Ledger, ledger};
-use counterpart_interop_tests::services::types::ledger::v1::Entry;
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
 use tonic::service::Routes;
@@ -52,7 +52,7 @@ async fn missing_errors_are_named() {
     let coverage =
         Coverage::default().contract(&build.include(root().join("tests/toolkit/protos"))).unwrap();
 
-    let report = coverage.clone().handlers("grpc").report(records.folder()).unwrap();
+    let report = coverage.clone().handlers("grpc_services").report(records.folder()).unwrap();
     let mut missing = report.lines(State::Missing);
     missing.sort();
     let expected = [

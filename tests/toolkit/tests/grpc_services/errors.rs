@@ -3,10 +3,10 @@
 use std::convert::Infallible;
 use std::task::{Context, Poll};
 
-use counterpart_interop_tests::services::grpc::details::{ErrorInfo, Help, RetryInfo};
-use counterpart_interop_tests::services::grpc::{CallError, Code, MethodError, Status};
-use counterpart_interop_tests::services::problem;
-use counterpart_interop_tests::services::shop::{self, BuyError, GetError};
+use crate::generated::services::grpc::details::{ErrorInfo, Help, RetryInfo};
+use crate::generated::services::grpc::{CallError, Code, MethodError, Status};
+use crate::generated::services::problem;
+use crate::generated::services::shop::{self, BuyError, GetError};
 use tonic::body::Body;
 use tonic_types::{ErrorDetail, StatusExt};
 

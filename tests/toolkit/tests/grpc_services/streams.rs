@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use counterpart_interop_tests::services::grpc::{CallError, Code, Messages, MethodError};
-use counterpart_interop_tests::services::shop::ListError;
-use counterpart_interop_tests::services::types::shop::v1::Item;
+use crate::generated::services::grpc::{CallError, Code, Messages, MethodError};
+use crate::generated::services::shop::ListError;
+use crate::generated::services::types::shop::v1::Item;
 use counterpart_test_support::wait::eventually;
 use tokio::sync::mpsc;
 use tokio_stream::StreamExt;

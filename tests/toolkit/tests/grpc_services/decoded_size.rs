@@ -1,11 +1,9 @@
 //! A message that would take too much memory is refused before it is decoded.
 
-use counterpart_interop_tests::sizes::grpc::tonic::codegen::{Service as _, http};
-use counterpart_interop_tests::sizes::grpc::{
-    Call, Code, Failure, Receiver, Sender, Status, StatusError,
-};
-use counterpart_interop_tests::sizes::types::sizes::{Load, Wide, load};
-use counterpart_interop_tests::sizes::{clash, mirror};
+use crate::generated::sizes::grpc::tonic::codegen::{Service as _, http};
+use crate::generated::sizes::grpc::{Call, Code, Failure, Receiver, Sender, Status, StatusError};
+use crate::generated::sizes::types::sizes::{Load, Wide, load};
+use crate::generated::sizes::{clash, mirror};
 use prost::Message;
 use prost_types::{ListValue, Value};
 

@@ -1,10 +1,8 @@
 //! What callers and logs see of an error that a handler got from another call.
 
-use counterpart_interop_tests::services::grpc::{
-    self, Call, CallError, Code, Failure, Sender, Status,
-};
-use counterpart_interop_tests::services::shop::{self, GetError, ListError};
-use counterpart_interop_tests::services::types::shop::v1::Item;
+use crate::generated::services::grpc::{self, Call, CallError, Code, Failure, Sender, Status};
+use crate::generated::services::shop::{self, GetError, ListError};
+use crate::generated::services::types::shop::v1::Item;
 use http::uri::PathAndQuery;
 use tonic::Request;
 use tonic::service::Routes;

@@ -1,11 +1,9 @@
 //! Calls over TLS, to a server whose certificate is created by the test.
 
-use super::client::Client;
-use super::harness::run;
-use super::operations::{ListPetsError, ListPetsRequest, ListPetsResponse};
-use super::shop::Shop;
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
 use axum::serve::Listener;
-use counterpart::client::{CallError, ReqwestTransport};
+use counterpart::client::ReqwestTransport;
 use std::error::Error;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -13,6 +11,8 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::server::TlsStream;
+
+use crate::calls::kennel::client::Client;
 
 struct TlsListener(TcpListener, TlsAcceptor);
 
@@ -50,36 +50,27 @@ async fn serve() -> (String, reqwest::Certificate) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let base = format!("https://localhost:{}", listener.local_addr().unwrap().port());
     let listener = TlsListener(listener, TlsAcceptor::from(Arc::new(config)));
-    let router = axum::Router::from(Shop::default().service());
+    let router = axum::Router::new().fallback(async || axum::http::StatusCode::NO_CONTENT);
     tokio::spawn(async move { axum::serve(listener, router).await });
     (base, certificate)
 }
 
-async fn call(client: &Client) -> Result<ListPetsResponse, CallError<ListPetsError>> {
-    client.list_pets(&ListPetsRequest { cursor: None, limit: None }).await
+#[tokio::test]
+async fn trusted_certificates() {
+    let (base, certificate) = serve().await;
+    let trusting = reqwest::Client::builder().tls_certs_only([certificate]);
+    let client = Client::new(ReqwestTransport::with_builder(trusting, base).unwrap());
+    assert_eq!(client.clone_().reply().await.unwrap().status(), 204);
 }
 
-#[test]
-fn trusted_certificates() {
-    run(async {
-        let (base, certificate) = serve().await;
-        let trusting = reqwest::Client::builder().tls_certs_only([certificate]);
-        let client =
-            Client::new(ReqwestTransport::with_builder(trusting, base).unwrap()).with_bearer("ada");
-        assert!(call(&client).await.is_ok());
-    });
-}
-
-#[test]
-fn unknown_certificates_are_rejected() {
-    run(async {
-        let (base, _) = serve().await;
-        let error = call(&Client::new(ReqwestTransport::new(base))).await.unwrap_err();
-        assert!(error.is_not_sent());
-        let mut cause: &dyn Error = &error;
-        while let Some(next) = cause.source() {
-            cause = next;
-        }
-        assert!(cause.to_string().starts_with("invalid peer certificate"), "{cause}");
-    });
+#[tokio::test]
+async fn unknown_certificates_are_rejected() {
+    let (base, _) = serve().await;
+    let error = Client::new(base).clone_().await.unwrap_err();
+    assert!(error.is_not_sent());
+    let mut cause: &dyn Error = &error;
+    while let Some(next) = cause.source() {
+        cause = next;
+    }
+    assert!(cause.to_string().starts_with("invalid peer certificate"), "{cause}");
 }

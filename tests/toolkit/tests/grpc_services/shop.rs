@@ -4,15 +4,15 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use counterpart_interop_tests::services::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
-use counterpart_interop_tests::services::grpc::{
+use crate::generated::services::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
+use crate::generated::services::grpc::{
     self, Call, Failure, Problem, Receiver, Sender, Status, StatusError,
 };
-use counterpart_interop_tests::services::problem;
-use counterpart_interop_tests::services::shop::{
+use crate::generated::services::problem;
+use crate::generated::services::shop::{
     self, BuyError, GetError, ListError, StockError, TradeError,
 };
-use counterpart_interop_tests::services::types::shop::v1::{Decline, Item, Order};
+use crate::generated::services::types::shop::v1::{Decline, Item, Order};
 use tokio::sync::Notify;
 use tonic::service::Routes;
 use tonic::transport::server::TcpIncoming;
@@ -114,11 +114,9 @@ impl shop::Handlers for Shop {
             "forever" => std::future::pending().await,
             "caller" => call.caller::<String>().cloned().unwrap_or_default(),
             "deadline" => call.deadline().is_some().to_string(),
-            "peer" => format!(
-                "{} {:?}",
-                call.remote_addr().unwrap().ip(),
-                call.peer_certs().map(|chain| chain.len())
-            ),
+            "peer" => call.remote_addr().unwrap().ip().to_string(),
+            #[cfg(feature = "full")]
+            "certificates" => format!("{:?}", call.peer_certs().map(|chain| chain.len())),
             key => call.metadata().get(key).map_or(key, |value| value.to_str().unwrap()).to_owned(),
         };
         Ok(Item { name, ..request })

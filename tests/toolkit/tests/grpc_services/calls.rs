@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use counterpart_interop_tests::services::grpc::details::BadRequest;
-use counterpart_interop_tests::services::grpc::{
+use crate::generated::services::grpc::details::BadRequest;
+use crate::generated::services::grpc::{
     Call, Code, CompressionEncoding, Failure, Request, StatusError,
 };
-use counterpart_interop_tests::services::shop::{self, GetError};
-use counterpart_interop_tests::services::types::shop::v1::{Item, Order};
+use crate::generated::services::shop::{self, GetError};
+use crate::generated::services::types::shop::v1::{Item, Order};
 use tonic::service::Routes;
 use tonic::service::interceptor::InterceptedService;
 
@@ -41,9 +41,8 @@ async fn interceptors_wrap_clients_and_servers() {
         shop::service(Shop::default()),
         adding("server"),
     )));
-    let channel = counterpart_interop_tests::services::grpc::connect(format!("http://{address}"))
-        .await
-        .unwrap();
+    let channel =
+        crate::generated::services::grpc::connect(format!("http://{address}")).await.unwrap();
     let client = shop::Client::new(InterceptedService::new(channel, adding("client")));
     for key in ["client", "server"] {
         // Calls can move to other threads.

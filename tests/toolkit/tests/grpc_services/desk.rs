@@ -2,12 +2,10 @@
 
 use std::sync::Arc;
 
-use counterpart_interop_tests::office::desk::{self, AskError, ReadError};
-use counterpart_interop_tests::office::grpc::{
-    Call, CallError, Code, Failure, SharedHandlers, Status,
-};
-use counterpart_interop_tests::office::types::desk::v1::Note;
-use counterpart_interop_tests::services::shop;
+use crate::generated::office::desk::{self, AskError, ReadError};
+use crate::generated::office::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
+use crate::generated::office::types::desk::v1::Note;
+use crate::generated::services::shop;
 
 use crate::shop::{Shop, item};
 

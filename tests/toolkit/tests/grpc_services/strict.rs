@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
+use crate::generated::services::grpc::{self, Request};
+use crate::generated::services::ledger::client::Client;
+use crate::generated::services::ledger::operations::BookError;
+use crate::generated::services::ledger::server::{Ledger, ledger};
+use crate::generated::services::shop;
+use crate::generated::services::transport::ledger_client::LedgerClient;
+use crate::generated::services::types::ledger::v1::Entry;
 use counterpart_grpc::{Call, CallError};
-use counterpart_interop_tests::services::grpc::{self, Request};
-use counterpart_interop_tests::services::ledger::client::Client;
-use counterpart_interop_tests::services::ledger::operations::BookError;
-use counterpart_interop_tests::services::ledger::server::{Ledger, ledger};
-use counterpart_interop_tests::services::shop;
-use counterpart_interop_tests::services::transport::ledger_client::LedgerClient;
-use counterpart_interop_tests::services::types::ledger::v1::Entry;
 use counterpart_test_support::wait::eventually;
 use tonic::service::Routes;
 use tonic::transport::server::TcpConnectInfo;

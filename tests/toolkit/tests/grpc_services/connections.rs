@@ -1,19 +1,17 @@
-//! Flow control, TLS and failures of connections.
+//! Flow control, and failures of connections.
 
 use std::future::poll_fn;
 
-use base64::prelude::{BASE64_STANDARD, Engine};
+use crate::generated::services::grpc::{self, CallError, Code};
+use crate::generated::services::shop;
 use bytes::Bytes;
 use counterpart_grpc::STREAM_WINDOW;
-use counterpart_interop_tests::services::grpc::{self, CallError, Code};
-use counterpart_interop_tests::services::shop;
 use counterpart_test_support::wait::eventually;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_stream::StreamExt;
 use tonic::service::Routes;
-use tonic::transport::{Certificate, ClientTlsConfig, Identity, ServerTlsConfig};
 
-use crate::shop::{Shop, connect, item, serve, serve_with};
+use crate::shop::{Shop, connect, item, serve};
 
 /// An empty message in a frame of its own, as grpc-go sends it. tonic would put many into one
 /// frame.
@@ -84,33 +82,9 @@ async fn a_slow_caller_makes_the_server_wait() {
 }
 
 #[tokio::test]
-async fn handlers_see_the_address_and_the_certificate_of_the_peer() {
-    // The command enables a second provider in this workspace, and rustls does not choose between
-    // two.
-    let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    let certified = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
-    let pem = |label: &str, der: &[u8]| {
-        format!("-----BEGIN {label}-----\n{}\n-----END {label}-----\n", BASE64_STANDARD.encode(der))
-    };
-    let certificate = pem("CERTIFICATE", certified.cert.der());
-    let authority = Certificate::from_pem(&certificate);
-    let identity =
-        Identity::from_pem(certificate, pem("PRIVATE KEY", &certified.signing_key.serialize_der()));
-    let tls = ServerTlsConfig::new().identity(identity.clone()).client_ca_root(authority.clone());
-    let address = serve_with(
-        grpc::server().tls_config(tls).unwrap(),
-        Routes::new(shop::service(Shop::default())),
-    );
-
-    let url = format!("https://{address}");
-    assert!(grpc::connect(&url).await.is_err(), "the certificate is not trusted");
-    let tls = ClientTlsConfig::new()
-        .domain_name("localhost")
-        .ca_certificate(authority)
-        .identity(identity);
-    let channel = grpc::endpoint(url).unwrap().tls_config(tls).unwrap().connect().await.unwrap();
-    let response = shop::Client::new(channel).get(item("peer", 0)).await.unwrap();
-    assert_eq!(response.into_inner().name, "127.0.0.1 Some(1)");
+async fn handlers_see_the_address_of_the_peer() {
+    let response = Shop::default().connect().await.get(item("peer", 0)).await.unwrap();
+    assert_eq!(response.into_inner().name, "127.0.0.1");
 }
 
 #[tokio::test]

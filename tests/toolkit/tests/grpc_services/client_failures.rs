@@ -3,14 +3,14 @@
 use std::convert::Infallible;
 use std::task::{Context, Poll};
 
+use crate::generated::services::grpc::{CallError, Code};
+use crate::generated::services::ledger;
+use crate::generated::services::shop::Client;
+use crate::generated::services::transport::ledger_client::LedgerClient;
+use crate::generated::services::types::ledger::v1::Entry;
+use crate::generated::services::types::shop::v1::Item;
 use bytes::Bytes;
 use counterpart_grpc::ContractViolation;
-use counterpart_interop_tests::services::grpc::{CallError, Code};
-use counterpart_interop_tests::services::ledger;
-use counterpart_interop_tests::services::shop::Client;
-use counterpart_interop_tests::services::transport::ledger_client::LedgerClient;
-use counterpart_interop_tests::services::types::ledger::v1::Entry;
-use counterpart_interop_tests::services::types::shop::v1::Item;
 use http::HeaderMap;
 use http_body_util::{BodyExt, Full};
 use tonic::body::Body;

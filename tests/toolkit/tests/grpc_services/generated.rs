@@ -1,0 +1,29 @@
+//! The code that the build script generates from `tests/toolkit/grpc`.
+
+#![allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::pedantic,
+    reason = "libraries in a test"
+)]
+
+pub(crate) mod services {
+    include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));
+
+    /// Before the interface `v3`, a program can implement the handlers both for a type and for its
+    /// `Arc`.
+    struct Idle;
+
+    impl shop::PartialHandlers for Idle {}
+    impl shop::PartialHandlers for std::sync::Arc<Idle> {}
+}
+
+pub(crate) mod office {
+    include!(concat!(env!("OUT_DIR"), "/office/mod.rs"));
+}
+
+/// Messages that are far larger decoded than encoded.
+pub(crate) mod sizes {
+    include!(concat!(env!("OUT_DIR"), "/sizes/mod.rs"));
+}

@@ -1,0 +1,19 @@
+//! Generated gRPC servers and clients that call each other. The tests with other implementations,
+//! with REST and with validation are in `tests/toolkit/interop`.
+
+#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod backends;
+mod calls;
+mod client_failures;
+mod connections;
+mod coverage;
+mod decoded_size;
+mod desk;
+mod errors;
+mod generated;
+mod shop;
+mod streams;
+mod strict;
+#[cfg(feature = "full")]
+mod tls;

@@ -3,85 +3,77 @@
 use counterpart_build::{Build, Interface, PageRule, Sides};
 
 fn main() {
-    Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
-    Build::new("constructs/kennel.yaml").name("kennel").interface(Interface::V4).compile();
-    Build::new("constructs/plain.yaml")
-        .name("plain")
-        .interface(Interface::V3)
-        .accept("CP2905")
-        .compile();
-    let values = |name| Build::new("constructs/values.yaml").name(name).interface(Interface::V4);
-    values("values").compile();
-    values("values-client").sides(Sides::Client).compile();
-    Build::new("constructs/desk.yaml").name("desk").interface(Interface::V4).compile();
-    let habits = Build::new("constructs/habits.yaml").interface(Interface::V4);
-    habits.sides(Sides::Client).tolerant().compile();
-    let conventions =
-        |name| Build::new("constructs/conventions.yaml").name(name).interface(Interface::V4);
-    conventions("conventions").compile();
-    conventions("conventions-sdk").sides(Sides::Client).tolerant().compile();
+    openapi();
     shared_types();
     grpc_services();
-    let gateway =
-        |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
-    gateway("gateway", Interface::V2).compile();
-    // With a single tag, the code has another layout too.
-    gateway("v1", Interface::V1).tag("files").compile();
-    gateway("legacy", Interface::Legacy).tag("files").compile();
-    Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
-    paging("paging", Interface::V1).accept("CP1123").compile();
-    paging("paging-v3", Interface::V3)
-        .tolerant()
-        .format_type("decimal", "rust_decimal::Decimal")
-        .compile();
-    Build::new("constructs/coverage.yaml").name("market").interface(Interface::V2).compile();
-    Build::new("constructs/cursors.yaml").name("numbers").interface(Interface::V2).compile();
-    Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
-    Build::new("constructs/forms.yaml")
-        .name("forms")
-        .interface(Interface::V2)
-        .sides(Sides::Server)
-        .compile();
-    Build::new("constructs/swagger.yaml")
-        .name("swagger")
-        .interface(Interface::V2)
-        .sides(Sides::Client)
-        .compile();
-    let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
-    studio("studio").compile();
-    studio("listener").sides(Sides::Client).tolerant().compile();
-    Build::new("constructs/foundry.yaml")
-        .name("foundry")
-        .interface(Interface::V3)
-        .tolerant()
-        .compile();
+    earlier_interfaces();
+}
+
+/// The module of this name for a document in `constructs`, with the interface `v4`.
+fn construct(document: &str, name: &str) -> Build {
+    Build::new(format!("constructs/{document}.yaml")).name(name).interface(Interface::V4)
+}
+
+fn openapi() {
+    construct("conventions", "conventions").compile();
+    construct("conventions", "conventions-sdk").sides(Sides::Client).tolerant().compile();
+    construct("coverage", "market").compile();
+    construct("cursors", "numbers").compile();
+    construct("desk", "desk").compile();
+    construct("forms", "forms").sides(Sides::Server).compile();
+    construct("foundry", "foundry").tolerant().compile();
+    construct("gateway", "gateway").compile();
+    construct("habits", "habits").sides(Sides::Client).tolerant().compile();
+    construct("kennel", "kennel").compile();
+    construct("oauth", "invoices").compile();
+    paging("paging").accept("CP1123").compile();
+    construct("plain", "plain").accept("CP2905").compile();
+    construct("plain", "plain-client").sides(Sides::Client).accept("CP2905").compile();
+    construct("requests", "requests").compile();
+    construct("studio", "studio").compile();
+    construct("studio", "listener").sides(Sides::Client).tolerant().compile();
+    construct("swagger", "swagger").sides(Sides::Client).compile();
+    construct("values", "values").compile();
+    construct("values", "values-client").sides(Sides::Client).compile();
+}
+
+/// A server and a client use one module of types.
+fn shared_types() {
+    construct("shared/common", "shared-common").only_types().compile();
+    let contract = |name: &str| {
+        construct(&format!("shared/{name}"), &format!("shared-{name}"))
+            .extern_schemas("constructs/shared/common.yaml", "crate::shared_types::common")
+    };
+    contract("orders").sides(Sides::Server).compile();
+    contract("billing").sides(Sides::Client).compile();
 }
 
 fn grpc_services() {
-    Build::new("grpc/protos/shop.proto")
-        .input("grpc/protos/ledger.proto")
-        .include("grpc/protos")
-        .include("protos")
-        .name("shop")
-        .compile();
-    Build::new("grpc/desk/desk.proto").name("office").interface(Interface::V3).compile();
+    shop("shop").input("grpc/protos/ledger.proto").compile();
+    Build::new("grpc/desk/desk.proto").name("office").interface(Interface::V4).compile();
     Build::new("grpc/sizes/sizes.proto").interface(Interface::V4).compile();
 }
 
-/// A server and a client with different interfaces use one module of types.
-fn shared_types() {
-    let common = "constructs/shared/common.yaml";
-    Build::new(common).name("shared-common").interface(Interface::V2).only_types().compile();
-    let contract = |name: &str| {
-        let build =
-            Build::new(format!("constructs/shared/{name}.yaml")).name(format!("shared-{name}"));
-        build.extern_schemas(common, "crate::shared_types::common")
-    };
-    contract("orders").interface(Interface::V2).sides(Sides::Server).compile();
-    contract("billing").interface(Interface::V3).sides(Sides::Client).compile();
+/// Each of these differs from `v4` in what its tests check.
+fn earlier_interfaces() {
+    let calls = construct("calls", "calls").interface(Interface::V1);
+    calls.sides(Sides::Client).idempotent("*_search").compile();
+    // With a single tag, the code has another layout too.
+    construct("gateway", "v1").interface(Interface::V1).tag("files").compile();
+    construct("gateway", "legacy").interface(Interface::Legacy).tag("files").compile();
+    construct("oauth", "invoices-v2").interface(Interface::V2).sides(Sides::Client).compile();
+    let pagers = paging("paging-v3").interface(Interface::V3).tolerant();
+    pagers.format_type("decimal", "rust_decimal::Decimal").compile();
+    construct("studio", "studio-v3").interface(Interface::V3).sides(Sides::Client).compile();
+    shop("shop-v1").interface(Interface::V1).compile();
 }
 
-fn paging(name: &str, interface: Interface) -> Build {
+fn shop(name: &str) -> Build {
+    let build = Build::new("grpc/protos/shop.proto").include("grpc/protos").include("protos");
+    build.name(name).interface(Interface::V4)
+}
+
+fn paging(name: &str) -> Build {
     let rules = [
         PageRule::cursor("after", "/meta/next").done("/done"),
         PageRule::cursor("/page/after", "/last").items("/hits"),
@@ -95,7 +87,5 @@ fn paging(name: &str, interface: Interface) -> Build {
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];
-    let build =
-        Build::new("constructs/paging.yaml").name(name).interface(interface).sides(Sides::Client);
-    rules.into_iter().fold(build, Build::pages)
+    rules.into_iter().fold(construct("paging", name).sides(Sides::Client), Build::pages)
 }

@@ -1,4 +1,4 @@
-# Typed events, servers of single operations, and deprecations, for the interface v3.
+# Typed events, servers of single operations, and deprecations.
 openapi: 3.2.0
 info: { title: Studio, version: 1.0.0 }
 servers: [{ url: 'https://api.studio.example/v1' }, { url: 'https://sandbox.studio.example/v1' }]

@@ -93,7 +93,12 @@ const OWN_METADATA: i32 = 6;
 const OWN: i32 = 7;
 
 async fn backend() -> Channel {
-    grpc::connect(format!("http://{}", serve(Routes::new(shop::service(Backend))))).await.unwrap()
+    grpc::connect(format!(
+        "http://{}",
+        serve(Routes::new(shop::service(Backend).forward_backend_statuses()))
+    ))
+    .await
+    .unwrap()
 }
 
 /// The code, and whether the trailer of the backend has arrived.
@@ -108,7 +113,7 @@ async fn outcome(front: &grpc::Server<shop::Routes<Front>>, name: &str, way: i32
 
 #[tokio::test]
 async fn the_trailers_of_another_call_are_not_passed_on() {
-    let front = shop::service(Front(backend().await));
+    let front = shop::service(Front(backend().await)).forward_backend_statuses();
     assert_eq!(outcome(&front, "", TONIC).await, (Code::Unauthenticated, false));
     assert_eq!(outcome(&front, "", OUR_PROBLEM).await, (Code::Unauthenticated, false));
     assert_eq!(outcome(&front, "", OUR_STREAM).await, (Code::FailedPrecondition, false));
@@ -116,14 +121,34 @@ async fn the_trailers_of_another_call_are_not_passed_on() {
 }
 
 #[tokio::test]
-async fn masking_hides_each_status_of_another_call() {
-    let front = shop::service(Front(backend().await)).mask_backend_statuses();
+async fn each_status_of_another_call_is_hidden() {
+    let front = shop::service(Front(backend().await));
     for way in [TONIC, TONIC_STREAM, BROKEN_CONNECTION] {
         assert_eq!(outcome(&front, "", way).await, (Code::Internal, false), "{way}");
     }
     assert_eq!(outcome(&front, "no trailers", TONIC_STREAM).await, (Code::Internal, false));
     assert_eq!(outcome(&front, "", OUR_PROBLEM).await, (Code::Unauthenticated, false));
     assert_eq!(outcome(&front, "", OWN).await, (Code::NotFound, false));
+}
+
+#[tokio::test]
+async fn earlier_interfaces_hide_them_only_on_request() {
+    use crate::generated::v1::{self, types::shop::v1::Item};
+
+    struct Refusing;
+    impl v1::shop::PartialHandlers for Refusing {
+        async fn get(&self, _: Call, _: Item) -> Result<Item, Failure<v1::shop::GetError>> {
+            Err(refusal().into())
+        }
+    }
+
+    let service = || v1::shop::service(Refusing);
+    for (service, code) in
+        [(service(), Code::Unauthenticated), (service().mask_backend_statuses(), Code::Internal)]
+    {
+        let error = v1::shop::Client::new(service).get(Item::default()).await.unwrap_err();
+        assert_eq!(error.code(), code);
+    }
 }
 
 #[tokio::test]

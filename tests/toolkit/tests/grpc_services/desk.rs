@@ -5,9 +5,7 @@ use std::sync::Arc;
 use crate::generated::office::desk::{self, AskError, ReadError};
 use crate::generated::office::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
 use crate::generated::office::types::desk::v1::Note;
-use crate::generated::services::shop;
-
-use crate::shop::{Shop, item};
+use crate::generated::v1;
 
 /// Fails with the data of the note as details.
 struct Desk;
@@ -67,7 +65,17 @@ async fn details_that_resemble_a_standard_status_are_kept_too() {
 }
 
 #[tokio::test]
-async fn handlers_can_be_shared_with_every_interface() {
-    let client = shop::Client::new(shop::service(SharedHandlers(Arc::new(Shop::default()))));
-    assert_eq!(client.get(item("a", 1)).await.unwrap().into_inner(), item("a", 1));
+async fn handlers_can_be_shared_with_earlier_interfaces_too() {
+    use v1::types::shop::v1::Item;
+
+    struct Echo;
+    impl v1::shop::PartialHandlers for Echo {
+        async fn get(&self, _: Call, item: Item) -> Result<Item, Failure<v1::shop::GetError>> {
+            Ok(item)
+        }
+    }
+
+    let client = v1::shop::Client::new(v1::shop::service(SharedHandlers(Arc::new(Echo))));
+    let item = Item { count: 1, ..Item::default() };
+    assert_eq!(client.get(item.clone()).await.unwrap().into_inner(), item);
 }

@@ -7,14 +7,12 @@ use std::path::Path;
 
 use axum::body::Body;
 use axum::http::Request;
-use counterpart::server::{Call, Failure};
+use counterpart::server::Call;
 use counterpart_build::coverage::{Coverage, State, VARIABLE};
 use counterpart_build::{Build, Interface};
 use counterpart_test_support::records::Records;
 use counterpart_test_support::root;
-use generated::operations::{
-    BuyError, BuyRequest, BuyResponse, LookError, LookRequest, LookResponse,
-};
+use generated::operations::{BuyError, BuyRequest, BuyResult, LookError, LookRequest, LookResult};
 use generated::server::{Orders, Router, Stock};
 
 #[allow(
@@ -34,15 +32,15 @@ const REAL: &str = "toolkit::coverage::Till";
 struct Till;
 
 impl Orders for Till {
-    async fn buy(&self, _: Call, request: BuyRequest) -> Result<BuyResponse, Failure<BuyError>> {
-        if request.count > 1 { Err(BuyError::Conflict.into()) } else { Ok(BuyResponse::NoContent) }
+    async fn buy(&self, _: Call, request: BuyRequest) -> BuyResult {
+        if request.count > 1 { Err(BuyError::Conflict.into()) } else { Ok(()) }
     }
 }
 
 struct EmptyShelf;
 
 impl Stock for EmptyShelf {
-    async fn look(&self, _: Call, _: LookRequest) -> Result<LookResponse, Failure<LookError>> {
+    async fn look(&self, _: Call, _: LookRequest) -> LookResult {
         Err(LookError::NotFound.into())
     }
 }
@@ -50,7 +48,7 @@ impl Stock for EmptyShelf {
 fn coverage(name: &str) -> Coverage {
     let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml"))
         .name(name)
-        .interface(Interface::V2);
+        .interface(Interface::V4);
     Coverage::default().contract(&build).unwrap()
 }
 

@@ -14,9 +14,7 @@ use counterpart::Body;
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated, serve};
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::Program;
-use generated::operations::{
-    SaveProfileBody, SaveProfileError, SaveProfileRequest, SaveProfileResponse,
-};
+use generated::operations::{SaveProfileBody, SaveProfileRequest, SaveProfileResult};
 use generated::server::{Authenticator, Credentials, Forms, Router};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
@@ -62,11 +60,7 @@ macro_rules! fields {
 }
 
 impl Forms for Recorder {
-    async fn save_profile(
-        &self,
-        _: Call,
-        request: SaveProfileRequest,
-    ) -> Result<SaveProfileResponse, Failure<SaveProfileError>> {
+    async fn save_profile(&self, _: Call, request: SaveProfileRequest) -> SaveProfileResult {
         let body = match &request.body {
             SaveProfileBody::Form(form) => format!("{} {:?}", fields!(form), form.sizes),
             SaveProfileBody::Multipart(form) => {
@@ -82,7 +76,7 @@ impl Forms for Recorder {
             }
         };
         self.0.send(format!("{:?} {body}", request.theme)).unwrap();
-        Ok(SaveProfileResponse::NoContent)
+        Ok(())
     }
 }
 

@@ -50,7 +50,7 @@ async fn serve() -> (String, reqwest::Certificate) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let base = format!("https://localhost:{}", listener.local_addr().unwrap().port());
     let listener = TlsListener(listener, TlsAcceptor::from(Arc::new(config)));
-    let router = axum::Router::new().fallback(async || axum::http::StatusCode::NO_CONTENT);
+    let router = axum::Router::new().fallback(async || http::StatusCode::NO_CONTENT);
     tokio::spawn(async move { axum::serve(listener, router).await });
     (base, certificate)
 }

@@ -10,8 +10,7 @@ use axum::http::{Request, Response};
 use counterpart::server::{Call, Caller, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_mock::Mock;
 use generated::operations::{
-    MediaError, MediaRequest, MediaResponse, OrderError, OrderRequest, OrderResponse, StylesError,
-    StylesRequest, StylesResponse,
+    MediaRequest, MediaResult, OrderRequest, OrderResult, StylesRequest, StylesResult,
 };
 use generated::server::{Authenticator, Credentials, Requests, Router};
 use serde_json::{Value, json};
@@ -30,20 +29,16 @@ mod generated {
 struct Accepting;
 
 impl Requests for Accepting {
-    async fn styles(
-        &self,
-        _: Call,
-        _: StylesRequest,
-    ) -> Result<StylesResponse, Failure<StylesError>> {
-        Ok(StylesResponse::NoContent)
+    async fn styles(&self, _: Call, _: StylesRequest) -> StylesResult {
+        Ok(())
     }
 
-    async fn order(&self, _: Call, _: OrderRequest) -> Result<OrderResponse, Failure<OrderError>> {
-        Ok(OrderResponse::NoContent)
+    async fn order(&self, _: Call, _: OrderRequest) -> OrderResult {
+        Ok(())
     }
 
-    async fn media(&self, _: Call, _: MediaRequest) -> Result<MediaResponse, Failure<MediaError>> {
-        Ok(MediaResponse::NoContent)
+    async fn media(&self, _: Call, _: MediaRequest) -> MediaResult {
+        Ok(())
     }
 }
 

@@ -21,6 +21,11 @@ mod invoices {
     include!(concat!(env!("OUT_DIR"), "/invoices/mod.rs"));
 }
 
+#[allow(dead_code, unreachable_pub, unused_imports, reason = "a library in a test")]
+mod v2 {
+    include!(concat!(env!("OUT_DIR"), "/invoices-v2/mod.rs"));
+}
+
 /// Keeps the target and the body of the last request.
 #[derive(Clone, Default)]
 struct Issuer(Arc<Mutex<String>>);
@@ -42,19 +47,16 @@ async fn token_request(with_scheme: fn(Client, OAuth2) -> Client, login: OAuth2)
     let issuer = Issuer::default();
     api.respond::<ClearRequest>(204, &());
     let client = with_scheme(Client::new(api.clone()), login.with_transport(issuer.clone()));
-    client.clear(&ClearRequest {}).await.unwrap();
+    client.clear().await.unwrap();
     assert_eq!(api.requests::<ClearRequest>()[0].headers()["authorization"], "Bearer issued");
     issuer.0.lock().unwrap().clone()
 }
 
 #[tokio::test]
-async fn client_credentials_ask_for_the_scopes_that_the_operations_need() {
+async fn client_credentials_ask_for_the_scopes_that_the_operation_needs() {
     let login = || OAuth2::client_credentials("app", "secret");
     let documented = token_request(Client::with_login, login()).await;
-    assert_eq!(
-        documented,
-        "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22"
-    );
+    assert_eq!(documented, "/oauth/programs grant_type=client_credentials&scope=write+%22all%22");
     let replaced = token_request(
         Client::with_login,
         login().with_token_url("/staging").with_scopes(["admin"]),
@@ -69,4 +71,19 @@ async fn refresh_tokens_go_to_the_refresh_url_or_else_to_the_token_url() {
     let form = "grant_type=refresh_token&refresh_token=r1";
     assert_eq!(token_request(Client::with_login, login()).await, format!("/refresh {form}"));
     assert_eq!(token_request(Client::with_other, login()).await, format!("/passwords {form}"));
+}
+
+#[tokio::test]
+async fn earlier_interfaces_ask_for_the_scopes_of_all_operations() {
+    let api = TestDouble::default();
+    let issuer = Issuer::default();
+    api.respond::<v2::operations::ClearRequest>(204, &());
+    let login = OAuth2::client_credentials("app", "secret").with_transport(issuer.clone());
+
+    let client = v2::client::Client::new(api).with_login(login);
+    client.clear(&v2::operations::ClearRequest {}).await.unwrap();
+    assert_eq!(
+        *issuer.0.lock().unwrap(),
+        "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22"
+    );
 }

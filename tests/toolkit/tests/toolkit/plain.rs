@@ -1,12 +1,9 @@
-//! The plain types of the interface `v3`, in the generated code of `constructs/plain.yaml`.
+//! Types without needless wrappers, in the generated code of `constructs/plain.yaml`.
 
-use counterpart::server::{Call, Failure};
+use counterpart::server::Call;
 use counterpart::{decode, encode_to_string};
 use generated::client::Client;
-use generated::operations::{
-    AddTaskError, AddTaskRequest, AddTaskResponse, GetReportError, GetReportRequest,
-    GetReportResponse,
-};
+use generated::operations::{AddTaskRequest, AddTaskResult, GetReportRequest, GetReportResult};
 use generated::server::{Plain, Router};
 use generated::types::{
     Draft, Report, ReportCounted, ReportEdge, ReportEdgeEnd, ReportEither, Size, State, Task,
@@ -24,39 +21,29 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/plain/mod.rs"));
 }
 
+#[allow(clippy::pedantic, reason = "generated code")]
+mod without_server {
+    include!(concat!(env!("OUT_DIR"), "/plain-client/mod.rs"));
+}
+
 struct Planner;
 
 impl Plain for Planner {
     /// The owner of the task is the request's `Accept`.
-    async fn add_task(
-        &self,
-        call: Call,
-        request: AddTaskRequest,
-    ) -> Result<AddTaskResponse, Failure<AddTaskError>> {
+    async fn add_task(&self, call: Call, request: AddTaskRequest) -> AddTaskResult {
         let owner =
             call.headers().get("accept").and_then(|accept| accept.to_str().ok()).map(str::to_owned);
         let Draft { size, note } = request.body;
-        let note = note.map(|note| note.unwrap_or_else(|| "cleared".to_owned()));
-        Ok(AddTaskResponse::Ok(Task {
-            size,
-            owner,
-            phase: Some(State::Idle),
-            note,
-            tries: None,
-            limit: None,
-        }))
+        let note = note.map(|note| note.or_else(|| Some("cleared".to_owned())));
+        Ok(Task { size, owner, phase: Some(State::Idle), note, tries: None, limit: None })
     }
 
-    async fn get_report(
-        &self,
-        _: Call,
-        _: GetReportRequest,
-    ) -> Result<GetReportResponse, Failure<GetReportError>> {
-        Ok(GetReportResponse::Ok(Report {
+    async fn get_report(&self, _: Call, _: GetReportRequest) -> GetReportResult {
+        Ok(Report {
             counted: Some(ReportCounted { total: Some(None) }),
             either: Some(ReportEither { error: Some(None), result: None }),
             edge: Some(ReportEdge::End(ReportEdgeEnd { end: Some(None) })),
-        }))
+        })
     }
 }
 
@@ -66,15 +53,16 @@ fn client() -> Client {
 
 #[tokio::test]
 async fn bodies_are_their_json_and_only_requests_tell_null_from_absent() {
-    let request =
-        AddTaskRequest { body: Draft { size: Size::OtherValue("tall".into()), note: Some(None) } };
-    let task = client().add_task(&request).await.unwrap().into_inner();
+    let draft = Draft { size: Size::OtherValue("tall".into()), note: Some(None) };
+    let task = client().add_task(draft).await.unwrap();
     let expected = r#"{"size":"tall","owner":"application/json","phase":"idle","note":"cleared"}"#;
     assert_eq!(encode_to_string(&task), expected);
 }
 
 #[test]
 fn null_in_a_response_is_no_value_unless_there_is_another_default() {
+    use without_server::types::Task;
+
     let task: Task =
         decode(br#"{"size":"small","owner":null,"note":null,"tries":null,"limit":null}"#).unwrap();
     assert_eq!((&task.note, task.tries, task.limit), (&None, None, Some(None)));
@@ -91,7 +79,7 @@ fn null_in_a_response_is_no_value_unless_there_is_another_default() {
 
 #[tokio::test]
 async fn servers_can_send_null_where_a_missing_property_would_be_invalid() {
-    let report = client().get_report(&GetReportRequest {}).await.unwrap().into_inner();
+    let report = client().get_report().await.unwrap();
     let expected = r#"{"counted":{"total":null},"either":{"error":null},"edge":{"end":null}}"#;
     assert_eq!(encode_to_string(&report), expected);
 }

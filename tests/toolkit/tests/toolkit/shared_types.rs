@@ -36,7 +36,7 @@ fn a_value_from_the_response_of_one_contract_goes_into_the_request_of_another() 
     assert_eq!(payer.unwrap().id, "7");
 
     let country: Option<Country> = invoice.country;
-    let buyer = UserRequest { country, ..UserRequest::new("secret".to_owned()) };
+    let buyer = UserRequest { country, ..UserRequest::new("secret") };
     let mut order = orders::types::Order::new(buyer, invoice.due);
     // This contract has an inline schema with the same values.
     order.tip = Some(MoneyRounding::Down);

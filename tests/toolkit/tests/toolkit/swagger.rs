@@ -5,7 +5,7 @@
 use axum::body::Bytes;
 use axum::http::Request;
 use counterpart::Body;
-use counterpart::client::{CallError, TestDouble};
+use counterpart::client::TestDouble;
 use generated::client::Client;
 use generated::operations::{
     ClearsRequest, DownloadError, DownloadRequest, FormRequest, InheritsRequest, ListsRequest,
@@ -43,8 +43,15 @@ fn servers_combine_schemes_host_and_base_path() {
 async fn arrays_in_parameters_have_their_collection_format() {
     let double = TestDouble::default();
     double.respond::<ListsRequest>(204, &());
-    let request = ListsRequest::new(items(), items(), items(), items(), items(), items());
-    Client::new(double.clone()).lists(&request).await.unwrap();
+    let request = ListsRequest {
+        ids: items(),
+        commas: items(),
+        spaces: items(),
+        pipes: items(),
+        many: items(),
+        tags: items(),
+    };
+    Client::new(double.clone()).call(request).await.unwrap();
     let sent = double.requests::<ListsRequest>().remove(0);
     assert_eq!(
         sent.uri().to_string(),
@@ -58,7 +65,7 @@ async fn arrays_in_forms_have_their_collection_format() {
     let double = TestDouble::default();
     double.respond::<FormRequest>(204, &());
     Client::new(double.clone())
-        .form(&FormRequest::new(FormBody::new(items(), items(), items())))
+        .form(FormBody { commas: items(), pipes: items(), many: items() })
         .await
         .unwrap();
     let sent = double.requests::<FormRequest>().remove(0);
@@ -70,9 +77,8 @@ async fn arrays_in_forms_have_their_collection_format() {
 async fn a_form_with_a_file_is_multipart() {
     let double = TestDouble::default();
     double.respond::<UploadRequest>(204, &());
-    let request =
-        UploadRequest::new(UploadBodyMultipart { photo: Body::from("pixels"), many: items() });
-    Client::new(double.clone()).upload(&request).await.unwrap();
+    let parts = UploadBodyMultipart { photo: Body::from("pixels"), many: items() };
+    Client::new(double.clone()).upload(parts).await.unwrap();
     let sent = double.requests::<UploadRequest>().remove(0);
     assert!(header(&sent, "content-type").starts_with("multipart/form-data; boundary="));
     let body = String::from_utf8_lossy(sent.body());
@@ -84,11 +90,9 @@ async fn a_form_with_a_file_is_multipart() {
 #[tokio::test]
 async fn the_error_of_a_download_is_json() {
     let double = TestDouble::default();
-    double.respond::<DownloadRequest>(404, &Message::new("No photo.".to_owned()));
-    let result = Client::new(double.clone()).download(&DownloadRequest::default()).await;
-    assert!(
-        matches!(result, Err(CallError::Problem(DownloadError::NotFound(message))) if message.text == "No photo.")
-    );
+    double.respond::<DownloadRequest>(404, &Message::new("No photo."));
+    let error = Client::new(double.clone()).download().await.unwrap_err();
+    assert_eq!(error.problem(), Some(&DownloadError::NotFound(Message::new("No photo."))));
     assert_eq!(
         header(&double.requests::<DownloadRequest>()[0], "accept"),
         "image/png, application/json"
@@ -104,9 +108,9 @@ async fn media_types_of_an_operation_apply_to_shared_bodies_and_responses() {
     double.respond::<ClearsRequest>(200, &none);
     let client = Client::new(double.clone());
     let pet = || Pet::Pet(PetBase::default());
-    client.inherits(&InheritsRequest::new(pet())).await.unwrap();
-    client.replaces(&ReplacesRequest::new(pet())).await.unwrap();
-    client.clears(&ClearsRequest::new(pet())).await.unwrap();
+    client.inherits(pet()).await.unwrap();
+    client.replaces(pet()).await.unwrap();
+    client.clears(pet()).await.unwrap();
     for (sent, expected) in [
         (
             double.requests::<InheritsRequest>(),
@@ -128,11 +132,11 @@ async fn a_discriminator_names_the_schema_and_nullable_properties_are_null() {
     double.respond::<ReplacesRequest>(200, &Vec::<Pet>::new());
     let client = Client::new(double.clone());
     for pet in [
-        Pet::Dog(Dog::new(None, None)),
-        Pet::Cat(Cat::new("Ada".to_owned())),
+        Pet::Dog(Dog { owner: None, note: None }),
+        Pet::Cat(Cat::new("Ada")),
         Pet::Pet(PetBase::default()),
     ] {
-        client.replaces(&ReplacesRequest::new(pet)).await.unwrap();
+        client.replaces(pet).await.unwrap();
     }
     let sent = double.requests::<ReplacesRequest>();
     let bodies: Vec<Value> =

@@ -1,4 +1,4 @@
-//! What the interface `v3` adds to tolerant clients, in the generated code of
+//! What tolerant clients and receivers read, in the generated code of
 //! `constructs/foundry.yaml`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
@@ -7,17 +7,17 @@ use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
 
 use axum::http::Request;
-use counterpart::client::{CallError, ClientOptions, TestDouble, Tolerance, Transport};
-use counterpart::server::{Call, Failure};
+use counterpart::client::{ErrorKind, TestDouble, Tolerance, Transport};
+use counterpart::server::Call;
 use counterpart::webhooks::Receiver;
 use counterpart::{Body, Json, encode_to_string};
 use counterpart_build::{Build, Enums, Interface};
 use counterpart_test_support::root;
 use generated::client::Client;
-use generated::operations::{CastError, CastRequest, CastResponse};
+use generated::operations::{CastRequest, CastResponse, CastResult};
 use generated::server::{Foundry, Router};
 use generated::types::{Batch, Material, Mould, Order, Shape};
-use generated::webhooks::operations::{CooledError, CooledRequest, CooledResponse};
+use generated::webhooks::operations::{CooledRequest, CooledResult};
 use generated::webhooks::receiver::{self, Webhooks};
 
 #[allow(
@@ -35,8 +35,8 @@ mod generated {
 const DISC: &str = r#"{"kind":"disc"}"#;
 const RING: &str = r#"{"kind":"ring","inner":1.50}"#;
 
-fn order(shape: &str) -> CastRequest {
-    CastRequest { body: Order::new(counterpart::decode_tolerantly(shape.as_bytes()).unwrap()) }
+fn order(shape: &str) -> Order {
+    Order::new(counterpart::decode_tolerantly(shape.as_bytes()).unwrap())
 }
 
 fn client(status: u16, body: &str) -> Client {
@@ -49,19 +49,16 @@ fn client(status: u16, body: &str) -> Client {
 async fn new_variants_are_kept_with_and_without_tolerance() {
     let sent = format!(r#"{{"shapes":[{DISC},{RING}],"material":{{"wax":true}}}}"#);
     for tolerance in [Tolerance::Tolerant, Tolerance::Strict] {
-        let mut options = ClientOptions::default();
-        options.tolerance = tolerance;
-        let batch =
-            client(200, &sent).with_options(options).cast(&order(DISC)).await.unwrap().into_inner();
+        let batch = client(200, &sent).with_tolerance(tolerance).cast(order(DISC)).await.unwrap();
         assert!(matches!(batch.shapes[..], [Shape::Disc(_), Shape::Unrecognized(_)]));
         assert!(matches!(batch.material, Some(Material::UnrecognizedValue(_))));
         assert_eq!(encode_to_string(&batch), sent);
         let reordered = Shape::Unrecognized(r#"{"inner":1.5,"kind":"ring"}"#.parse().unwrap());
         assert!(batch.shapes.into_iter().collect::<HashSet<_>>().contains(&reordered));
     }
-    let error = client(200, r#"{"shapes":[{"kind":"bar"}]}"#).cast(&order(DISC)).await.unwrap_err();
+    let error = client(200, r#"{"shapes":[{"kind":"bar"}]}"#).cast(order(DISC)).await.unwrap_err();
     assert!(
-        matches!(error, CallError::Decode(_))
+        error.kind() == ErrorKind::InvalidResponse
             && error.to_string().contains("/shapes/0/length is required")
     );
 }
@@ -69,20 +66,16 @@ async fn new_variants_are_kept_with_and_without_tolerance() {
 #[tokio::test]
 async fn each_success_has_the_inner_body() {
     for status in [200, 201, 202] {
-        let response = client(status, r#"{"shapes":null}"#).cast(&order(DISC)).await.unwrap();
-        assert_eq!(matches!(response, CastResponse::Created { .. }), status == 201);
-        assert_eq!(response.into_inner(), Batch { shapes: Vec::new(), material: None });
+        let reply = client(status, r#"{"shapes":null}"#).cast(order(DISC)).reply().await.unwrap();
+        assert_eq!(matches!(reply.value(), CastResponse::Created { .. }), status == 201);
+        assert_eq!(reply.into_value().into_inner(), Batch { shapes: Vec::new(), material: None });
     }
 }
 
 struct Casting;
 
 impl Foundry for Casting {
-    async fn cast(
-        &self,
-        _: Call,
-        request: CastRequest,
-    ) -> Result<CastResponse, Failure<CastError>> {
+    async fn cast(&self, _: Call, request: CastRequest) -> CastResult {
         // This only compiles while a union that is not in a response stays closed.
         let count = match request.body.mould {
             None | Some(Mould::String(_)) => 1,
@@ -95,8 +88,8 @@ impl Foundry for Casting {
 #[tokio::test]
 async fn the_server_of_the_same_crate_refuses_new_variants() {
     let client = Client::new(Router { foundry: Casting }.into_service());
-    assert_eq!(client.cast(&order(DISC)).await.unwrap().into_inner().shapes.len(), 1);
-    assert_eq!(client.cast(&order(RING)).await.unwrap_err().status().map(u16::from), Some(400));
+    assert_eq!(client.cast(order(DISC)).await.unwrap().shapes.len(), 1);
+    assert_eq!(client.cast(order(RING)).await.unwrap_err().status().map(u16::from), Some(400));
 }
 
 /// Keeps the JSON of the last report.
@@ -104,13 +97,9 @@ async fn the_server_of_the_same_crate_refuses_new_variants() {
 struct Inbox(Arc<Mutex<Option<String>>>);
 
 impl Webhooks for Inbox {
-    async fn cooled(
-        &self,
-        _: Call,
-        request: CooledRequest,
-    ) -> Result<CooledResponse, Failure<CooledError>> {
+    async fn cooled(&self, _: Call, request: CooledRequest) -> CooledResult {
         *self.0.lock().unwrap() = Some(encode_to_string(&request.body));
-        Ok(CooledResponse::NoContent)
+        Ok(())
     }
 }
 

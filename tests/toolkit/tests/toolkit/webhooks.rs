@@ -28,8 +28,8 @@ fn generate(build: Build) -> Product {
     build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product()
 }
 
-fn v2(path: PathBuf) -> Build {
-    Build::new(path).interface(Interface::V2)
+fn v4(path: PathBuf) -> Build {
+    Build::new(path).interface(Interface::V4)
 }
 
 /// The path, the method in Rust and the request of each webhook.
@@ -46,7 +46,7 @@ fn messages(product: &Product) -> Vec<String> {
 #[test]
 fn the_owner_sends_and_callers_receive() {
     let check = |sides, modules: &[&str], features: [&str; 2]| {
-        let files = generate(v2(shop()).sides(sides)).files;
+        let files = generate(v4(shop()).sides(sides)).files;
         let found = files
             .iter()
             .filter_map(|file| file.path.strip_prefix("src/webhooks/")?.strip_suffix(".rs"));
@@ -85,10 +85,10 @@ fn earlier_interfaces_name_the_setting() {
 #[test]
 fn a_selection_has_its_webhooks_and_callbacks() {
     let selected = |build: Build| webhooks(&generate(build));
-    assert_eq!(selected(v2(shop()).operation("addUser")), ["/verified verified VerifiedRequest"]);
-    assert_eq!(selected(v2(shop()).tag("checks")), ["/verified verified VerifiedRequest"]);
+    assert_eq!(selected(v4(shop()).operation("addUser")), ["/verified verified VerifiedRequest"]);
+    assert_eq!(selected(v4(shop()).tag("checks")), ["/verified verified VerifiedRequest"]);
     assert_eq!(
-        selected(v2(shop()).operation("user added")),
+        selected(v4(shop()).operation("user added")),
         ["/user%20added user_added UserAddedRequest"]
     );
 }
@@ -110,7 +110,7 @@ x-webhooks:
   '{both}': { post: { OK }, delete: { OK } }
   new-user: { post: { operationId: new_usernew_user_post, OK } }
 ";
-    let product = generate(v2(document("names", "1.0.0", fragment)));
+    let product = generate(v4(document("names", "1.0.0", fragment)));
     assert_eq!(messages(&product), [""; 0]);
     let contract = product.contract.as_ref().unwrap();
     assert_eq!(contract.operations.first().unwrap().names.request, "OrderRequest");
@@ -142,7 +142,7 @@ webhooks:
       callbacks: { again: {} }
       OK
 ";
-    let product = generate(v2(document("reports", "1.0.0", fragment)));
+    let product = generate(v4(document("reports", "1.0.0", fragment)));
     assert_eq!(webhooks(&product), ["/fine fine FineRequest"]);
     let messages: Vec<&str> =
         product.diagnostics.iter().map(|found| found.message.as_str()).collect();
@@ -160,7 +160,7 @@ fn a_later_version_keeps_the_names_and_lists_the_changes() {
     let published = document("published", "1.0.0", "webhooks: { a-b: { post: { OK } } }");
     let present =
         document("present", "1.1.0", "webhooks: { a-b: { put: { OK } }, a_b: { post: { OK } } }");
-    let product = generate(v2(present).published(vec![published]));
+    let product = generate(v4(present).published(vec![published]));
     assert_eq!(webhooks(&product), ["/a-b a_b ABRequest", "/a_b a_b_2 AB2Request"]);
     assert_eq!(
         product.changes.unwrap().notes,

@@ -146,12 +146,12 @@ async fn an_invalid_request_is_not_sent() {
 
 #[tokio::test]
 async fn a_sender_of_webhooks_has_calls_too() {
-    let app = axum::Router::new().fallback(|uri: axum::http::Uri, body: String| async move {
+    let app = axum::Router::new().fallback(|uri: http::Uri, body: String| async move {
         assert_eq!(
             (uri.to_string().as_str(), body.as_str()),
             ("/hook?attempt=2", r#"{"name":"Rex"}"#)
         );
-        axum::http::StatusCode::NO_CONTENT
+        http::StatusCode::NO_CONTENT
     });
     let sender = webhooks::sender::Sender::new(Subscriber::with_transport(app, "http://shop/hook"));
     let reply = sender.dog_added(Dog::new("Rex")).attempt(2).reply().await.unwrap();

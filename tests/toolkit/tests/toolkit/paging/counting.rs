@@ -1,15 +1,12 @@
 //! The first number of a list, and responses that are no pages.
 
-use counterpart::client::{Client, PageErrorKind, PageInput, Paging};
+use counterpart::client::PageErrorKind;
 
-use super::script::{Prepared, Script, ok};
-use super::strict::operations::{
-    ByCursorRequest, ByNumberRequest, ByOffsetRequest, ByPageCountRequest, ByStartIndexRequest,
-    ModelError, ModelRequest, ModelResponse,
-};
-use super::{ids, serve, stop};
+use super::script::{Prepared, ok};
+use super::strict::operations::{ByNumberRequest, ByStartIndexRequest};
+use super::{ids, serve, stop, texts};
 
-fn responses(bodies: &[&'static str]) -> Vec<Prepared> {
+pub(super) fn responses(bodies: &[&'static str]) -> Vec<Prepared> {
     bodies.iter().copied().map(ok).collect()
 }
 
@@ -22,7 +19,7 @@ async fn offsets_follow_the_default_of_their_parameter() {
             r#"{"totalResults":7,"Resources":[7]}"#,
         ]))
         .await;
-        let pager = client.by_start_index_pager(&ByStartIndexRequest { start_index });
+        let pager = client.call(ByStartIndexRequest { start_index }).items();
         assert_eq!(pager.collect_all().await.unwrap(), [1, 2, 3, 4, 5, 6, 7]);
         assert_eq!(script.requests(), [1, 4, 7].map(|at| format!("/v1/users?startIndex={at}")));
     }
@@ -34,7 +31,7 @@ async fn a_start_below_the_first_page_neither_skips_nor_repeats_one() {
     let from_one = [r#"[{"id":1}]"#, r#"[{"id":1}]"#, r#"[{"id":2},{"id":3}]"#, "[]"];
     for bodies in [from_zero, from_one] {
         let (client, script) = serve(&responses(&bodies)).await;
-        let pets = client.by_number_pager(&ByNumberRequest { page: Some(0) }).collect_all().await;
+        let pets = client.call(ByNumberRequest { page: Some(0) }).items().collect_all().await;
         assert_eq!(ids(&pets.unwrap()), [1, 2, 3]);
         assert_eq!(script.requests(), [0, 1, 2, 3].map(|page| format!("/v1/number?page={page}")));
     }
@@ -46,62 +43,19 @@ async fn equal_neighbors_differ_from_offsets_that_count_from_one() {
     let second = r#"{"prices":[2,3]}"#;
     let (client, script) =
         serve(&responses(&[first, second, r#"{"prices":[2,2]}"#, second, "{}"])).await;
-    let prices = client.by_offset_pager(&ByOffsetRequest::default()).collect_all().await.unwrap();
-    assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 2.0, 3.0]");
+    let prices = client.by_offset().items().collect_all().await.unwrap();
+    assert_eq!(texts(&prices), ["1", "2", "2", "3"]);
     assert_eq!(script.requests(), [0, 2, 1, 2, 4].map(|at| format!("/v1/offset?%24skip={at}")));
 
     let (client, _) = serve(&responses(&[first, second, first, first])).await;
-    let stopped = stop(client.by_offset_pager(&ByOffsetRequest::default())).await;
+    let stopped = stop(client.by_offset().items()).await;
     assert_eq!(stopped, (2, PageErrorKind::Miscounted));
 
     // An item that is inserted at the front looks the same, until the offset 0 is read again.
     let moved = r#"{"prices":[0,1]}"#;
     let (client, _) = serve(&responses(&[first, second, first, moved, second, "{}"])).await;
-    let prices = client.by_offset_pager(&ByOffsetRequest::default()).collect_all().await.unwrap();
-    assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 2.0, 3.0]");
-}
-
-#[tokio::test]
-async fn a_request_beyond_the_total_may_be_refused_or_repeat_the_last_item() {
-    let all = ok(r#"{"items":[2,3],"total":3}"#);
-    for (beyond, is_complete) in [
-        (Prepared { status: 416, ..ok("") }, true),
-        (ok(r#"{"items":[3],"total":3}"#), true),
-        (Prepared { status: 503, ..ok("") }, false),
-    ] {
-        let script = Script::serve(&[all, beyond]).await;
-        let client = Client::new(script.transport());
-        let pager = client.pager::<_, ModelResponse, ModelError, i64>(
-            &ModelRequest { position: Some(1), size: None },
-            Paging::offset(PageInput::Query("position")).items(&["items"]).total(&["total"]),
-            counterpart::Decode::decode,
-        );
-        assert_eq!(pager.collect_all().await.ok(), is_complete.then(|| vec![2, 3]));
-    }
-}
-
-/// Crates of earlier releases have this form of a rule too.
-#[tokio::test]
-async fn an_assumed_first_page_is_not_sent_and_counts_can_refute_it() {
-    let counts_from_zero: &[&str] =
-        &[r#"{"items":[1],"pages":2}"#, r#"{"items":[],"pages":2}"#, r#"{"items":[2],"pages":2}"#];
-    let has_longer_pages: &[&str] = &[r#"{"items":[1]}"#, r#"{"items":[3,4],"pages":2}"#];
-    let has_shorter_pages: &[&str] = &[r#"{"items":[1,2]}"#, r#"{"items":[2],"pages":2}"#];
-    for (bodies, delivered) in
-        [(counts_from_zero, 1), (has_longer_pages, 1), (has_shorter_pages, 2)]
-    {
-        let script = Script::serve(&responses(bodies)).await;
-        let client = Client::new(script.transport());
-        let rule = Paging::page_number(PageInput::Query("position"), 1);
-        let pager = client.pager::<_, ModelResponse, ModelError, i64>(
-            &ModelRequest::default(),
-            rule.items(&["items"]).page_count(&["pages"]),
-            counterpart::Decode::decode,
-        );
-        assert_eq!(stop(pager).await, (delivered, PageErrorKind::Miscounted), "{bodies:?}");
-        let requests = ["/v1/model", "/v1/model?position=2", "/v1/model?position=1"];
-        assert_eq!(script.requests(), requests[..bodies.len()]);
-    }
+    let prices = client.by_offset().items().collect_all().await.unwrap();
+    assert_eq!(texts(&prices), ["1", "2", "2", "3"]);
 }
 
 #[tokio::test]
@@ -111,7 +65,7 @@ async fn a_count_that_is_too_high_is_no_error() {
     // The ways in which a server that counts from 1 treats the position 0.
     for before_first in [first, last, Prepared { status: 400, ..ok("") }] {
         let (client, script) = serve(&[first, last, before_first]).await;
-        let pager = client.by_start_index_pager(&ByStartIndexRequest::default());
+        let pager = client.by_start_index().items();
         assert_eq!(pager.collect_all().await.unwrap(), [1, 2]);
         assert_eq!(script.requests(), [1, 3, 0].map(|at| format!("/v1/users?startIndex={at}")));
     }
@@ -122,13 +76,13 @@ async fn a_page_that_a_count_has_announced_cannot_be_missing() {
     let first = ok(r#"{"pages":4,"result":{"rows":["a"]}}"#);
     for second in [r#"{"error":"try again"}"#, r#"{"result":{}}"#] {
         let (client, _) = serve(&[first, ok(second)]).await;
-        let stopped = stop(client.by_page_count_pager(&ByPageCountRequest::default())).await;
+        let stopped = stop(client.by_page_count().items()).await;
         assert_eq!(stopped, (1, PageErrorKind::NotAPage), "{second}");
     }
     // The list may have become shorter in the meantime.
     for second in ["{}", r#"{"pages":0,"result":{"rows":[]}}"#, r#"{"pages":1}"#] {
         let (client, _) = serve(&[first, ok(second)]).await;
-        let pager = client.by_page_count_pager(&ByPageCountRequest::default());
+        let pager = client.by_page_count().items();
         assert_eq!(pager.collect_all().await.unwrap(), ["a"], "{second}");
     }
 }
@@ -147,7 +101,7 @@ async fn only_what_is_plainly_no_page_is_an_error() {
         (r#"{"data":null,"success":false}"#, false),
     ] {
         let (client, _) = serve(&[ok(body)]).await;
-        let pager = client.by_cursor_pager(&ByCursorRequest::default());
+        let pager = client.by_cursor().items();
         if is_page {
             assert!(pager.collect_all().await.unwrap().is_empty(), "{body}");
         } else {

@@ -26,7 +26,7 @@ async fn a_cursor_goes_back_in_a_header_field_until_it_repeats() {
     for last in ["c", ""] {
         let (client, double) =
             with_cursors(&[(token, r#"[{"id":1}]"#), ("c", "[]"), (last, r#"[{"id":2}]"#)]);
-        let pets = client.by_header_pager(&ByHeaderRequest::default()).collect_all().await;
+        let pets = client.by_header().items().collect_all().await;
         assert_eq!(ids(&pets.unwrap()), [1, 2]);
 
         let requests = double.requests::<ByHeaderRequest>();
@@ -43,7 +43,7 @@ async fn an_ignored_cursor_and_a_cycle_are_not_the_end() {
     let cycle = [("a", one), ("b", two), ("a", three)];
     for (pages, delivered) in [(&ignored[..], 1), (&cycle[..], 3)] {
         let (client, _) = with_cursors(pages);
-        let outcome = stop(client.by_header_pager(&ByHeaderRequest::default())).await;
+        let outcome = stop(client.by_header().items()).await;
         assert_eq!(outcome, (delivered, PageErrorKind::Repeated));
     }
 }
@@ -59,7 +59,7 @@ async fn urls_get_the_required_parameters_until_a_page_is_empty() {
 
     let request = ByHeaderUrlRequest { api_version: "7".to_owned(), q: Some("cat".to_owned()) };
     let client = Client::new(double.clone());
-    assert_eq!(ids(&client.by_header_url_pager(&request).collect_all().await.unwrap()), [1, 2]);
+    assert_eq!(ids(&client.call(request).items().collect_all().await.unwrap()), [1, 2]);
 
     let requests = double.requests::<ByHeaderUrlRequest>();
     let queries: Vec<_> = requests.iter().map(|request| request.uri().query().unwrap()).collect();

@@ -3,18 +3,19 @@
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod counting;
+mod earlier;
 mod headers;
 mod model;
 mod script;
 mod sealed;
 
-use counterpart::client::{PageErrorKind, Pager, PagingError};
-use counterpart::message::{Read, Response};
+use counterpart::Decimal;
+use counterpart::client::{ErrorKind, ListItems, PageErrorKind, Tolerance};
 use script::{Prepared, Script, ok};
 use strict::client::Client;
 use strict::operations::{
-    ByBodyRequest, ByCursorError, ByCursorRequest, ByCursorResponse, ByLastItemRequest,
-    ByLinkRequest, ByNumberRequest, ByOffsetRequest, ByPageCountRequest, ByUrlRequest,
+    ByBodyRequest, ByCursorError, ByCursorRequest, ByCursorResponse, ByLinkRequest,
+    ByNumberRequest, ByOffsetRequest,
 };
 use strict::types::{ByBodyBody, Pet};
 
@@ -34,7 +35,7 @@ macro_rules! generated {
 }
 
 generated!(strict, "/paging/mod.rs");
-generated!(tolerant, "/paging-v3/mod.rs");
+generated!(v3, "/paging-v3/mod.rs");
 generated!(cursors, "/numbers/mod.rs");
 
 async fn serve(responses: &[Prepared]) -> (Client, Script) {
@@ -46,19 +47,20 @@ fn ids(pets: &[Pet]) -> Vec<i64> {
     pets.iter().map(|pet| pet.id).collect()
 }
 
+fn texts(prices: &[Decimal]) -> Vec<String> {
+    prices.iter().map(ToString::to_string).collect()
+}
+
 /// The number of items before the pager stops, and the kind of its error.
-async fn stop<R: Response + Read, E: Response + Read, I>(
-    mut pager: Pager<'_, R, E, I>,
-) -> (usize, PageErrorKind) {
+async fn stop<I, E>(mut items: ListItems<I, E>) -> (usize, PageErrorKind) {
     let mut count = 0;
     loop {
-        match pager.next().await.unwrap() {
+        match items.next().await.unwrap() {
             Ok(_) => count += 1,
-            Err(PagingError::Page(error)) => {
-                assert!(pager.next().await.is_none());
-                return (count, error.kind());
+            Err(error) => {
+                assert!(items.next().await.is_none());
+                return (count, error.page_error().unwrap().kind());
             }
-            Err(error) => panic!("{error}"),
         }
     }
 }
@@ -79,7 +81,7 @@ async fn a_cursor_replaces_that_of_the_request_and_passes_empty_pages() {
         ])
         .await;
         let request = ByCursorRequest { after: Some("x".to_owned()), q: Some("cat".to_owned()) };
-        assert_eq!(ids(&client.by_cursor_pager(&request).collect_all().await.unwrap()), [1, 2, 3]);
+        assert_eq!(ids(&client.call(request).items().collect_all().await.unwrap()), [1, 2, 3]);
         let later =
             ["a%2Bb%26c%3D%C3%A9", "y", "z"].map(|after| format!("/v1/cursor?q=cat&after={after}"));
         assert_eq!(script.requests()[0], "/v1/cursor?after=x&q=cat");
@@ -95,20 +97,14 @@ async fn a_cycle_of_cursors_is_an_error() {
     ]
     .map(ok);
     let (client, script) = serve(&[a, b, a, b]).await;
-    assert_eq!(
-        stop(client.by_cursor_pager(&ByCursorRequest::default())).await,
-        (3, PageErrorKind::Repeated)
-    );
+    assert_eq!(stop(client.by_cursor().items()).await, (3, PageErrorKind::Repeated));
     assert_eq!(script.requests().len(), 3);
 }
 
 #[tokio::test]
 async fn more_items_without_a_cursor_are_an_error() {
     let (client, _) = serve(&[ok(r#"{"data":[{"id":1}],"done":false}"#)]).await;
-    assert_eq!(
-        stop(client.by_cursor_pager(&ByCursorRequest::default())).await,
-        (1, PageErrorKind::NoPosition)
-    );
+    assert_eq!(stop(client.by_cursor().items()).await, (1, PageErrorKind::NoPosition));
 }
 
 #[tokio::test]
@@ -118,8 +114,7 @@ async fn pages_have_their_responses_and_a_failed_call_has_its_problem() {
         ..ok(r#"{"data":[{"id":1}],"meta":{"next":"a"},"done":false}"#)
     };
     let (client, script) = serve(&[first, Prepared { status: 410, ..ok("") }]).await;
-    let items = client.by_cursor_pager(&ByCursorRequest::default());
-    let mut pages = items.with_each_call(|call| call.with_header("x-tenant", "acme")).pages();
+    let mut pages = client.by_cursor().with_header("x-tenant", "acme").pages();
 
     let page = pages.next().await.unwrap().unwrap();
     assert_eq!((page.status().as_u16(), ids(page.items())), (200, vec![1]));
@@ -151,7 +146,7 @@ async fn a_cursor_in_the_body_keeps_its_json_and_the_other_properties() {
             serve(&[ok(r#"{"hits":[{"id":1}],"last":{"id":1.50}}"#), ok(r#"{"hits":[{"id":2}]}"#)])
                 .await;
         assert_eq!(
-            ids(&client.by_body_pager(&ByBodyRequest { body }).collect_all().await.unwrap()),
+            ids(&client.call(ByBodyRequest { body }).items().collect_all().await.unwrap()),
             [1, 2]
         );
         assert_eq!(script.requests(), expected);
@@ -164,10 +159,7 @@ async fn the_last_item_selects_the_next_page() {
     let first = ok(r#"{"data":[{"kind":"cat","id":1},{"kind":"dog","id":2}],"has_more":true}"#);
     let (client, script) =
         serve(&[first, ok(r#"{"data":[{"kind":"cat","id":3}],"has_more":false}"#)]).await;
-    assert_eq!(
-        client.by_last_item_pager(&ByLastItemRequest::default()).collect_all().await.unwrap().len(),
-        3
-    );
+    assert_eq!(client.by_last_item().items().collect_all().await.unwrap().len(), 3);
     assert_eq!(script.requests(), ["/v1/last", "/v1/last?starting_after=2"]);
 
     for (second, expected) in [
@@ -176,7 +168,7 @@ async fn the_last_item_selects_the_next_page() {
         (ok(r#"{"data":[],"has_more":true}"#), (2, PageErrorKind::NoPosition)),
     ] {
         let (client, _) = serve(&[first, second]).await;
-        assert_eq!(stop(client.by_last_item_pager(&ByLastItemRequest::default())).await, expected);
+        assert_eq!(stop(client.by_last_item().items()).await, expected);
     }
 }
 
@@ -187,7 +179,7 @@ async fn numbered_pages_end_with_an_empty_one_and_not_with_a_short_one() {
             serve(&[ok(r#"[{"id":1},{"id":2}]"#), ok(r#"[{"id":3}]"#), ok(r#"[{"id":4}]"#), last])
                 .await;
         let pets =
-            client.by_number_pager(&ByNumberRequest { page: Some(7) }).collect_all().await.unwrap();
+            client.call(ByNumberRequest { page: Some(7) }).items().collect_all().await.unwrap();
         assert_eq!(ids(&pets), [1, 2, 3, 4]);
         assert_eq!(script.requests(), [7, 8, 9, 10].map(|page| format!("/v1/number?page={page}")));
         assert_eq!(script.headers("accept"), ["application/json"; 4]);
@@ -199,18 +191,14 @@ async fn a_server_that_ignores_the_number_is_noticed_before_an_item_is_repeated(
     let (client, script) =
         serve(&[ok(r#"[{"id":1,"seen":1},{"id":2}]"#), ok(r#"[{"id":2},{"id":1,"seen":2}]"#)])
             .await;
-    assert_eq!(
-        stop(client.by_number_pager(&ByNumberRequest::default())).await,
-        (2, PageErrorKind::Repeated)
-    );
+    assert_eq!(stop(client.by_number().items()).await, (2, PageErrorKind::Repeated));
     assert_eq!(script.requests(), ["/v1/number?page=1", "/v1/number?page=2"]);
 }
 
 #[tokio::test]
 async fn a_documented_redirect_is_not_the_end_of_the_list() {
     let (client, _) = serve(&[Prepared { status: 301, ..ok("{}") }]).await;
-    let error =
-        client.by_number_pager(&ByNumberRequest::default()).collect_all().await.unwrap_err();
+    let error = client.by_number().items().collect_all().await.unwrap_err();
     assert_eq!(
         error.to_string(),
         "the pages of `GET /number` cannot be followed: the response 301 Moved Permanently has no \
@@ -226,12 +214,7 @@ async fn a_count_of_pages_leads_past_empty_ones() {
         r#"{"pages":3,"result":{"rows":["b"]}}"#,
     ];
     let (client, script) = serve(&bodies.map(ok)).await;
-    let pages = client
-        .by_page_count_pager(&ByPageCountRequest::default())
-        .pages()
-        .collect_all()
-        .await
-        .unwrap();
+    let pages = client.by_page_count().pages().collect_all().await.unwrap();
     assert_eq!(pages.iter().map(|page| page.items().concat()).collect::<Vec<_>>(), ["a", "", "b"]);
     assert_eq!(script.requests(), [0, 1, 2].map(|index| format!("/v1/count?index={index}")));
 }
@@ -249,11 +232,12 @@ async fn an_offset_grows_by_the_items_that_arrive() {
     ] {
         let (client, script) = serve(&bodies.iter().copied().map(ok).collect::<Vec<_>>()).await;
         let prices = client
-            .by_offset_pager(&ByOffsetRequest { skip: Some(10), top })
+            .call(ByOffsetRequest { skip: Some(10), top })
+            .items()
             .collect_all()
             .await
             .unwrap();
-        assert_eq!(format!("{prices:?}"), "[1.0, 2.0, 3.0]");
+        assert_eq!(texts(&prices), ["1", "2", "3"]);
         assert_eq!(script.requests().last(), Some(&format!("/v1/offset?{last}")));
     }
 }
@@ -265,11 +249,12 @@ async fn a_list_continues_while_the_most_direct_statement_says_so() {
     for bodies in [capped, flagged] {
         let (client, _) = serve(&bodies.map(ok)).await;
         let prices = client
-            .by_offset_pager(&ByOffsetRequest { skip: None, top: Some(9) })
+            .call(ByOffsetRequest { skip: None, top: Some(9) })
+            .items()
             .collect_all()
             .await
             .unwrap();
-        assert_eq!(format!("{prices:?}"), "[1.0, 2.0]");
+        assert_eq!(texts(&prices), ["1", "2"]);
     }
 }
 
@@ -281,10 +266,7 @@ async fn a_count_of_pages_that_is_too_low_does_not_end_the_list() {
         r#"{"pages":0}"#,
     ];
     let (client, _) = serve(&bodies.map(ok)).await;
-    assert_eq!(
-        client.by_page_count_pager(&ByPageCountRequest::default()).collect_all().await.unwrap(),
-        ["a", "b"]
-    );
+    assert_eq!(client.by_page_count().items().collect_all().await.unwrap(), ["a", "b"]);
 }
 
 #[tokio::test]
@@ -300,7 +282,8 @@ async fn links_are_followed_with_the_credentials() {
     .await;
     let client = client.with_key("secret");
     let pets = client
-        .by_link_pager(&ByLinkRequest { q: Some("cat".to_owned()) })
+        .call(ByLinkRequest { q: Some("cat".to_owned()) })
+        .items()
         .collect_all()
         .await
         .unwrap();
@@ -321,10 +304,7 @@ async fn a_link_to_another_server_is_not_requested() {
     let link = format!("<{}/v1/link?page=2>; rel=next", other.origin).leak();
     let (client, script) = serve(&[Prepared { link, ..ok(r#"[{"id":1}]"#) }]).await;
     let client = client.with_key("secret");
-    assert_eq!(
-        stop(client.by_link_pager(&ByLinkRequest::default())).await,
-        (1, PageErrorKind::ForeignUrl)
-    );
+    assert_eq!(stop(client.by_link().items()).await, (1, PageErrorKind::ForeignUrl));
     assert_eq!((script.requests().len(), other.requests().len()), (1, 0));
 }
 
@@ -332,37 +312,22 @@ async fn a_link_to_another_server_is_not_requested() {
 async fn urls_in_the_body_are_followed_until_one_repeats() {
     let first = ok(r#"{"value":["2026-01-02",null],"nextLink":"ORIGIN/v1/url?$filter=a eq b"}"#);
     let (client, script) = serve(&[first, ok(r#"{"value":["2026-01-03"]}"#), first, first]).await;
-    // The operation `byUrlPager` has the usual name of the method.
-    let dates = client.by_url_pager_2(&ByUrlRequest {}).collect_all().await.unwrap();
+    let dates = client.by_url().items().collect_all().await.unwrap();
     assert_eq!(dates.iter().map(Option::is_some).collect::<Vec<_>>(), [true, false, true]);
     assert_eq!(script.requests(), ["/v1/url", "/v1/url?$filter=a%20eq%20b"]);
-    assert_eq!(stop(client.by_url_pager_2(&ByUrlRequest {})).await, (4, PageErrorKind::Repeated));
+    assert_eq!(stop(client.by_url().items()).await, (4, PageErrorKind::Repeated));
 }
 
 #[tokio::test]
 async fn items_have_the_tolerance_and_the_types_of_the_client() {
     let beyond = ok(r#"[{"id":101}]"#);
-    let (client, script) =
+    let (client, _) =
         serve(&[beyond, beyond, ok(r#"{"prices":[0.10000000000000000001],"total":1}"#)]).await;
-    assert!(matches!(
-        client.by_link_pager(&ByLinkRequest::default()).collect_all().await,
-        Err(PagingError::Call(_))
-    ));
+    let error = client.by_link().items().collect_all().await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::InvalidResponse);
 
-    let client = tolerant::client::Client::new(script.transport());
-    // A task needs a pager that can move between threads.
-    let task = tokio::spawn(async move {
-        let pets = client
-            .by_link_pager(&tolerant::operations::ByLinkRequest::default())
-            .collect_all()
-            .await
-            .unwrap();
-        let prices = client
-            .by_offset_pager(&tolerant::operations::ByOffsetRequest::default())
-            .collect_all()
-            .await
-            .unwrap();
-        (pets[0].id, prices[0].to_string())
-    });
-    assert_eq!(task.await.unwrap(), (101, "0.10000000000000000001".to_owned()));
+    let client = client.with_tolerance(Tolerance::Tolerant);
+    assert_eq!(ids(&client.by_link().items().collect_all().await.unwrap()), [101]);
+    let prices = client.by_offset().items().collect_all().await.unwrap();
+    assert_eq!(texts(&prices), ["0.10000000000000000001"]);
 }

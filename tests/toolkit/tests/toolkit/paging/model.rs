@@ -10,11 +10,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use axum::http::{Request, Response};
 use counterpart::Body;
-use counterpart::client::{Client, PageInput, Paging, Transport, TransportFuture};
+use counterpart::client::{Client, PageInput, Paging, PendingCall, Transport, TransportFuture};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::json;
 
-use super::strict::operations::{ModelError, ModelRequest, ModelResponse};
+use super::strict::operations::ModelRequest;
 
 const POSITION: PageInput = PageInput::Query("position");
 /// The item with the index 0. The others follow it.
@@ -263,10 +263,9 @@ async fn list(
     let number = |number: usize| i64::try_from(number).unwrap();
     let request = ModelRequest { position: position.map(number), size: size.map(number) };
     let client = Client::new(Arc::clone(server));
-    let pager = client.pager::<_, ModelResponse, ModelError, usize>(&request, rule, |item| {
-        usize::try_from(item.value::<u64>()?).ok()
-    });
-    pager.collect_all().await.map_err(|error| error.to_string())
+    let items = PendingCall::new(&client, request)
+        .into_items(rule, |item| usize::try_from(item.value::<u64>()?).ok());
+    items.collect_all().await.map_err(|error| error.to_string())
 }
 
 /// Servers, each with a size that the caller may ask for.

@@ -1,12 +1,11 @@
 //! Cursors of `x-counterpart.page` whose property allows `null`.
 
 use counterpart::Cursor;
-use counterpart::server::{Call, CursorKeys, Failure};
+use counterpart::server::{Call, CursorKeys};
 
 use super::cursors::client::Client;
 use super::cursors::operations::{
-    ListOptionalError, ListOptionalRequest, ListOptionalResponse, ListRequiredError,
-    ListRequiredRequest, ListRequiredResponse,
+    ListOptionalRequest, ListOptionalResult, ListRequiredRequest, ListRequiredResult,
 };
 use super::cursors::server::{Numbers, Router};
 use super::cursors::types::{OptionalPage, RequiredPage};
@@ -20,22 +19,14 @@ fn page(cursor: Option<Cursor<i64>>) -> (Vec<i64>, Option<Cursor<i64>>) {
 }
 
 impl Numbers for Counter {
-    async fn list_optional(
-        &self,
-        _: Call,
-        request: ListOptionalRequest,
-    ) -> Result<ListOptionalResponse, Failure<ListOptionalError>> {
+    async fn list_optional(&self, _: Call, request: ListOptionalRequest) -> ListOptionalResult {
         let (items, next) = page(request.cursor);
-        Ok(ListOptionalResponse::Ok(OptionalPage { items, next: Some(next) }))
+        Ok(OptionalPage { items, next: Some(next) })
     }
 
-    async fn list_required(
-        &self,
-        _: Call,
-        request: ListRequiredRequest,
-    ) -> Result<ListRequiredResponse, Failure<ListRequiredError>> {
+    async fn list_required(&self, _: Call, request: ListRequiredRequest) -> ListRequiredResult {
         let (items, next) = page(request.cursor);
-        Ok(ListRequiredResponse::Ok(RequiredPage { items, next }))
+        Ok(RequiredPage { items, next })
     }
 }
 
@@ -43,8 +34,8 @@ impl Numbers for Counter {
 async fn null_ends_the_list() {
     let keys = CursorKeys::parse(&CursorKeys::generate("test").unwrap()).unwrap();
     let client = Client::new(Router { numbers: Counter, cursors: keys }.into_service());
-    let mut optional = client.list_optional_pages(ListOptionalRequest::default());
-    let mut required = client.list_required_pages(ListRequiredRequest::default());
+    let mut optional = client.list_optional().items();
+    let mut required = client.list_required().items();
     for expected in [Some(0), Some(1), Some(2), None] {
         assert_eq!(optional.next().await.transpose().unwrap(), expected);
         assert_eq!(required.next().await.transpose().unwrap(), expected);

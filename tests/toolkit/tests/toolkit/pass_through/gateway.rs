@@ -10,11 +10,10 @@ use counterpart::server::{
     Call, Caller, Failure, OriginalRequest, SecurityRequirement, Service, Unauthenticated,
 };
 use hyper_util::rt::TokioIo;
-use v2::operations::{
-    self, GetHealthError, GetHealthRequest, GetHealthResponse, OriginalError, OriginalResponse,
-    ProxyError, ProxyRequest, ProxyResponse,
+use v4::operations::{
+    self, GetHealthRequest, GetHealthResult, OriginalResult, ProxyRequest, ProxyResult,
 };
-use v2::server::{Authenticator, Backends, Credentials, Router};
+use v4::server::{Authenticator, Backends, Credentials, Router};
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
@@ -31,7 +30,7 @@ macro_rules! generated {
     };
 }
 
-generated!(v2, "/gateway/mod.rs");
+generated!(v4, "/gateway/mod.rs");
 generated!(v1, "/v1/mod.rs");
 generated!(legacy, "/legacy/mod.rs");
 
@@ -82,10 +81,10 @@ impl Backends for Gateway {
         call: Call,
         request: ProxyRequest,
         original: OriginalRequest,
-    ) -> Result<ProxyResponse, Failure<ProxyError>> {
+    ) -> ProxyResult {
         assert_eq!((call.caller().subject(), call.deadline()), ("ada", None));
         match request.name.as_str() {
-            "gone" => return Err(v2::problem::NoBackend::new("there is no such backend").into()),
+            "gone" => return Err(v4::problem::NoBackend::new("there is no such backend").into()),
             "socket" => return Ok(upgrade(original).into()),
             "slow" => tokio::time::sleep(SLOW).await,
             _ => {}
@@ -93,23 +92,15 @@ impl Backends for Gateway {
         Ok(echo(&request.path, original).into())
     }
 
-    async fn get_health(
-        &self,
-        _: Call,
-        request: GetHealthRequest,
-    ) -> Result<GetHealthResponse, Failure<GetHealthError>> {
+    async fn get_health(&self, _: Call, request: GetHealthRequest) -> GetHealthResult {
         if request.name == "slow" {
             tokio::time::sleep(SLOW).await;
         }
-        Ok(GetHealthResponse::NoContent)
+        Ok(())
     }
 
-    async fn original(
-        &self,
-        _: Call,
-        _: operations::OriginalRequest,
-    ) -> Result<OriginalResponse, Failure<OriginalError>> {
-        Ok(OriginalResponse::NoContent)
+    async fn original(&self, _: Call, _: operations::OriginalRequest) -> OriginalResult {
+        Ok(())
     }
 }
 
@@ -154,7 +145,7 @@ macro_rules! files {
     };
 }
 
-files!(v2, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
+files!(v4, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
 files!(v1, Failure<v1::operations::GetAssetError>, Failure<v1::operations::GetFileError>);
 files!(
     legacy,

@@ -8,10 +8,10 @@ use std::convert::Infallible;
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, Request, Response, request};
-use counterpart::client::{CallError, Transport};
+use counterpart::client::{ErrorKind, Transport};
 use counterpart::server::{Operation, Options};
-use gateway::v2::client::Client;
-use gateway::v2::operations::{ProxyError, ProxyRequest};
+use gateway::v4::client::Client;
+use gateway::v4::operations::ProxyError;
 use gateway::{SLOW, service};
 use http_body_util::{BodyExt, Full};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -179,17 +179,18 @@ async fn a_connection_can_be_upgraded() {
 async fn a_client_sends_the_rest_as_it_is_and_receives_the_whole_response() {
     let client = Client::new(service());
     let call = |name: &str, path: &str| {
-        let request = ProxyRequest::new(name.to_owned(), path.to_owned());
-        client.proxy(&request).with_header("authorization", "Bearer ada")
+        client.proxy(name, path).with_header("authorization", "Bearer ada")
     };
-    let response = call("q", "a//b%2F").with_header("x-status", "206").await.unwrap().into_inner();
+    let response = call("q", "a//b%2F").with_header("x-status", "206").await.unwrap();
     assert_eq!(response.status(), 206);
     assert_eq!(response.headers()["x-line"], "GET /backends/q/a//b%2F");
-    assert_eq!(call("q", "").await.unwrap().into_inner().headers()["x-line"], "GET /backends/q/");
-    assert!(matches!(call("gone", "a").await, Err(CallError::Problem(ProxyError::NoBackend(_)))));
-    let teapot = call("q", "a").with_header("x-status", "418").await;
-    assert!(matches!(teapot, Err(CallError::Undocumented(response)) if response.status == 418));
+    assert_eq!(call("q", "").await.unwrap().headers()["x-line"], "GET /backends/q/");
+    let gone = call("gone", "a").await.unwrap_err();
+    assert!(matches!(gone.problem(), Some(ProxyError::NoBackend(_))));
+    let teapot = call("q", "a").with_header("x-status", "418").await.unwrap_err();
+    assert_eq!(teapot.kind(), ErrorKind::Undocumented);
+    assert_eq!(teapot.status().unwrap(), 418);
     for path in ["../other", "a/%2E%2e/b", "a?b", "a#b", "a\\..", "a b", "health"] {
-        assert!(matches!(call("q", path).await, Err(CallError::InvalidRequest(_))), "{path}");
+        assert_eq!(call("q", path).await.unwrap_err().kind(), ErrorKind::InvalidRequest, "{path}");
     }
 }

@@ -12,7 +12,7 @@ async fn a_caller_is_warned_of_what_it_can_avoid() {
 
     let double = TestDouble::default();
     double.respond::<RecordRequest>(200, &both_sides::types::RecordOk { reel: 4 });
-    let body = RecordBody { title: "a".to_owned(), ..RecordBody::new(String::new()) };
+    let body = RecordBody { title: "a".to_owned(), ..RecordBody::new("") };
     let request = RecordRequest { room: 2, ..RecordRequest::new(1, body) };
     #[expect(deprecated, reason = "an optional parameter")]
     let tape = request.tape;
@@ -20,8 +20,8 @@ async fn a_caller_is_warned_of_what_it_can_avoid() {
     let mono = request.body.mono;
     let client = tolerant::client::Client::new(double);
     #[expect(deprecated, reason = "an operation")]
-    let call = client.record(&request);
-    let recording = call.await.unwrap().into_inner();
+    let call = client.record(1, request.body);
+    let recording = call.await.unwrap();
     #[expect(deprecated, reason = "a property of a response")]
     let reel = recording.reel;
     assert_eq!((tape, mono, reel), (None, None, 4));
@@ -33,7 +33,7 @@ fn a_crate_with_a_server_only_marks_the_methods_of_its_client() {
     let request = both_sides::operations::RecordRequest { tape: None, room: 2, body };
     let client = both_sides::client::Client::new(TestDouble::default());
     #[expect(deprecated, reason = "an operation")]
-    let call = client.record(&request);
+    let call = client.record(request.room, request.body.clone());
     drop(call);
     assert_eq!(request.tape(), 1);
 }

@@ -6,14 +6,13 @@ use std::sync::Mutex;
 
 use axum::http::Request;
 use counterpart::client::Transport;
-use counterpart::server::{Call, Failure};
+use counterpart::server::Call;
 use counterpart::{Body, BodyError, DecodeError, Event, Events};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::both_sides::client::Client;
 use super::both_sides::operations::{
-    self, ChatError, ChatRequest, ChatResponse, FollowEditsOkBody, FollowEditsRequest, WatchError,
-    WatchRequest, WatchResponse,
+    self, ChatRequest, ChatResult, FollowEditsOkBody, WatchRequest, WatchResult,
 };
 use super::both_sides::server::{Router, Studio};
 use super::both_sides::types::{FollowEditsOkEventStream, Take, WatchOkEvent};
@@ -40,15 +39,15 @@ fn client(events: &'static str) -> Client {
 }
 
 async fn chat(events: &'static str) -> Events<Take> {
-    client(events).chat(&ChatRequest::default()).await.unwrap().into_inner()
+    client(events).chat().await.unwrap()
 }
 
 /// Responds to `watch` with [`progress`], and to `chat` with this stream.
 struct Handlers(Mutex<Option<Events<Take>>>);
 
 macro_rules! not_called {
-    ($($method:ident($request:ident) -> $response:ident, $error:ident;)*) => {$(
-        async fn $method(&self, _: Call, _: operations::$request) -> Result<operations::$response, Failure<operations::$error>> {
+    ($($method:ident($request:ident) -> $result:ident;)*) => {$(
+        async fn $method(&self, _: Call, _: operations::$request) -> operations::$result {
             unreachable!("no test calls this operation")
         }
     )*};
@@ -56,21 +55,21 @@ macro_rules! not_called {
 
 impl Studio for Handlers {
     not_called! {
-        follow_edits(FollowEditsRequest) -> FollowEditsResponse, FollowEditsError;
-        upload(UploadRequest) -> UploadResponse, UploadError;
-        list_files(ListFilesRequest) -> ListFilesResponse, ListFilesError;
-        for_url(ForUrlRequest) -> ForUrlResponse, ForUrlError;
-        record(RecordRequest) -> RecordResponse, RecordError;
+        follow_edits(FollowEditsRequest) -> FollowEditsResult;
+        upload(UploadRequest) -> UploadResult;
+        list_files(ListFilesRequest) -> ListFilesResult;
+        for_url(ForUrlRequest) -> ForUrlResult;
+        record(RecordRequest) -> RecordResult;
     }
 
-    async fn watch(&self, _: Call, _: WatchRequest) -> Result<WatchResponse, Failure<WatchError>> {
+    async fn watch(&self, _: Call, _: WatchRequest) -> WatchResult {
         let misnamed =
             |data: WatchOkEvent| Event { name: Some("wrong".to_owned()), ..Event::from(data) };
-        Ok(WatchResponse::Ok(Events::new(stream::iter(progress()).map(misnamed))))
+        Ok(Events::new(stream::iter(progress()).map(misnamed)))
     }
 
-    async fn chat(&self, _: Call, _: ChatRequest) -> Result<ChatResponse, Failure<ChatError>> {
-        Ok(ChatResponse::Ok(self.0.lock().unwrap().take().unwrap()))
+    async fn chat(&self, _: Call, _: ChatRequest) -> ChatResult {
+        Ok(self.0.lock().unwrap().take().unwrap())
     }
 }
 
@@ -103,7 +102,7 @@ async fn only_a_complete_stream_ends_with_done() {
 
 #[tokio::test]
 async fn the_name_selects_the_variant() {
-    let mut events = client(PROGRESS).watch(&WatchRequest::default()).await.unwrap().into_inner();
+    let mut events = client(PROGRESS).watch().await.unwrap();
     assert!(!events.is_done());
     let received: Vec<_> = events.by_ref().map_ok(|event| event.data).try_collect().await.unwrap();
     assert_eq!(received, progress());
@@ -113,7 +112,7 @@ async fn the_name_selects_the_variant() {
 #[tokio::test]
 async fn unknown_names_and_invalid_data_do_not_end_a_stream() {
     let body = "event: ping\ndata: {\"a\n\ndata: 101\n\ndata: 7\n\n";
-    let mut events = client(body).watch(&WatchRequest::default()).await.unwrap().into_inner();
+    let mut events = client(body).watch().await.unwrap();
     for pointer in ["/event", ""] {
         let error = events.try_next().await.unwrap_err();
         let BodyError::Decode(DecodeError::Invalid(invalid)) = error else { panic!("{error}") };
@@ -128,8 +127,7 @@ async fn a_tolerant_client_keeps_unknown_events() {
 
     let body = "event: ping\ndata: {\"a\n\nevent: unrecognized\ndata: b\n\n";
     let client = tolerant::client::Client::new(responding("text/event-stream", body));
-    let events =
-        client.watch(&tolerant::operations::WatchRequest::default()).await.unwrap().into_inner();
+    let events = client.watch().await.unwrap();
     let received: Vec<_> = events.map_ok(|event| event.data).try_collect().await.unwrap();
     let ping = Kind::UnrecognizedEvent { name: "ping".to_owned(), data: "{\"a".to_owned() };
     assert_eq!(received, [ping, Kind::Unrecognized("b".to_owned())]);
@@ -138,7 +136,7 @@ async fn a_tolerant_client_keeps_unknown_events() {
 #[tokio::test]
 async fn done_is_no_variant_of_a_union() {
     let client = client("data: {\"kind\":\"fade\"}\n\ndata: [DONE]\n\n");
-    let body = client.follow_edits(&FollowEditsRequest::default()).await.unwrap().into_inner();
+    let body = client.follow_edits().await.unwrap();
     let FollowEditsOkBody::EventStream(events) = body else { panic!("{body:?}") };
     let is_fade = |event: Event<FollowEditsOkEventStream>| match event.data {
         FollowEditsOkEventStream::Cut(_) => false,
@@ -150,7 +148,7 @@ async fn done_is_no_variant_of_a_union() {
 #[tokio::test]
 async fn x_jsonl_has_lines() {
     let client = Client::new(responding("application/x-jsonl", "{\"number\":1}\n{\"number\":2}\n"));
-    let body = client.follow_edits(&FollowEditsRequest::default()).await.unwrap().into_inner();
+    let body = client.follow_edits().await.unwrap();
     let FollowEditsOkBody::Jsonl(lines) = body else { panic!("{body:?}") };
     assert_eq!(lines.map_ok(|take| take.number).try_collect::<Vec<_>>().await.unwrap(), [1, 2]);
 }

@@ -1,4 +1,4 @@
-//! The code that the interface `v3` has for `constructs/studio.yaml`.
+//! The generated code of `constructs/studio.yaml`.
 
 #![deny(deprecated, unfulfilled_lint_expectations)]
 
@@ -23,3 +23,4 @@ macro_rules! generated {
 
 generated!(both_sides, "/studio/mod.rs");
 generated!(tolerant, "/listener/mod.rs");
+generated!(v3, "/studio-v3/mod.rs");

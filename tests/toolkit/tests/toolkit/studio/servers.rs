@@ -1,4 +1,6 @@
 //! `servers` of paths and operations. The transports only record requests.
+//!
+//! Most tests use `v3`, whose `for_url` takes such transports. `v4` would connect to the hosts.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -8,8 +10,8 @@ use axum::http::{Request, Response};
 use counterpart::Body;
 use counterpart::client::{Transport, TransportFuture};
 
-use super::tolerant::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
-use super::tolerant::operations::{ForUrlRequest, ListFilesRequest, UploadRequest};
+use super::v3::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
+use super::v3::operations::{ForUrlRequest, ListFilesRequest, UploadRequest};
 
 const MAIN: &str = "https://api.studio.example/v1";
 
@@ -78,4 +80,26 @@ async fn a_server_can_be_replaced() {
         log.destinations(client).await,
         ["another region", MAIN, "https://api.studio.example/v2"]
     );
+}
+
+#[tokio::test]
+async fn a_client_from_a_url_resolves_relative_servers_and_stays_on_its_host() {
+    use super::tolerant::client::{Client, SERVER_EU_FILES_STUDIO_EXAMPLE};
+
+    let log = Log::default();
+    let paths = log.clone();
+    let site = axum::Router::new().fallback(async move |uri: http::Uri| {
+        paths.0.lock().unwrap().push(uri.to_string());
+        http::StatusCode::NO_CONTENT
+    });
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let base = format!("http://{}/v1", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, site).into_future());
+
+    let client = Client::new(base).with_key("secret");
+    client.upload().await.unwrap();
+    client.for_url().await.unwrap();
+    let elsewhere = client.with_server(SERVER_EU_FILES_STUDIO_EXAMPLE, log.transport("elsewhere"));
+    elsewhere.upload().await.unwrap();
+    assert_eq!(*log.0.lock().unwrap(), ["/v1/files", "/v2/files", "elsewhere"]);
 }

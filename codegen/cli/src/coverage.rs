@@ -75,10 +75,8 @@ pub(crate) fn run(arguments: &Coverage) -> Result<ExitStatus, String> {
         Some((program, words)) => {
             let folder = temporary_folder()
                 .map_err(|error| format!("no folder for the records: {error}"))?;
-            let report =
-                run_tests(program, words, &folder).and_then(|()| Ok(coverage.report(&folder)?));
-            let _ = std::fs::remove_dir_all(&folder);
-            report?
+            run_tests(program, words, folder.path())?;
+            coverage.report(folder.path())?
         }
         None => coverage.report(&arguments.records()?)?,
     };

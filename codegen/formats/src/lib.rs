@@ -31,6 +31,8 @@ pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;
 pub mod kubernetes;
+#[doc(hidden)]
+pub mod media_type;
 pub mod path_template;
 pub mod protovalidate;
 pub mod re2;

@@ -10,6 +10,8 @@ use std::path::{Component, Path, PathBuf};
 use counterpart_build::{Build, Diagnostics, Include, Language, Sources};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 
+use tempfile::TempDir;
+
 use super::tree::{Folder, Object, Tree, git, top_of_repository};
 use crate::temporary::temporary_folder;
 
@@ -24,7 +26,7 @@ pub(super) struct Export {
     tree: Tree,
     /// The top folder of the working tree.
     top: PathBuf,
-    folder: PathBuf,
+    folder: TempDir,
 }
 
 /// Links to folders can form a cycle, so those in a linked folder are skipped.
@@ -48,7 +50,8 @@ impl Export {
             .map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
         let export = Self { revision: revision.to_owned(), tree, top, folder };
         // The search for the imports of protos ends at the top of a repository.
-        std::fs::create_dir(export.folder.join(".git")).map_err(|error| export.failure(&error))?;
+        std::fs::create_dir(export.folder.path().join(".git"))
+            .map_err(|error| export.failure(&error))?;
         Ok(export)
     }
 
@@ -58,7 +61,7 @@ impl Export {
         let path =
             path.ok_or_else(|| format!("`{}` is outside the git repository", typed.display()))?;
         match self.copy_contract(&path) {
-            Ok(true) => Ok(self.folder.join(path)),
+            Ok(true) => Ok(self.folder.path().join(path)),
             Ok(false) => Err(format!(
                 "`{}` does not exist in the revision `{}`; if it is new, there is nothing to \
                  compare, and if it was moved, name its old path",
@@ -74,7 +77,7 @@ impl Export {
     pub(super) fn include(&self, typed: &Path) -> Result<PathBuf, String> {
         let Some(path) = self.in_repository(typed) else { return Ok(typed.to_owned()) };
         match self.copy(&path).map_err(|error| self.failure(&error))? {
-            Object::Folder(_) => Ok(self.folder.join(path)),
+            Object::Folder(_) => Ok(self.folder.path().join(path)),
             // Git does not follow a link into a submodule.
             Object::File(_) | Object::Missing => match typed.canonicalize() {
                 Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => {
@@ -89,8 +92,10 @@ impl Export {
     pub(super) fn shown(&self, text: &str) -> String {
         // Paths below the current folder can be relative.
         let current = Path::new(".").canonicalize().unwrap_or_default();
-        let spellings =
-            [self.folder.as_path(), self.folder.strip_prefix(current).unwrap_or(&self.folder)];
+        let spellings = [
+            self.folder.path(),
+            self.folder.path().strip_prefix(current).unwrap_or(self.folder.path()),
+        ];
         let prefix = format!("{}:", self.revision);
         let replace =
             |text: String, form: &Path| text.replace(&form.join("").display().to_string(), &prefix);
@@ -132,7 +137,7 @@ impl Export {
 
     /// Returns false if the revision has nothing at this path.
     fn copy_contract(&self, path: &Path) -> io::Result<bool> {
-        let copy = self.folder.join(path);
+        let copy = self.folder.path().join(path);
         match self.copy(path)? {
             Object::Missing => return Ok(false),
             // CustomResourceDefinitions are directly in their folder.
@@ -159,7 +164,8 @@ impl Export {
     /// copy.
     fn copy_references(&self, document: &Path) {
         let read = |file: &Path| {
-            let path = file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?;
+            let path =
+                file.strip_prefix(self.folder.path()).map_err(|_| io::ErrorKind::NotFound)?;
             self.copy(path)?;
             Disk.read(file, MAX_BYTES)
         };
@@ -186,7 +192,7 @@ impl Export {
             if entry.is_submodule() {
                 match self.tree.object(&path) {
                     Ok(Object::Folder(submodule)) => {
-                        std::fs::create_dir_all(self.folder.join(&path).join(".git"))?;
+                        std::fs::create_dir_all(self.folder.path().join(&path).join(".git"))?;
                         self.copy_protos(contract, &submodule, &path, links)?;
                     }
                     Err(error) if path.starts_with(contract) => return Err(error),
@@ -213,7 +219,7 @@ impl Export {
     /// Writes a file, or creates a folder without its content. A link becomes a copy of its target.
     fn copy(&self, path: &Path) -> io::Result<Object> {
         let object = self.tree.object(path)?;
-        let target = self.folder.join(path);
+        let target = self.folder.path().join(path);
         match &object {
             Object::File(content) => write(&target, content)?,
             Object::Folder(_) => std::fs::create_dir_all(target)?,
@@ -224,12 +230,6 @@ impl Export {
 
     fn failure(&self, error: &io::Error) -> String {
         format!("the files of the revision `{}` cannot be copied: {error}", self.revision)
-    }
-}
-
-impl Drop for Export {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.folder);
     }
 }
 

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use counterpart_formats::ip_address::is_loopback;
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_values::resources::percent_encoded;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
@@ -297,7 +298,7 @@ impl Client {
             .get(CONTENT_TYPE)
             .and_then(|value| value.to_str().ok())
             .unwrap_or_default();
-        let essence = media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+        let essence = lowercase_essence(media_type);
         let mut body = Vec::new();
         if essence == "text/event-stream" {
             return Ok(body);

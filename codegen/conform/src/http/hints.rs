@@ -5,12 +5,11 @@ use std::collections::{HashMap, HashSet};
 use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Contract, Media, Operation, Origin, Part, Shape};
 use counterpart_values::json::constant;
 use counterpart_values::resources::percent_decoded;
 use serde_json::Value;
-
-use super::response::essence;
 
 /// The examples, links and `readOnly` properties of a document, from
 /// [`Document::open`](super::Document::open).
@@ -104,7 +103,7 @@ impl Hints {
     }
 
     pub(super) fn is_read_only_part(&self, body: &Origin, media: &Media, part: &Part) -> bool {
-        let key = (body.span, essence(&media.media_type), part.name.wire.clone());
+        let key = (body.span, lowercase_essence(&media.media_type), part.name.wire.clone());
         self.read_only_parts.contains(&key)
     }
 }
@@ -159,7 +158,7 @@ impl<'w> Reader<'_, 'w> {
 
         let mut parts = Vec::new();
         for media in content.into_iter().flat_map(Node::members) {
-            let media_type = essence(media.name);
+            let media_type = lowercase_essence(media.name);
             let schema = media.value.get("schema").filter(|_| media_type.starts_with("multipart/"));
             let conjuncts = schema.into_iter().flat_map(|schema| self.conjuncts(schema));
             let properties = conjuncts.filter_map(|one| one.get("properties"));

@@ -1,5 +1,6 @@
 //! Compares a response with those that the contract declares for an operation.
 
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Content, Contract, ErrorKind, HeaderField, JsonType, Kind, Media, MemberSource, Method,
     Operation, Presence, Problem, Status,
@@ -358,18 +359,13 @@ fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`.
 /// Parameters such as `charset` make no difference.
 pub(super) fn is_in_range(found: &str, declared: &str) -> bool {
-    let found = essence(found);
-    let declared = essence(declared);
+    let found = lowercase_essence(found);
+    let declared = lowercase_essence(declared);
     match declared.strip_suffix('*') {
         Some("*/") => true,
         Some(prefix) => found.starts_with(prefix),
         None => found == declared,
     }
-}
-
-/// A media type in lower case, without its parameters.
-pub(super) fn essence(media_type: &str) -> String {
-    media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase()
 }
 
 fn parse(body: &[u8]) -> Result<Value, Fault> {

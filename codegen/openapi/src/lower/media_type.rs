@@ -1,5 +1,7 @@
 //! Classifies media types.
 
+use counterpart_formats::media_type::lowercase_essence;
+
 /// How a body is decoded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Family {
@@ -18,7 +20,7 @@ pub(super) enum Family {
 
 /// The type and subtype in lower case, without parameters. `None` if the media type is invalid.
 pub(super) fn essence(text: &str) -> Option<String> {
-    let essence = text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+    let essence = lowercase_essence(text);
     let (kind, subtype) = essence.split_once('/')?;
     let token = |text: &str| {
         !text.is_empty()

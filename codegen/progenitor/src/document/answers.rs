@@ -3,10 +3,10 @@
 use std::iter;
 
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Content as Sent, Media, Method, Operation, Response, Status, Type};
 use openapiv3::{Content, MediaType, ReferenceOr, Schema, StatusCode};
 
-use super::bodies::essence;
 use super::make;
 use super::schemas::{Place, Schemas, UnsupportedType};
 use super::spelling::pascal;
@@ -144,7 +144,7 @@ impl<'a> Schemas<'a> {
                 return None;
             }
             // Without a schema, progenitor breaks at what it takes for JSON.
-            Sent::Bytes if essence(written) == "application/json" => {
+            Sent::Bytes if lowercase_essence(written) == "application/json" => {
                 Body::Bytes("application/octet-stream")
             }
             Sent::Bytes => Body::Bytes(written),
@@ -180,7 +180,8 @@ impl<'a> Schemas<'a> {
 }
 
 pub(super) fn is_json(media: &Media) -> bool {
-    matches!(media.content, Sent::Json(_)) && essence(&media.media_type) == "application/json"
+    matches!(media.content, Sent::Json(_))
+        && lowercase_essence(&media.media_type) == "application/json"
 }
 
 /// Streams of bytes are the same type to progenitor, whatever their media type.

@@ -3,6 +3,7 @@
 use std::iter;
 
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Additional, Content, Media, Object, Operation, ParameterStyle, RequestBody, Type,
 };
@@ -91,7 +92,7 @@ impl<'a> Schemas<'a> {
         place: &Place<'a>,
     ) -> Result<(String, ReferenceOr<Schema>), UnsupportedType> {
         let written = media.media_type.as_str();
-        let essence = essence(written);
+        let essence = lowercase_essence(written);
         match &media.content {
             Content::Json(ty) if essence == "application/json" => {
                 Ok((essence, self.schema(ty, place)?))
@@ -136,10 +137,4 @@ impl<'a> Schemas<'a> {
         let kept = matches!(object.additional, Additional::Kept { .. });
         !kept && object.members.iter().all(|member| plain(&member.ty))
     }
-}
-
-/// The media type without its parameters.
-pub(super) fn essence(media_type: &str) -> String {
-    let end = media_type.find(';').unwrap_or(media_type.len());
-    media_type.get(..end).unwrap_or_default().trim().to_ascii_lowercase()
 }

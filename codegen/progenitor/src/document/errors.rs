@@ -3,13 +3,13 @@
 use std::iter;
 
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
     Content as Sent, ErrorCase, ErrorKind, Media, Method, Operation, Problem, Status, Type,
 };
 use openapiv3::{Content, MediaType, ReferenceOr, StatusCode};
 
 use super::answers::{is_json, json};
-use super::bodies::essence;
 use super::schemas::Schemas;
 
 /// The body of an error response, as far as progenitor can tell them apart.
@@ -70,7 +70,8 @@ impl<'a> Schemas<'a> {
             ErrorKind::Codeless { media, .. } => {
                 let json = |media: &'a Media| match &media.content {
                     Sent::Json(ty)
-                        if is_json(media) || essence(&media.media_type).ends_with("+json") =>
+                        if is_json(media)
+                            || lowercase_essence(&media.media_type).ends_with("+json") =>
                     {
                         Some(ty)
                     }
@@ -101,7 +102,7 @@ impl<'a> Schemas<'a> {
             }
             ErrorKind::Bare { .. } => Vec::new(),
         };
-        if all.iter().any(|media_type| essence(media_type) == "application/json") {
+        if all.iter().any(|media_type| lowercase_essence(media_type) == "application/json") {
             Vec::new()
         } else {
             all
@@ -134,7 +135,7 @@ impl<'a> Schemas<'a> {
                 );
                 let diagnostic = Diagnostic::unsupported(codes::progenitor::BYTES, message);
                 self.diagnostics.push(diagnostic.at(case.origin.span, "not JSON"));
-                let called = if essence(media_type) == "application/json" {
+                let called = if lowercase_essence(media_type) == "application/json" {
                     "application/octet-stream"
                 } else {
                     media_type

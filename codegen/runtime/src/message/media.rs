@@ -2,6 +2,7 @@
 
 use super::Parameter;
 use super::parts::PartRule;
+pub(crate) use counterpart_formats::media_type::essence;
 use std::cmp::Reverse;
 
 /// How the content of a media type is read and written.
@@ -117,11 +118,6 @@ pub(crate) fn field_text(field: &http::HeaderValue) -> Option<&str> {
             Some(start.valid().rsplit_once(';')?.0)
         }
     })
-}
-
-/// The media type without its parameters.
-pub(crate) fn essence(media_type: &str) -> &str {
-    media_type.split(';').next().unwrap_or_default().trim()
 }
 
 /// The names and values of the parameters, without quotes around values.

@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_document::load::{Document, Identity, Node};
+use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{Literal, Status};
 use counterpart_openapi::literal;
 use counterpart_values::resources::title;
@@ -18,7 +19,7 @@ use super::error_schemas::{ErrorSchemas, Occurrence, reason_phrase};
 use super::shape::Shape;
 use super::source::{Dialect, Source, items, response, swagger_schema};
 use crate::http::client::Response;
-use crate::http::response::{compare, declares_media_type, essence, has_body, status_name};
+use crate::http::response::{compare, declares_media_type, has_body, status_name};
 
 const MAX_MEDIA_TYPES: usize = 4;
 
@@ -72,7 +73,7 @@ impl Cases {
         if !has_body(observation.operation, response) {
             return;
         }
-        let media_type = essence(response.header("content-type").unwrap_or_default());
+        let media_type = lowercase_essence(response.header("content-type").unwrap_or_default());
         let body = response.json().filter(|_| is_json(&media_type));
         let is_described = is_media_type(&media_type)
             && !(observation.is_private)(&media_type)
@@ -368,7 +369,8 @@ fn produces(source: &Source<'_>, operation: Node<'_>, media_type: &str, shape: &
     } else {
         items(source.root(), "produces")
     };
-    let declared: Vec<String> = list.into_iter().filter_map(Node::as_str).map(essence).collect();
+    let declared: Vec<String> =
+        list.into_iter().filter_map(Node::as_str).map(lowercase_essence).collect();
     let is_for_files = |name: &String| {
         !["json", "xml", "yaml", "protobuf", "msgpack", "cbor"]
             .iter()

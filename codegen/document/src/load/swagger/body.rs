@@ -8,6 +8,7 @@ use super::parameter::{Encoding, KEYWORDS, Serialization};
 use super::plan::{Plan, Role};
 use super::value::{Object, Value, is_definition, text, texts, values};
 use crate::load::Node;
+use counterpart_formats::media_type::lowercase_essence;
 use std::collections::HashMap;
 
 const JSON: &str = "application/json";
@@ -115,8 +116,9 @@ impl<'w> Plan<'w> {
         let fields = self.fields(items, operation);
         let origin = items.first().copied().unwrap_or(operation);
         let listed = self.listed_types(operation, "consumes");
-        let find =
-            |wanted: &str| listed.iter().copied().find(|media_type| essence(media_type) == wanted);
+        let find = |wanted: &str| {
+            listed.iter().copied().find(|media_type| lowercase_essence(media_type) == wanted)
+        };
         let (url_encoded, multipart) = match (find(URL_ENCODED), find(MULTIPART)) {
             (_, multipart) if fields.iter().any(|field| self.has_files(field.parameter)) => {
                 (None, multipart.or(Some(MULTIPART)))
@@ -271,7 +273,7 @@ fn has_structure(schema: Node<'_>) -> bool {
 
 /// Returns `true` if this media type can represent an object or an array.
 fn is_structured(media_type: &str) -> bool {
-    let name = essence(media_type);
+    let name = lowercase_essence(media_type);
     let ends = [
         "/json",
         "+json",
@@ -285,8 +287,4 @@ fn is_structured(media_type: &str) -> bool {
         "cbor",
     ];
     ends.into_iter().any(|end| name.ends_with(end))
-}
-
-fn essence(media_type: &str) -> String {
-    media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase()
 }

@@ -74,8 +74,8 @@ enum Part {
     /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust.
     /// Runs only if it is named.
     Clients,
-    /// `cargo xtask demo` and `cargo xtask test` in fresh clones of the last commit, the tests
-    /// compared with an earlier release. Runs only if it is named.
+    /// `cargo xtask demo`, `cargo test` and `cargo xtask test` in fresh clones of the last commit.
+    /// Runs only if it is named.
     FirstRun,
 }
 

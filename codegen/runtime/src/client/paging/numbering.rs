@@ -4,6 +4,12 @@
 //! is still wrong. So the counts and the items of the responses are compared with what was
 //! requested. Counts alone prove nothing, since many are estimates: where they suggest a wrong
 //! first number, one more request finds out, and only its result can be an error.
+//!
+//! - If the second page begins with the last item of the first one, the offsets 1 and 0 are
+//!   requested. It is an error if both give the first page.
+//! - If the list is one item or one page shorter than its count, the position before `first` is
+//!   requested. It is an error if that gives items which the server has not sent before, and none
+//!   if the server refuses the request.
 
 use super::input::PageInput;
 use super::rule::{First, Unit};
@@ -153,9 +159,8 @@ impl Numbering {
         })
     }
 
-    /// Returns true if a response lacks the counts, although the previous one has promised a page.
-    pub(super) fn lacks_announced_page(&self, page: &Summary) -> bool {
-        self.is_page_announced && page.page_count.is_none() && page.total.is_none()
+    pub(super) fn is_page_announced(&self) -> bool {
+        self.is_page_announced
     }
 
     /// Compares the second page with the first one, which shows whether it really follows it.

@@ -1,4 +1,4 @@
-//! Responses without the array of items.
+//! Responses without items.
 //!
 //! Many servers omit an empty array, or write `null`. Others report a failure with the status 200:
 //! `{"error":"try again"}`. Taking that for an empty page would cut the list short.
@@ -10,6 +10,11 @@ use crate::message::body::Body;
 use crate::message::{Read, Reader, Response};
 use bytes::Bytes;
 use http::HeaderMap;
+
+/// Arrays that accompany a list, also an empty one. The generator has the same names.
+const REMARKS: &[&str] = &["errors", "warnings", "links", "schemas"];
+/// The most arrays of a response that are examined, since each needs a decoding of the response.
+const MOST_LISTS: usize = 16;
 
 /// Tells which properties the response of an operation declares.
 #[derive(Clone, Copy)]
@@ -30,32 +35,62 @@ impl Declarations {
 
     /// A property that is refused has a declared type, or the response has required properties.
     fn is_undeclared(self, name: &str, headers: &HeaderMap) -> bool {
-        let (expected, count_undeclared) = match self {
-            Self::Decoded { expected, count_undeclared } => (expected, count_undeclared),
-            Self::Listed(names) => return names.is_some_and(|names| !names.contains(&name)),
-        };
+        if let Self::Listed(names) = self {
+            return names.is_some_and(|names| !names.contains(&name));
+        }
+        let body = JsonObject::from_members([(name.to_owned(), Json::of(&0_u64))]).into_json();
+        self.undeclared_nodes(body.as_raw().to_owned(), headers).is_some_and(|nodes| nodes > 0)
+    }
 
+    /// The name of a filled array that the contract does not declare. A server that has another
+    /// name for the items sends one.
+    pub(super) fn undeclared_list(self, root: Value<'_>, headers: &HeaderMap) -> Option<String> {
+        let body = root.tape.raw(root.node);
+        let mut waiting = vec![(root, None)];
+        let mut lists = Vec::new();
+        while let Some((object, outermost)) = waiting.pop() {
+            let keys = (object.kind() == Kind::Object).then(|| object.tape.keys(object.node));
+            for key in keys.into_iter().flatten() {
+                let (name, value) = (object.tape.str(key), object.at(key + 1));
+                if value.nodes() == 1 || REMARKS.contains(&name.trim_start_matches('_')) {
+                    continue;
+                }
+                let outermost = outermost.unwrap_or(key);
+                match value.kind() {
+                    Kind::Array => lists.push((value, name, outermost)),
+                    _ => waiting.push((value, Some(outermost))),
+                }
+            }
+        }
+
+        let (_, name, _) = lists.into_iter().take(MOST_LISTS).find(|(list, _, outermost)| {
+            if matches!(self, Self::Listed(_)) {
+                return self.is_undeclared(&root.tape.str(*outermost), headers);
+            }
+            // The type has skipped the list if all of its content counts as undeclared. Whole
+            // responses are decoded, since they may have required properties.
+            let emptied = body.replacen(root.tape.raw(list.node), "[]", 1);
+            let nodes = |body: String| self.undeclared_nodes(body, headers);
+            let counts = nodes(body.to_owned()).zip(nodes(emptied));
+            counts.is_some_and(|(all, rest)| all.saturating_sub(rest) as usize + 1 >= list.nodes())
+        })?;
+        Some(name.into_owned())
+    }
+
+    /// `None` if the body is invalid.
+    fn undeclared_nodes(self, body: String, headers: &HeaderMap) -> Option<u32> {
+        let Self::Decoded { expected, count_undeclared } = self else { return None };
         let mut response = http::Response::new(Body::empty());
         response.headers_mut().clone_from(headers);
-        let Arrived::Awaited(awaited, _) = arrived(response, expected, false) else {
-            return false;
-        };
-        let body = JsonObject::from_members([(name.to_owned(), Json::of(&0_u64))]).into_json();
-        awaited.with(Bytes::from(body.as_raw().to_owned())).is_ok_and(|incoming| {
-            let undeclared = incoming.message.read(Mode::Response, count_undeclared);
-            undeclared.is_ok_and(|nodes| nodes > 0)
-        })
+        let Arrived::Awaited(awaited, _) = arrived(response, expected, false) else { return None };
+        let incoming = awaited.with(Bytes::from(body)).ok()?;
+        incoming.message.read(Mode::Response, count_undeclared).ok()
     }
 }
 
-/// Checks that a response with the status 200 and no items can be an empty page. The error
-/// completes the sentence "the response …".
-pub(super) fn check_empty_page(
-    root: Value<'_>,
-    headers: &HeaderMap,
-    paging: &Paging,
-    declarations: Declarations,
-) -> Result<(), String> {
+/// Checks that a response without items reports no failure. The error completes the sentence "the
+/// response …".
+pub(super) fn check_empty_page(root: Value<'_>, paging: &Paging) -> Result<(), String> {
     // The objects on the way to the array.
     let mut object = Some(root);
     for name in paging.items {
@@ -63,12 +98,21 @@ pub(super) fn check_empty_page(
         if outer.kind() != Kind::Object {
             return Err("has no array of items".to_owned());
         }
-        if let Some(property) = failure_property(outer) {
+        if let Some(property) = failure_property(outer, name) {
             return Err(format!("has no items, and reports a failure in `{property}`"));
         }
         object = outer.get(name);
     }
+    Ok(())
+}
 
+/// Checks that a response without the array has something in common with a page.
+pub(super) fn check_omitted_array(
+    root: Value<'_>,
+    headers: &HeaderMap,
+    paging: &Paging,
+    declarations: Declarations,
+) -> Result<(), String> {
     if root.kind() != Kind::Object || root.nodes() == 1 {
         return Ok(());
     }
@@ -83,17 +127,19 @@ pub(super) fn check_empty_page(
 }
 
 /// The property by which an object reports a failure in one of the usual ways. Some documents
-/// declare these next to the items.
-fn failure_property(object: Value<'_>) -> Option<&'static str> {
+/// declare these next to the items. The property `list` leads to the items, whatever its name is.
+fn failure_property(object: Value<'_>, list: &str) -> Option<&'static str> {
     let has_content = |value: Value<'_>| match value.kind() {
         Kind::Array | Kind::Object => value.nodes() > 1,
         _ => !matches!(value.tape.raw(value.node), "null" | "false" | "0" | r#""""#),
     };
-    ["error", "errors", "ok", "success", "status"].into_iter().find(|name| {
-        object.get(name).is_some_and(|value| match *name {
-            "ok" | "success" => value.is_text("false"),
-            "status" => value.is_text(r#""error""#),
-            _ => has_content(value),
-        })
-    })
+    ["error", "errors", "ok", "success", "status"].into_iter().filter(|name| *name != list).find(
+        |name| {
+            object.get(name).is_some_and(|value| match *name {
+                "ok" | "success" => value.is_text("false"),
+                "status" => value.is_text(r#""error""#),
+                _ => has_content(value),
+            })
+        },
+    )
 }

@@ -7,7 +7,7 @@ use super::input::{PageInput, text};
 use super::link::next_link;
 use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
-use super::omitted::{Declarations, check_empty_page};
+use super::omitted::{Declarations, check_empty_page, check_omitted_array};
 use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
@@ -38,6 +38,10 @@ pub(crate) struct Progress {
     cursor: Option<String>,
     /// A fingerprint of the previous page, if a repeated cursor ends the list.
     previous_page: Option<u64>,
+    /// The flag of the previous page.
+    previous_flag: Option<Flag>,
+    /// Whether a response has had the array of items, which shows that the server uses its name.
+    has_seen_array: bool,
 }
 
 /// The next step of a pager.
@@ -96,6 +100,8 @@ impl Progress {
             seen,
             cursor,
             previous_page: None,
+            previous_flag: None,
+            has_seen_array: false,
         }
     }
 
@@ -210,17 +216,18 @@ impl Progress {
                     .map_err(|invalid| no_page(&format!("has invalid items: {invalid}")))?;
                 tape.elements(array.node).map(|node| array.at(node)).collect()
             }
-            None if status == StatusCode::OK => {
-                check_empty_page(root, page.headers, &self.paging, self.declarations)
-                    .map_err(|reason| no_page(&reason))?;
-                Vec::new()
-            }
+            None if status == StatusCode::OK => Vec::new(),
             _ => return Err(no_page("has no array of items")),
         };
         let summary = self.summary(root, &items);
-        if array.is_none() {
-            self.refuse_missing_page(root, &summary).map_err(no_page)?;
+        if items.is_empty() {
+            check_empty_page(root, &self.paging).map_err(|reason| no_page(&reason))?;
         }
+        if array.is_none() {
+            self.refuse_missing_page(root, page.headers, &summary)
+                .map_err(|reason| no_page(&reason))?;
+        }
+        self.has_seen_array |= array.is_some();
 
         if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
             let checked = numbering.check_start(&summary);
@@ -235,6 +242,7 @@ impl Progress {
             return Ok(Treatment::Discard);
         }
         self.refuse_repeated_page(&summary)?;
+        self.previous_flag = summary.flag;
         if let Some(numbering) = &mut self.numbering {
             numbering.count(&summary);
         }
@@ -275,10 +283,27 @@ impl Progress {
     }
 
     /// Judges a response without the array of items. `{}` is how many servers write an empty page.
-    fn refuse_missing_page(&self, root: Value<'_>, page: &Summary) -> Result<(), &'static str> {
-        let is_blank = root.nodes() == 1 || page.flag.is_some();
-        if !is_blank && self.numbering.as_ref().is_some_and(|it| it.lacks_announced_page(page)) {
-            return Err("has neither items nor counts, although the previous page announces more");
+    fn refuse_missing_page(
+        &self,
+        root: Value<'_>,
+        headers: &HeaderMap,
+        page: &Summary,
+    ) -> Result<(), String> {
+        check_omitted_array(root, headers, &self.paging, self.declarations)?;
+        if !self.has_seen_array
+            && let Some(name) = self.declarations.undeclared_list(root, headers)
+        {
+            return Err(format!(
+                "has no items, but a list in `{name}`, which the contract does not declare"
+            ));
+        }
+
+        let is_announced = self.previous_flag == Some(Flag::More)
+            || self.numbering.as_ref().is_some_and(Numbering::is_page_announced);
+        let has_position = page.flag.is_some() || page.page_count.or(page.total).is_some();
+        if is_announced && !has_position && root.nodes() > 1 {
+            let reason = "has no items, flag or count, although the previous page announces more";
+            return Err(reason.to_owned());
         }
         Ok(())
     }
@@ -430,7 +455,10 @@ impl Progress {
             self.cursor = Some(text(cursor));
             return self.turn_to(input, cursor);
         }
-        Next::Error(self.error(PageErrorKind::Repeated, REPEATED_CURSOR))
+        let is_url = text(cursor).contains("://") || text(cursor).contains('?');
+        let hint =
+            if is_url { "; it is a URL, so set `style = \"next-url\"` in the rule" } else { "" };
+        Next::Error(self.error(PageErrorKind::Repeated, format!("{REPEATED_CURSOR}{hint}")))
     }
 
     fn turn_to_url(&mut self, url: String) -> Next {

@@ -33,6 +33,7 @@ mod memory_cap;
 mod oauth;
 mod operations;
 mod outgoing;
+mod pages;
 mod ping;
 mod policies;
 mod postponed;

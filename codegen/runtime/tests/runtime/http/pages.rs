@@ -1,0 +1,89 @@
+//! A list has every item or ends with an error, whatever a server sends in place of a page.
+
+use counterpart::client::{
+    ListStart, ListWalk, PageError, PageErrorKind, PageInput, Paging, Tolerance,
+};
+use counterpart::message::RequestSpec;
+use counterpart_test_support::random::{Random, sample_or_all, seed};
+use serde_json::{Value, json};
+
+static SPEC: RequestSpec =
+    RequestSpec { name: "", method: "GET", path: "/", rivals: &[], security: &[], fields: &[] };
+const DECLARED: &[&str] =
+    &["data", "errors", "next", "more", "done", "total", "code", "success", "error", "facets"];
+const POSITION: PageInput = PageInput::Query("at");
+
+/// The number of items that a rule takes from these responses.
+fn read(rule: Paging, pages: &[Value]) -> Result<usize, PageError> {
+    let start = ListStart {
+        spec: &SPEC,
+        base: None,
+        path: "/".to_owned(),
+        parameters: String::new(),
+        constants: String::new(),
+        body: None,
+        properties: Some(DECLARED),
+        tolerance: Tolerance::Strict,
+    };
+    let mut walk = ListWalk::new(rule, start);
+    let mut pages = pages.iter();
+    let mut count = 0;
+    while walk.next_request()?.is_some() {
+        let response = http::Response::new(pages.next().unwrap().to_string().into());
+        count += walk.receive(&response)?.map_or(0, |items| items.len());
+    }
+    Ok(count)
+}
+
+fn by_cursor() -> Paging {
+    Paging::cursor(POSITION, &["next"]).items(&["data"])
+}
+
+#[test]
+fn a_failure_never_ends_a_list_and_an_empty_page_does() {
+    let mut random = Random::new(seed());
+    for _ in 0..sample_or_all(500, 20_000) {
+        let styles =
+            [by_cursor(), Paging::pages_from(POSITION, 1), Paging::offsets_from(POSITION, 0)];
+        let rule = random.one(&styles).clone().items(&["data"]);
+        let rules = [rule.clone(), rule.clone().more(&["more"]), rule.done(&["done"])];
+        let sign = random.below(rules.len());
+
+        let length = random.below(4);
+        let page = |at: usize| json!({ "data": [2 * at, 2 * at + 1], "next": at + 1, "more": true, "done": false });
+        let mut failures = vec![
+            json!({ "success": false, "data": [] }),
+            json!({ "error": "busy", "data": [], "more": false, "done": true }),
+            json!({ "errors": [{}], "data": null }),
+            json!({ "message": "busy" }),
+        ];
+        failures.extend((sign > 0 && length > 0).then(|| json!({ "code": 7 })));
+        failures.extend((length == 0).then(|| json!({ "code": 0, "rows": [1] })));
+        let ends = [
+            json!({}),
+            json!({ "data": [] }),
+            json!({ "data": [], "success": true, "error": null, "errors": [], "rows": [1] }),
+            json!({ "more": false, "done": true, "facets": [1], "_links": [1] }),
+        ];
+
+        let fails = random.percent(50);
+        let last = random.one(if fails { &failures[..] } else { &ends[..] }).clone();
+        let pages: Vec<Value> = (0..length).map(page).chain([last]).collect();
+        let expected = if fails { Err(PageErrorKind::NotAPage) } else { Ok(2 * length) };
+        let outcome = read(rules[sign].clone(), &pages).map_err(|error| error.kind());
+        assert_eq!(outcome, expected, "{:?} reads {pages:?}", rules[sign]);
+    }
+}
+
+#[test]
+fn a_list_of_errors_is_no_failure() {
+    let rule = by_cursor().items(&["errors", "rows"]);
+    assert_eq!(read(rule, &[json!({ "errors": { "rows": [] } })]).unwrap(), 0);
+}
+
+#[test]
+fn a_repeated_cursor_that_is_a_url_is_named() {
+    let page = json!({ "data": [1], "next": "https://api.example/?at=2" });
+    let error = read(by_cursor(), &[page.clone(), page]).unwrap_err();
+    assert!(error.to_string().contains(r#"set `style = "next-url"`"#), "{error}");
+}

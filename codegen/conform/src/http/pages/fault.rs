@@ -30,7 +30,8 @@ pub(super) enum Kind {
     Refused(u16),
     Error(PageErrorKind, String),
     EmptyPages,
-    /// The array at this pointer follows the page size, and that of the rule does not.
+    /// The array at this pointer follows the page size, and that of the rule does not. Or it is
+    /// filled, and that of the rule never is.
     OtherArray(String),
 }
 
@@ -105,6 +106,13 @@ impl Fault {
         let mut values = small.first_values().into_iter();
         let (path, _) = values.find(|(path, value)| length(value) == Some(size) && grows(path))?;
         Some(Self::new(small, Kind::OtherArray(pointer(&path)), 0))
+    }
+
+    /// Finds a filled array in the responses of a walk that has ended without any item.
+    pub(super) fn unread_array(walk: &Walk) -> Option<Self> {
+        let has_ended = !matches!(walk.end, End::Cut | End::Unavailable(_));
+        let pointer = walk.other_array.clone().filter(|_| has_ended)?;
+        Some(Self::new(walk, Kind::OtherArray(pointer), 0))
     }
 
     /// Returns true if a second look has shown the same. The count depends on how far a walk came.

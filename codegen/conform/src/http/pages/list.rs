@@ -86,7 +86,7 @@ impl<'c> List<'c> {
         Ok(Self {
             operation,
             paging,
-            size: size(&draft, paging, &contract.types),
+            size: size(&draft, operation, paging, &contract.types),
             draft,
             spec: Box::leak(Box::new(spec)),
             constants: constants(&settings.options.values, contract, operation),
@@ -180,7 +180,11 @@ fn spot(draft: &Draft<'_>, input: &PageInput) -> Option<Spot> {
         PageInput::Body(path) => (None, "", path.as_slice()),
     };
     let is_it = |one: &Input<'_>| one.name == name && place.is_none_or(|place| one.is_in(place));
-    let input = draft.layout.inputs.iter().position(is_it)?;
+    let Some(input) = draft.layout.inputs.iter().position(is_it) else {
+        let (object, property) = name.strip_suffix(']')?.rsplit_once('[')?;
+        let object = spot(draft, &PageInput::Query(object.to_owned()))?;
+        return Some(Spot { pointer: object.pointer + &step(property), ..object });
+    };
     Some(Spot { input, pointer: path.iter().map(|name| step(name)).collect() })
 }
 
@@ -193,8 +197,19 @@ fn insert(draft: &mut Draft<'_>, spot: &Spot, value: Value) {
 }
 
 /// The `limit` of the rule, or else a parameter with a usual name.
-fn size(draft: &Draft<'_>, paging: &Paging, types: &Types) -> Option<Size> {
+fn size(draft: &Draft<'_>, operation: &Operation, paging: &Paging, types: &Types) -> Option<Size> {
     let mut inputs: Vec<(PageInput, &str, &Type)> = Vec::new();
+    // In a `deepObject`, the size is next to the position.
+    for parameter in &operation.parameters {
+        let properties = parameter.bracketed_properties(types).into_iter();
+        let properties: Vec<_> = properties
+            .map(|(name, one)| (PageInput::Query(name), one.name.wire.as_str(), &one.ty))
+            .collect();
+        let named = paging.limit.as_ref().or(paging.style.input());
+        if properties.iter().any(|(input, ..)| Some(input) == named) {
+            inputs.extend(properties);
+        }
+    }
     for input in &draft.layout.inputs {
         if input.is_in(Place::Query) {
             inputs.push((PageInput::Query(input.name.to_owned()), input.name, &input.ty));

@@ -5,6 +5,9 @@
 //! the same items, as with a `first` that is too high, so further walks with other keys look for
 //! items outside the list. After a fault, rules that differ in one key show which key is wrong.
 //!
+//! Items are compared by the rule's `id`, else by a property such as `id` or `uuid`, and else as a
+//! whole. Two empty lists are equal too, so such a list fails if its responses fill another array.
+//!
 //! | file | job |
 //! |---|---|
 //! | `list.rs` | builds the first request of a list, with a page size |

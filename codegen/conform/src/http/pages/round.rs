@@ -120,7 +120,9 @@ impl Round {
             let restarts: Option<Vec<Fault>> = self.walks().map(Fault::restart).collect();
             restarts?.into_iter().next()
         };
+        let is_empty = self.all_walks().all(|walk| walk.items.is_empty());
         other_array
+            .or_else(|| self.walks().filter(|_| is_empty).find_map(Fault::unread_array))
             .or_else(|| self.walks().find_map(Fault::at_end))
             .or_else(missing)
             .or_else(repeated)

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use counterpart::Json;
 use counterpart::client::{ListWalk, PageError, PageErrorKind};
 use counterpart_model::{Paging, PropertyPath};
+use counterpart_openapi::is_remark;
 use http::{HeaderName, HeaderValue, StatusCode};
 use serde_json::Value;
 
@@ -40,6 +41,8 @@ pub(super) struct Walk {
     pub(super) page_lengths: Vec<usize>,
     /// The body of the first response; `null` if there is none.
     first_body: Value,
+    /// The pointer of a filled array in a response, which is not that of the rule.
+    pub(super) other_array: Option<String>,
     pub(super) end: End,
     /// The last request, as a command line.
     pub(super) curl: Option<String>,
@@ -166,6 +169,7 @@ impl<'w, 'c> Walker<'w, 'c> {
             items: Vec::new(),
             page_lengths: Vec::new(),
             first_body: Value::Null,
+            other_array: None,
             end: End::Cut,
             curl: None,
         };
@@ -207,6 +211,10 @@ impl<'w, 'c> Walker<'w, 'c> {
             };
             if sent == 1 {
                 walk.first_body = response.json().unwrap_or_default();
+            }
+            let is_success = (200..300).contains(&response.status);
+            if is_success && walk.items.is_empty() && walk.other_array.is_none() {
+                walk.other_array = other_array(&response.json().unwrap_or_default(), paging);
             }
             match receive(&mut steps, response) {
                 Ok(Some(items)) => walk.add(&items, paging),
@@ -254,6 +262,16 @@ fn receive(steps: &mut ListWalk, response: Response) -> Result<Option<Vec<Json>>
         }
     }
     steps.receive(&page).map_err(|error| failure(&error))
+}
+
+/// The pointer of the longest array that could have the items, if the rule reads the wrong one.
+fn other_array(body: &Value, paging: &Paging) -> Option<String> {
+    let arrays = values_in(body, &[]).into_iter().filter_map(|(path, value)| {
+        let length = value.as_array().map(Vec::len).filter(|length| *length > 0)?;
+        let is_other = path != paging.items && !path.iter().any(|name| is_remark(name));
+        is_other.then_some((length, path))
+    });
+    arrays.max().map(|(_, path)| pointer(&path))
 }
 
 fn failure(error: &PageError) -> End {

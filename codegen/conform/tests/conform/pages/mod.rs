@@ -258,6 +258,43 @@ fn a_server_without_an_empty_page_shows_the_key_that_ends_its_list() {
 }
 
 #[test]
+fn a_list_without_items_fails_if_another_array_is_filled() {
+    let rule = "style = 'cursor'\nparameter = 'position'\nnext = '/next'\nitems = '/items'";
+    for (second, advice) in [
+        (json!({ "notes": [{ "id": 1 }] }), Some("set `items = \"/notes\"`")),
+        (json!({ "items": [], "log": { "rows": [1] } }), Some("set `items = \"/log/rows\"`")),
+        (json!({ "items": [], "notes": [], "schemas": ["list"] }), None),
+    ] {
+        let url = listen(move |request| match request.query("position") {
+            None => Reply::json(200, &json!({ "next": 1 })),
+            Some(_) => Reply::json(200, &second),
+        });
+        let check = checks("other-array", &url, (DOCUMENT, rule), options()).remove(0);
+        let expected = if advice.is_some() { Outcome::Fail } else { Outcome::Skip };
+        assert_eq!(check.outcome, expected, "{check:?}");
+        assert!(check.message.contains(advice.unwrap_or("0 items")), "{check:?}");
+    }
+}
+
+#[test]
+fn the_position_and_the_size_can_be_properties_of_a_deep_object() {
+    let object = "name: page, style: deepObject, in: query, schema: { type: object, properties: \
+                  { number: { type: integer }, size: { type: integer } } }";
+    let document = DOCUMENT.replace("name: size, in: query, schema: { type: integer }", object);
+    let url = listen(|request| {
+        let number = |name: &str| {
+            let text = request.query(&format!("page%5B{name}%5D"));
+            text.or(request.query(&format!("page[{name}]"))).unwrap().parse::<usize>().unwrap()
+        };
+        let ids = (0..9).skip(number("number") * number("size")).take(number("size"));
+        Reply::json(200, &json!({ "items": ids.map(|id| json!({ "id": id })).collect::<Vec<_>>() }))
+    });
+    let rule = "style = 'page-number'\nparameter = 'page[number]'\nfirst = 0\nitems = '/items'";
+    let check = checks("deep-object", &url, (&document, rule), options()).remove(0);
+    assert_eq!(check.message, "9 items with the page sizes 3 and 100");
+}
+
+#[test]
 fn no_request_goes_to_another_server() {
     let requests = Arc::new(Mutex::new(0));
     let received = Arc::clone(&requests);

@@ -20,6 +20,8 @@ fn openapi() {
     construct("coverage", "market").compile();
     construct("cursors", "numbers").compile();
     construct("desk", "desk").compile();
+    let by_cursor = PageRule::cursor("cursor", "/next").items("/log/entries");
+    construct("entries", "entries").sides(Sides::Client).pages(by_cursor).compile();
     construct("forms", "forms").sides(Sides::Server).compile();
     construct("foundry", "foundry").tolerant().compile();
     construct("gateway", "gateway").compile();

@@ -43,6 +43,7 @@ mod pass_through;
 mod plain;
 #[cfg(feature = "full")]
 mod readme;
+mod renamed_items;
 #[cfg(feature = "full")]
 mod rest_service;
 mod rustfmt;

@@ -5,7 +5,7 @@
 //! the name of the property is not enough, and one of these must hold too:
 //!
 //! - The path says that it creates this kind, as `/jobs/create` and `/addJob` do.
-//! - The resource has a text that the request has made up, as a user has after `/users/signup`.
+//! - Nothing else creates this kind, and the resource has a text that the request has made up.
 //!
 //! The module `ownership` then still needs a proof that the resource is new. That is stricter in
 //! the second case, since a request can also write its text into an existing resource.
@@ -47,10 +47,14 @@ impl<'c> Campaign<'c> {
         self.progress[at].creations.distant_misses += 1;
 
         for (kind, guess) in self.distant_candidates(at, success).into_iter().take(MAX_KINDS) {
+            let has_created = self.known.creators.get(&kind.template) == Some(&at);
             // Not every request has a made-up text, but all that succeed do the same.
-            let is_meant = self.has_written_kind(at, &kind)
+            let mut earlier = self.progress[at].creations.unconfirmed.iter();
+            let has_written = earlier.any(|one| one.address.template == kind.template);
+            let is_meant = has_created
+                || has_written
                 || says_it_creates(operation, &kind)
-                || self.repeats_request(success, &kind, &guess);
+                || (!self.has_other_creator(&kind) && self.repeats_request(success, &kind, &guess));
             if !is_meant {
                 continue;
             }
@@ -61,7 +65,6 @@ impl<'c> Campaign<'c> {
             let address = self.locate(at, &unlocated, Some(guess))?;
             self.known.resources.set_aliases(&address, &identity);
             self.progress[at].creations.distant_misses = 0;
-            self.progress[at].creations.distant_kind = Some(kind.template.clone());
 
             // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
             let is_in_place = parent(success.draft).is_none_or(|parent| parent.contains(&address));
@@ -91,16 +94,11 @@ impl<'c> Campaign<'c> {
                 candidates.push((kind.clone(), guess));
             }
         }
-        let expected = self.expected_kind(at);
         candidates.sort_by_key(|(kind, _)| {
-            let is_expected = expected.as_ref() == Some(kind);
-            (!self.has_written_kind(at, kind), !is_expected, self.has_other_creator(kind))
+            let has_created = self.known.creators.get(&kind.template) == Some(&at);
+            (!has_created, !says_it_creates(operation, kind), self.has_other_creator(kind))
         });
         candidates
-    }
-
-    fn has_written_kind(&self, at: usize, kind: &ItemPath) -> bool {
-        self.progress[at].creations.distant_kind.as_ref() == Some(&kind.template)
     }
 
     fn has_other_creator(&self, kind: &ItemPath) -> bool {

@@ -42,8 +42,6 @@ pub(crate) struct Creations {
     pub(crate) pathless: Vec<Pathless>,
     /// The number of responses in a row whose ids were tried at other paths in vain.
     pub(crate) distant_misses: usize,
-    /// The template of the path at which the ids in its responses were found.
-    pub(crate) distant_kind: Option<String>,
     pub(crate) survey: Survey,
 }
 
@@ -135,7 +133,7 @@ impl<'c> Campaign<'c> {
             Some(State::Gone) => true,
             None if self.was_known(at, success, address) => false,
             None if distant.is_announced => self.is_new_despite_status(at, success.draft, address),
-            None => self.is_new_by_survey(at, address),
+            None => self.is_new_by_number(at, address),
         };
 
         if is_own {
@@ -146,17 +144,16 @@ impl<'c> Campaign<'c> {
         is_own
     }
 
-    /// Returns true if an operation has responded with a number at which nothing was before, or
-    /// with a resource by which the list has grown.
+    /// Returns true if an operation has responded with a number at which nothing was before.
     ///
     /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
     /// each time, and writes the name of the worker into it.
-    fn is_new_by_survey(&mut self, at: usize, address: &Address) -> bool {
+    fn is_new_by_number(&mut self, at: usize, address: &Address) -> bool {
         if self.progress[at].creations.is_proven {
             return !self.known.resources.precedes_run(address);
         }
 
-        if self.fills_vacancy(at, address) || self.has_list_gained(at, address) {
+        if self.fills_vacancy(at, address) {
             self.progress[at].creations.is_proven = true;
             return true;
         }

@@ -67,8 +67,6 @@ impl<'c> Campaign<'c> {
             (true, _) => Evidence::Strong,
             (false, Some((_, id)))
                 if (success.response.status == 202
-                    || self.has_made_up_text(&success.body)
-                    || !self.progress[at].creations.pathless.is_empty()
                     || may_be_collection(success.draft.layout.operation))
                     && scalar(id).is_some_and(is_unknown) =>
             {

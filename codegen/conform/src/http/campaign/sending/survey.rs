@@ -139,17 +139,13 @@ impl<'c> Campaign<'c> {
             && !before.items.iter().any(is_wanted)
     }
 
-    /// The kind of resource that an operation may create, according to its path or its response.
-    pub(crate) fn expected_kind(&self, at: usize) -> Option<ItemPath> {
+    /// The kind of resource that an operation creates, according to its path.
+    fn expected_kind(&self, at: usize) -> Option<ItemPath> {
         let operation = self.operation(at);
         let kinds = &self.known.resources.kinds;
         let added = kinds.added_by(operation).filter(|_| kinds.is_creator(operation));
         let announced = || kinds.paths.iter().find(|kind| says_it_creates(operation, kind));
-        // `/users/signup` may add to `/users`.
-        let above = self.known.operations[at].template.rsplit_once('/').map(|(start, _)| start);
-        let adjacent = || kinds.paths.iter().find(|kind| Some(kind.collection()) == above);
-        let returned = || kinds.returned_by(self.contract, operation);
-        added.or_else(announced).or_else(returned).or_else(adjacent).cloned()
+        added.or_else(announced).cloned()
     }
 
     /// Prefers the list at the path of the creation to others of the same kind.

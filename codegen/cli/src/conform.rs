@@ -1,6 +1,7 @@
 //! `counterpart conform`: compares a running server with an OpenAPI document.
 
 mod accepted;
+mod interruption;
 mod pages;
 
 use std::path::{Path, PathBuf};
@@ -39,6 +40,7 @@ invented data, so use it only on a server whose data you can restore. The run av
 and keys of the data that responses have shown. It can still replace data that it has not seen, and
 the server may delete existing data together with the run's own. At its end, the run deletes its
 resources, lists those that it knows to be left, and warns if data that it has read has changed.
+Ctrl-C ends the tests early, with the same clean-up and report. A second one ends the run at once.
 
 `--pages` checks the rules for pages of a client instead. It reads each list with two page sizes,
 and reports items that are missing or repeated, with the key to correct.
@@ -54,7 +56,8 @@ Examples:
 
 Exit codes:
   0  no difference was found, or all are accepted
-  1  the server differs from the document, no request succeeded, or `--fail-on-untested` applies
+  1  the server differs from the document, no request succeeded, the run was interrupted, or
+     `--fail-on-untested` applies
   2  wrong usage, an unreadable document, or no connection to the server";
 
 const ORDER: &str = "the URL of the server comes first: `counterpart conform URL DOCUMENT`";
@@ -253,6 +256,9 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         escape(&title),
         arguments.seed
     );
+    let interruption =
+        interruption::listen().map_err(|error| format!("cannot handle Ctrl-C: {error}"))?;
+    let plan = plan.interrupt_on(interruption);
     let mut report = Report::new(arguments.format.into());
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
     let stale =

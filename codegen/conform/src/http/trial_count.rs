@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Hindrance {
     Time,
+    Interruption,
     Requests,
     Busy,
     NoResponse,
@@ -19,6 +20,7 @@ impl Hindrance {
     fn text(self) -> &'static str {
         match self {
             Self::Time => "`--time` was up",
+            Self::Interruption => "the run was interrupted",
             Self::Requests => "they exceed `--requests`",
             Self::Busy => "the server was busy or limited the rate of requests",
             Self::NoResponse => "the server stopped responding",
@@ -29,6 +31,7 @@ impl Hindrance {
     fn as_str(self) -> &'static str {
         match self {
             Self::Time => "time",
+            Self::Interruption => "interrupted",
             Self::Requests => "requests",
             Self::Busy => "busy",
             Self::NoResponse => "no-response",

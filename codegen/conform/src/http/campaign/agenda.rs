@@ -104,7 +104,9 @@ impl<'c> Campaign<'c> {
             let count = agendas.len();
             for (done, agenda) in agendas.iter_mut().enumerate() {
                 if !self.has_ended() && (must_wait || !self.sender.is_paused(agenda.at)) {
-                    report.progress(&format!("checking {} …", title(self.operation(agenda.at))));
+                    let operation = title(self.operation(agenda.at));
+                    let activity = format!("checking {operation} ({} of {count})", done + 1);
+                    report.progress(&self.sender.progress(&activity));
                     self.take_turn(agenda, self.end_of_shares(end, 1, count - done));
                 }
             }

@@ -108,9 +108,10 @@ impl Plan {
         let has_finished = !campaign.sender.is_out_of_time();
 
         campaign.sender.begin_clean_up();
+        report.progress(&campaign.sender.progress("removing the test data"));
         report.set_leftovers(campaign.clean_up());
         let is_late = !has_finished || campaign.sender.now() > self.options.time;
-        report.progress("reading the existing data again …");
+        report.progress(&campaign.sender.progress("reading the existing data again"));
         let changes = campaign.find_changes();
 
         campaign.count_unfinished(unfinished);
@@ -120,6 +121,10 @@ impl Plan {
             report.add(check("run", Outcome::Warn, message));
         }
         report.set_changes(changes);
+        if campaign.sender.is_interrupted() {
+            let message = "the run was interrupted, so the report may be incomplete";
+            report.add(check("run", Outcome::Fail, message.to_owned()));
+        }
         if is_late {
             let message = "the time limit was reached, so some requests were not sent, and test \
                            data may be left";
@@ -245,7 +250,7 @@ impl<'c> Campaign<'c> {
         Self {
             plan,
             builder: RequestBuilder::new(contract, plan.options.seed, &client),
-            sender: Sender::new(client, &plan.options),
+            sender: Sender::new(client, plan),
             contract,
             known: Knowledge::new(plan, contract),
             existing: ExistingData::default(),
@@ -284,7 +289,7 @@ impl<'c> Campaign<'c> {
         // Resources that the user has named are needed until here.
         self.establish_all(&removals, report);
         unfinished.extend(self.vary(&removals, life_cycles, report));
-        report.progress("checking the life cycle of resources …");
+        report.progress(&self.sender.progress("checking the life cycle of resources"));
         self.check_life_cycles();
 
         self.take_turns(&mut unfinished, 0, report);
@@ -360,7 +365,8 @@ impl<'c> Campaign<'c> {
 
             for at in operations {
                 if !self.progress[*at].is_established() && !self.has_ended() {
-                    report.progress(&format!("calling {} …", title(self.operation(*at))));
+                    let activity = format!("calling {}", title(self.operation(*at)));
+                    report.progress(&self.sender.progress(&activity));
                     self.establish(*at);
                 }
             }

@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 use std::str::FromStr;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use counterpart_model::Operation;
@@ -91,6 +93,7 @@ pub struct Plan {
     pub(super) accepted: HashSet<String>,
     pub(super) overlay: Option<Overlay>,
     pub(super) fails_untested: bool,
+    pub(super) interruption: Arc<AtomicBool>,
     overwritten: Vec<String>,
     skipped: Vec<Topic>,
 }
@@ -105,6 +108,7 @@ impl Plan {
             accepted: HashSet::new(),
             overlay: None,
             fails_untested: false,
+            interruption: Arc::default(),
             overwritten: Vec::new(),
             skipped: Vec::new(),
         }
@@ -149,6 +153,13 @@ impl Plan {
     #[must_use]
     pub fn fail_on_untested(self) -> Self {
         Self { fails_untested: true, ..self }
+    }
+
+    /// Ends the tests once another thread sets the flag. The run still removes its resources and
+    /// reads the existing data again, and its report has a failed check.
+    #[must_use]
+    pub fn interrupt_on(self, flag: Arc<AtomicBool>) -> Self {
+        Self { interruption: flag, ..self }
     }
 
     /// Turns checks off.

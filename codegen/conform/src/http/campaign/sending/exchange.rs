@@ -143,6 +143,7 @@ impl<'c> Campaign<'c> {
     /// The reason for which an operation can get no further trial.
     pub(crate) fn hindrance(&self, at: usize) -> Option<Hindrance> {
         match self.sender.hindrance(Some(at)) {
+            None if self.sender.is_interrupted() => Some(Hindrance::Interruption),
             None if self.has_ended() => Some(Hindrance::Time),
             None if self.requests_left(at) == 0 => Some(Hindrance::Requests),
             other => other,

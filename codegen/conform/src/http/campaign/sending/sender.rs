@@ -4,9 +4,11 @@
 //! index, so that one which is busy or silent does not hold up the others.
 
 use std::collections::HashMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 
-use crate::http::campaign::{Calls, Options};
+use crate::http::campaign::{Calls, Plan};
 use crate::http::client::{Client, Failure, Request, Response, SendError};
 use crate::http::trial_count::Hindrance;
 
@@ -31,6 +33,7 @@ pub(crate) struct Sender {
     /// The end of the tests, and then that of the clean-up.
     end_of_phase: Duration,
     sent: u32,
+    interruption: Arc<AtomicBool>,
     /// Set once no operation can get another request.
     stop: Option<Hindrance>,
     /// `None` is the key for undeclared paths and methods.
@@ -52,7 +55,8 @@ pub(crate) struct Delivery {
 }
 
 impl Sender {
-    pub(crate) fn new(client: Client, options: &Options) -> Self {
+    pub(crate) fn new(client: Client, plan: &Plan) -> Self {
+        let options = &plan.options;
         // The last fifth is for removing the test data, and for reading the existing data again.
         let end = options.time;
         let end_of_tests = if options.calls == Calls::All { end / 5 * 4 } else { end };
@@ -63,6 +67,7 @@ impl Sender {
             end_of_tests,
             end_of_phase: end_of_tests,
             sent: 0,
+            interruption: Arc::clone(&plan.interruption),
             stop: None,
             states: HashMap::new(),
         }
@@ -84,8 +89,18 @@ impl Sender {
         self.now() > self.end_of_tests || self.stop == Some(Hindrance::Busy)
     }
 
+    pub(crate) fn is_interrupted(&self) -> bool {
+        self.interruption.load(Ordering::Relaxed)
+    }
+
     pub(crate) fn have_tests_ended(&self) -> bool {
-        self.stop.is_some() || self.is_out_of_time()
+        self.stop.is_some() || self.is_out_of_time() || self.is_interrupted()
+    }
+
+    /// `12 of 60 s, 340 requests: ` and an activity, for the progress line.
+    pub(crate) fn progress(&self, activity: &str) -> String {
+        let (now, end) = (self.now().as_secs(), self.end.as_secs());
+        format!("{now} of {end} s, {} requests: {activity} …", self.sent)
     }
 
     /// The time that the run has needed for each request so far.

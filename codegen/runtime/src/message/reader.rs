@@ -4,6 +4,7 @@ use super::Parameter;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
 use crate::json::decoding::meter::AnyMeter;
+use crate::json::decoding::notes::Undeclared;
 use crate::json::decoding::tolerance::Excuse;
 use crate::json::{DecodeError, Invalid, Mode, Tape, Value, ViolationKind, error_text};
 use crate::message::body::{Body, PassedResponse};
@@ -150,7 +151,8 @@ impl<'t> Reader<'t> {
 
     /// The number of nodes in the content that the types which have read it do not declare.
     pub(crate) fn take_undeclared(&self) -> u32 {
-        self.content.map_or(0, |content| content.tape.notes.replace_undeclared(0))
+        self.content
+            .map_or(0, |content| content.tape.notes.replace_undeclared(Undeclared::default()).nodes)
     }
 
     /// The content, decoded as a named type.

@@ -40,7 +40,8 @@ fn several_variants_only_keep_what_one_would_drop() {
         (r#"{"size":1,"error":"a","new":0}"#, true, r#"{"error":"a","size":1}"#),
         (r#"{"error":"a","new":0}"#, false, r#"{"error":"a"}"#),
     ] {
-        let report: Report = counterpart::decode(text.as_bytes()).expect("it is valid");
+        // In a request, the free object would take these values.
+        let report: Report = counterpart::decode_tolerantly(text.as_bytes()).expect("it is valid");
         assert_eq!(
             (matches!(report, Report::Several(_)), &*counterpart::encode_to_string(&report)),
             (is_several, written)

@@ -69,9 +69,16 @@ pub(crate) struct Notes {
     conditional: Cell<bool>,
     /// The number of enclosing attempts that collect their violations.
     reasons: Cell<u32>,
-    /// The number of nodes in properties that the schema does not declare, and of tolerated
-    /// violations.
-    undeclared: Cell<u32>,
+    undeclared: Cell<Undeclared>,
+}
+
+/// How much of a value its schema does not declare.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Undeclared {
+    /// The number of nodes in such properties, and of tolerated violations.
+    pub(crate) nodes: u32,
+    /// Those of the nodes that no map or free-form value keeps.
+    pub(crate) lost: u32,
 }
 
 impl Notes {
@@ -110,14 +117,24 @@ impl Notes {
         self.faults.set(self.faults.get().wrapping_add(1));
     }
 
-    /// Counts nodes in properties that the schema does not declare.
+    /// Counts nodes that the schema does not declare, and that are not lost.
+    #[inline]
     pub(crate) fn count_undeclared(&self, nodes: u32) {
-        self.undeclared.set(self.undeclared.get().saturating_add(nodes));
+        self.add_undeclared(Undeclared { nodes, lost: 0 });
     }
 
     #[inline]
-    pub(crate) fn replace_undeclared(&self, nodes: u32) -> u32 {
-        self.undeclared.replace(nodes)
+    pub(crate) fn add_undeclared(&self, more: Undeclared) {
+        let Undeclared { nodes, lost } = self.undeclared.get();
+        self.undeclared.set(Undeclared {
+            nodes: nodes.saturating_add(more.nodes),
+            lost: lost.saturating_add(more.lost),
+        });
+    }
+
+    #[inline]
+    pub(crate) fn replace_undeclared(&self, undeclared: Undeclared) -> Undeclared {
+        self.undeclared.replace(undeclared)
     }
 
     /// Evaluates something under a condition.

@@ -128,7 +128,7 @@ macro_rules! __write_variant_value {
 
 /// A union without a discriminator. `one_of` requires that exactly one variant matches, except in
 /// responses. `any_of`, and `one_of` in responses, uses the variant that declares most of the
-/// value.
+/// value. In a request, one that keeps more of the value comes first.
 ///
 /// One of two clauses can follow:
 ///

@@ -4,6 +4,7 @@ use super::dropped::Dropped;
 use super::probe::Probe;
 use super::slots::{Outline, Rule, Union};
 use crate::json::decoding::enumeration::Listing;
+use crate::json::decoding::notes::Undeclared;
 use crate::json::{Mode, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -25,8 +26,7 @@ pub(super) struct Choice {
 #[derive(Clone)]
 struct Match {
     variant: usize,
-    /// The number of nodes that the variant does not declare.
-    undeclared: u32,
+    undeclared: Undeclared,
     dropped: Dropped,
     /// The memory of the decoded variant.
     memory: usize,
@@ -56,6 +56,12 @@ impl Choice {
     fn variants(&self) -> impl Iterator<Item = usize> {
         let further = self.further.as_deref().unwrap_or_default();
         std::iter::once(&self.first).chain(further).map(|found| found.variant)
+    }
+
+    /// Of two choices for a value, the one with the lower rank is better.
+    fn rank(&self) -> (u32, u32) {
+        let Undeclared { nodes, lost } = self.first.undeclared;
+        (if self.mode == Mode::Strict { lost } else { 0 }, nodes)
     }
 
     /// The memory of the first variant.
@@ -124,7 +130,7 @@ impl<'t> Value<'t> {
         if chosen.mode == Mode::Strict || self.byte() != b'{' {
             return false;
         }
-        let Match { variant, undeclared, .. } = chosen.first;
+        let Match { variant, undeclared: Undeclared { nodes: undeclared, .. }, .. } = chosen.first;
         let declares_nothing = undeclared > 0 && undeclared as usize >= self.nodes() - 1;
         !chosen.is_listed || declares_nothing && self.is_dropped_by(union, variant)
     }
@@ -143,7 +149,7 @@ impl<'t> Value<'t> {
     /// limits.
     #[cold]
     fn variant_beyond_limit(self, chosen: &Choice, union: &dyn Union<'t>) -> Option<usize> {
-        if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
+        if chosen.first.undeclared.nodes == 0 || self.tape.probes.current.get() != Probe::Off {
             return None;
         }
 
@@ -154,7 +160,7 @@ impl<'t> Value<'t> {
         }
         let search = Search { union, outline, is_second_look: true, excluded: None };
         let unlimited = self.probe(Probe::WithoutLimits, || self.search(&search)).ok()?;
-        if unlimited.first.undeclared >= chosen.first.undeclared {
+        if unlimited.rank() >= chosen.rank() {
             return None;
         }
         unlimited.variants().find(|variant| !self.is_variant(union, *variant))
@@ -174,9 +180,11 @@ impl<'t> Value<'t> {
         only.map(|first| self.choice_of(first)).ok_or(Mismatch::NoVariant)
     }
 
-    /// The first of the matching variants that declare most of the value.
+    /// The first of the matching variants that declare most of the value. In a request, one that
+    /// loses less of it comes before that.
     fn best_match(self, search: &Search<'_, 't>) -> Option<Choice> {
         let mut best: Option<Match> = None;
+        let mut keeper: Option<Match> = None;
         let mut partial = Vec::new();
         for variant in 0..search.outline.variants {
             if search.excluded.is_some_and(|excluded| excluded.contains(&variant)) {
@@ -184,7 +192,7 @@ impl<'t> Value<'t> {
             }
             let Some(found) = self.try_variant(search.union, variant) else { continue };
             // No later variant can keep more than everything.
-            if found.undeclared == 0 {
+            if found.undeclared.nodes == 0 {
                 search.keep();
                 return Some(self.choice_of(found));
             }
@@ -192,12 +200,29 @@ impl<'t> Value<'t> {
             if search.outline.rule == Rule::Several {
                 partial.push(found.clone());
             }
-            if best.as_ref().is_none_or(|best| found.undeclared < best.undeclared) {
+            let loss = |one: &Match| (one.undeclared.lost, one.undeclared.nodes);
+            if keeper.as_ref().is_none_or(|keeper| loss(&found) < loss(keeper)) {
+                keeper = Some(found.clone());
+            }
+            if best.as_ref().is_none_or(|best| found.undeclared.nodes < best.undeclared.nodes) {
                 search.keep();
                 best = Some(found);
             }
         }
-        best.map(|first| self.completed(first, partial))
+        let (best, keeper) = best.zip(keeper)?;
+
+        // In a response, a known struct with a new property has to stay that struct.
+        if keeper.variant == best.variant || self.tape.mode.get() != Mode::Strict {
+            return Some(self.completed(best, partial));
+        }
+        let declaring = self.completed(best, partial.clone());
+        let keeping = self.completed(keeper, partial);
+        if declaring.first.undeclared.lost <= keeping.first.undeclared.lost {
+            return Some(declaring);
+        }
+        self.try_variant(search.union, keeping.first.variant)?;
+        search.keep();
+        Some(keeping)
     }
 
     /// Returns true if the variant accepts the value. It leaves no trace.
@@ -233,18 +258,20 @@ impl<'t> Value<'t> {
     /// The best match, together with those of the matches that add something to it.
     fn completed(self, mut first: Match, mut matches: Vec<Match>) -> Choice {
         // A free-form variant keeps everything, but declares nothing.
-        let declares_something = |other: &Match| (other.undeclared as usize) < self.nodes() - 1;
+        let declares_something =
+            |other: &Match| (other.undeclared.nodes as usize) < self.nodes() - 1;
         matches.retain(|other| other.variant != first.variant && declares_something(other));
 
         // Those that keep most come first, so that few are needed. From here on, `first` describes
         // what all chosen variants drop.
-        matches.sort_by_key(|other| other.undeclared);
+        matches.sort_by_key(|other| other.undeclared.nodes);
         matches.retain(|other| {
             let by_both = first.dropped.common(&other.dropped, self);
             let added = first.dropped.nodes().saturating_sub(by_both.nodes());
             if added > 0 {
                 first.dropped = by_both;
-                first.undeclared = first.undeclared.saturating_sub(added);
+                first.undeclared.nodes = first.undeclared.nodes.saturating_sub(added);
+                first.undeclared.lost = first.undeclared.lost.saturating_sub(added);
             }
             added > 0
         });
@@ -255,7 +282,7 @@ impl<'t> Value<'t> {
     /// Lets the enclosing unions know what the choice does not declare.
     #[inline]
     pub(super) fn count_choice(self, choice: &Choice) {
-        self.tape.notes.count_undeclared(choice.first.undeclared);
+        self.tape.notes.add_undeclared(choice.first.undeclared);
         self.note_dropped(&choice.first.dropped);
     }
 

@@ -2,6 +2,7 @@
 
 use super::slots::Rule;
 use crate::json::Value;
+use crate::json::decoding::notes::Undeclared;
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
@@ -93,7 +94,7 @@ impl Dropped {
 /// The state before the undeclared parts of a value are counted on their own.
 #[derive(Clone, Copy)]
 pub(super) struct Tally {
-    undeclared: u32,
+    undeclared: Undeclared,
     /// The number of regions, if they are recorded.
     regions: Option<usize>,
 }
@@ -103,7 +104,7 @@ impl Value<'_> {
     #[inline]
     pub(crate) fn drop_property(self, key: u32) {
         let end = self.tape.after(key + 1);
-        self.tape.notes.count_undeclared(end - key);
+        self.tape.notes.add_undeclared(Undeclared { nodes: end - key, lost: end - key });
         if self.tape.tracker.is_on() {
             self.record_property(key..end);
         }
@@ -137,12 +138,12 @@ impl Value<'_> {
     pub(super) fn begin_tally(self) -> Tally {
         let tracker = &self.tape.tracker;
         let regions = tracker.is_on().then(|| tracker.regions.borrow().len());
-        Tally { undeclared: self.tape.notes.replace_undeclared(0), regions }
+        Tally { undeclared: self.tape.notes.replace_undeclared(Undeclared::default()), regions }
     }
 
     /// Takes the number of undeclared nodes and the dropped properties since the tally began.
     #[inline]
-    pub(super) fn end_tally(self, tally: Tally) -> (u32, Dropped) {
+    pub(super) fn end_tally(self, tally: Tally) -> (Undeclared, Dropped) {
         let dropped = tally.regions.map(|start| self.take_regions(start)).unwrap_or_default();
         (self.tape.notes.replace_undeclared(tally.undeclared), dropped)
     }

@@ -11,7 +11,8 @@
 //!
 //! Both match. `Failed` would drop two properties and `Finished` one, so `Finished` is chosen. If
 //! the enum has the variant `Several`, it gets both instead, since `Failed` keeps what `Finished`
-//! drops. In a request, a `oneOf` refuses a value that matches twice.
+//! drops. In a request, a `oneOf` refuses a value that matches twice, and a free object, which
+//! declares nothing but keeps everything, wins over variants that would drop a property.
 //!
 //! | step | file |
 //! |---|---|
@@ -151,7 +152,7 @@ impl<'t> Value<'t> {
         self.anonymous_union(UnionRule::OneOf, variants)
     }
 
-    /// Decodes the matching variant that declares most of the value, and the first of those.
+    /// Decodes the matching variant that [`UnionRule::AnyOf`] selects.
     pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         self.anonymous_union(UnionRule::AnyOf, variants)
     }
@@ -247,7 +248,8 @@ impl<'t> Value<'t> {
 #[cfg(test)]
 #[allow(unreachable_pub, reason = "the macros declare public types")]
 mod tests {
-    use crate::json::{Decode, Mode};
+    use crate::json::{Decode, Json, Mode};
+    use counterpart_test_support::random::{Random, seed};
 
     crate::object! {
         pub struct Failed, open {
@@ -302,6 +304,78 @@ mod tests {
             assert_eq!(variant(Mode::Response, text), lenient, "{text}");
         }
         assert_eq!(variant(Mode::Strict, r#"{"error":"a"}"#), "invalid");
+    }
+
+    crate::untagged_union! {
+        pub enum Input any_of or Several {
+            Failed(Failed) = value,
+            Finished(Finished) = value,
+            Free(crate::json::JsonObject) = value,
+        }
+    }
+
+    #[test]
+    fn a_request_takes_the_variant_that_keeps_most() {
+        for (text, in_request, in_response) in [
+            (r#"{"error":"a"}"#, "Failed", "Failed"),
+            (r#"{"new":1}"#, "Free", "Finished"),
+            (r#"{"error":"a","new":1}"#, "Free", "Failed"),
+            (r#"{"error":"a","size":1}"#, "Several", "Several"),
+            (r#"{"error":"a","size":1,"new":1}"#, "Free", "Several"),
+        ] {
+            for (mode, variant) in [(Mode::Strict, in_request), (Mode::Response, in_response)] {
+                let read = match mode.read(text.as_bytes(), Input::decode).unwrap() {
+                    Input::Failed(_) => "Failed",
+                    Input::Finished(_) => "Finished",
+                    Input::Free(_) => "Free",
+                    Input::Several(_) => "Several",
+                };
+                assert_eq!(read, variant, "{mode:?} {text}");
+            }
+        }
+        // Only a limit of the decoder rules out the free object.
+        let repeated = br#"{"error":"a","new":{"a":1,"a":2}}"#;
+        assert!(Mode::Strict.read(repeated, Input::decode).is_err());
+    }
+
+    crate::object! {
+        pub struct Page, open {
+            pub input: Option<Input> = optional "input" value_if,
+        }
+    }
+    crate::untagged_union! {
+        pub enum Outer any_of {
+            Failed(Failed) = value,
+            Page(Page) = value,
+            Map(std::collections::BTreeMap<String, Failed>) = value,
+            Free(crate::json::JsonObject) = value,
+        }
+    }
+
+    #[test]
+    fn a_request_loses_nothing_next_to_a_free_object() {
+        fn object(random: &mut Random, depth: usize) -> String {
+            let mut properties = Vec::new();
+            for name in ["error", "size", "parts", "input", "new"] {
+                if random.percent(60) {
+                    continue;
+                }
+                let value = match (name, depth.checked_sub(1)) {
+                    ("error", _) => r#""a""#.to_owned(),
+                    ("input" | "new", Some(depth)) => object(random, depth),
+                    _ => random.below(12).to_string(),
+                };
+                properties.push(format!(r#""{name}":{value}"#));
+            }
+            format!("{{{}}}", properties.join(","))
+        }
+
+        let mut random = Random::new(seed());
+        for _ in 0..2_000 {
+            let text = object(&mut random, 2);
+            let read = Mode::Strict.read(text.as_bytes(), Outer::decode).unwrap();
+            assert_eq!(Json::of(&read), text.parse::<Json>().unwrap(), "{read:?}");
+        }
     }
 
     #[test]

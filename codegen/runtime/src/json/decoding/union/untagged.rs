@@ -13,7 +13,8 @@ use crate::json::{Json, Value, error_text};
 pub enum UnionRule<T> {
     /// The only one. In responses, like `AnyOf`.
     OneOf,
-    /// The one that declares most of the value, and the first of those.
+    /// The one that declares most of the value, and the first of those. In requests, only those
+    /// that keep most of it are considered.
     AnyOf,
     /// Like `AnyOf`. If others declare further properties of the value, the function combines them
     /// with it.

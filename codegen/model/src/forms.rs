@@ -4,6 +4,12 @@
 use crate::{Content, Field, Literal, Part, Shape, Type, Types};
 
 impl Field {
+    /// Returns true if the name has brackets, so that a list or an object would take its value
+    /// unless the runtime knows the field.
+    pub fn has_brackets(&self) -> bool {
+        self.wire.contains('[')
+    }
+
     /// Returns true if the field is a string whose format or enumeration excludes the empty text,
     /// which a browser sends for an input that was left empty. `form` is the type of the whole
     /// form.

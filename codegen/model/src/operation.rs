@@ -212,6 +212,8 @@ pub struct Field {
     pub wire: String,
     pub style: crate::ParameterStyle,
     pub kind: crate::Kind,
+    /// For a field with JSON: the kind of its value, for callers that send it with brackets.
+    pub json_kind: Option<crate::Kind>,
 }
 
 /// A part of a `multipart` body.
@@ -223,6 +225,8 @@ pub struct Part {
     pub media_type: String,
     /// Never multipart itself.
     pub content: Content,
+    /// For a part with JSON: the kind of its value, for callers that send it as texts.
+    pub json_kind: Option<crate::Kind>,
     /// Whether the part can occur several times, because its schema is an array.
     pub repeated: bool,
     pub presence: Presence,

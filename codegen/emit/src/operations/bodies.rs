@@ -4,7 +4,7 @@
 use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Media, Part, Presence};
 
-use super::{content, traits};
+use super::{content, parameter, traits};
 use crate::decoding::decode_value;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
@@ -148,9 +148,10 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         | Content::EventStream(ty)
         | Content::JsonLines(ty) => {
             let list = if part.takes_lists(&scope.contract.types) { ".or_list()" } else { "" };
+            let kind = parameter::json_kind(part.json_kind.as_ref(), scope);
             (
                 Declared::new(ty, scope),
-                format!("json({name}, {media}){list}"),
+                format!("json({name}, {media}){list}{kind}"),
                 decode_value(ty, scope).declared(),
             )
         }

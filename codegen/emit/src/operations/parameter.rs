@@ -119,11 +119,22 @@ pub(super) fn form_field(
     // Only servers hear from browsers, and the forms of some clients have thousands of such fields.
     let is_never_empty = scope.sides.server() && field.is_never_empty(&scope.contract.types, form);
     let empty = if is_never_empty { ".never_empty()" } else { "" };
-    if kind.is_empty() && style.is_empty() && empty.is_empty() {
+    if kind.is_empty() && style.is_empty() && empty.is_empty() && !field.has_brackets() {
         return None;
     }
     let name = scope.import("counterpart::message::Parameter");
-    Some(format!("{name}::field({}){kind}{style}{empty}", string(&field.wire)))
+    let json = json_kind(field.json_kind.as_ref(), scope);
+    Some(format!("{name}::field({}){kind}{style}{json}{empty}", string(&field.wire)))
+}
+
+/// The builder call that tells a server the kind of the value in a field or part with JSON.
+pub(super) fn json_kind(kind: Option<&Kind>, scope: &mut Scope<'_>) -> String {
+    match kind {
+        Some(kind) if scope.sides.server() && *kind != Kind::Guess => {
+            format!(".json_kind(&{})", kind_value(kind, scope))
+        }
+        _ => String::new(),
+    }
 }
 
 /// Fields of a form without a declaration of their own, unless they are plain text.

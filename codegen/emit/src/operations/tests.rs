@@ -95,12 +95,14 @@ fn with_bodies_of_several_media_types(contract: &mut Contract, operation: &mut O
         wire: "age".to_owned(),
         style: ParameterStyle::Form { explode: true },
         kind: Kind::Whole,
+        json_kind: None,
     }];
     let part = |wire: &str, content, repeated, presence| Part {
         name: Name::new(wire, wire),
         docs: described("a part."),
         media_type: "text/plain".to_owned(),
         content,
+        json_kind: None,
         repeated,
         presence,
         headers: Vec::new(),

@@ -74,6 +74,7 @@ fn part(types: &Types, part: &model::Part) -> PartRule {
         _ => Format::Json,
     };
     let rule = PartRule::new(text(&part.name.wire), format);
+    let rule = part.json_kind.as_ref().map_or(rule, |of| rule.json_kind(one(kind(of))));
     let rule = if part.is_never_empty(types) { rule.never_empty() } else { rule };
     let rule = if part.takes_lists(types) { rule.or_list() } else { rule };
     if part.repeated { rule.repeated() } else { rule }
@@ -87,10 +88,15 @@ fn form(
     others: Option<&model::Kind>,
 ) -> &'static [Parameter] {
     let is_plain = |field: &model::Field| {
-        field.kind == model::Kind::Text && matches!(field.style, ParameterStyle::Form { .. })
+        field.kind == model::Kind::Text
+            && matches!(field.style, ParameterStyle::Form { .. })
+            && !field.has_brackets()
     };
     let fields = fields.iter().filter_map(|field| {
-        let described = || styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
+        let described = || {
+            let styled = styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
+            field.json_kind.as_ref().map_or(styled, |of| styled.json_kind(one(kind(of))))
+        };
         if field.is_never_empty(types, ty) {
             Some(described().never_empty())
         } else {

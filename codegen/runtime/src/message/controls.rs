@@ -38,11 +38,13 @@ pub(super) fn adapt(pairs: &mut Vec<Pair<'_>>, fields: &[Parameter]) {
 
 /// The kind of the pair with this name, if it belongs to the field.
 fn kind_in(field: &Parameter, name: &str) -> Option<Kind> {
-    if field.owns(name) {
-        return deep::kind_at(field.kind, name.get(field.name.len()..)?);
+    if name == field.name {
+        return Some(field.kind);
     }
-    (field.explode && field.style == Style::Form && field.kind.names(name))
-        .then(|| field.kind.member(name))
+    if field.stem(name) == Some(field.name) {
+        return deep::kind_at(field.kind_in_brackets(), name.get(field.name.len()..)?);
+    }
+    field.has_pair_for(name).then(|| field.kind.member(name))
 }
 
 #[cfg(test)]

@@ -1,12 +1,11 @@
 //! The `deepObject` style: `name[member]=value`, nested, and `name[0]=value` for lists.
 
+use super::Kind;
 use super::kind::push_quoted;
-use super::pairs::Pair;
-use super::percent::{Plus, decode};
 use super::read_style::Found;
-use super::{Kind, Parameter};
 use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
+use std::borrow::Cow;
 use std::collections::HashMap;
 
 /// The maximum number of bracket pairs after a name.
@@ -37,9 +36,9 @@ pub(super) fn kind_at(kind: Kind, brackets: &str) -> Option<Kind> {
     Some(steps(brackets).ok()?.into_iter().fold(kind, member))
 }
 
-/// Everything that the query contains under one name.
+/// Everything that was sent under one name.
 #[derive(Default)]
-struct Branch {
+pub(super) struct Branch {
     /// `name=text`
     texts: Vec<String>,
     /// `name[member]...`
@@ -51,6 +50,29 @@ struct Branch {
 }
 
 impl Branch {
+    /// Adds the text at the place that the brackets lead to, from this branch or from a property.
+    pub(super) fn insert(
+        &mut self,
+        property: Option<&str>,
+        brackets: &str,
+        text: String,
+    ) -> Result<(), &'static str> {
+        let steps = steps(brackets)?;
+        match property {
+            Some(name) => self.at(name).add(&steps, text),
+            None => self.add(&steps, text),
+        }
+        Ok(())
+    }
+
+    /// Writes the JSON of all that was inserted, unless that is nothing.
+    pub(super) fn push_root(&self, out: &mut String, kind: Kind) -> Found {
+        if self.texts.is_empty() && self.members.is_empty() && self.appended.is_empty() {
+            return Ok(false);
+        }
+        self.push(out, kind)
+    }
+
     fn at(&mut self, name: &str) -> &mut Self {
         let next = self.members.len();
         let index = *self.places.entry(name.to_owned()).or_insert(next);
@@ -94,30 +116,33 @@ impl Branch {
         match (&*self.texts, &*self.members, &*self.appended) {
             ([], [], items) => push_items(out, kind, items.iter().collect()),
             (texts, [], []) => push_texts(out, kind, texts),
-            ([], members, []) => self.push_members(out, kind, members),
+            ([], members, []) => Self::push_members(out, kind, members),
             _ => Err(parameter_text::MIXED),
         }
     }
 
-    fn push_members(&self, out: &mut String, kind: Kind, members: &[(String, Self)]) -> Found {
-        match (kind.items().map(|_| self.numbered()), kind.object()) {
+    fn push_members(out: &mut String, kind: Kind, members: &[(String, Self)]) -> Found {
+        let named = members.iter().map(|(name, branch)| (name.into(), branch));
+        match (kind.items().map(|_| numbered(named)), kind.object()) {
             (Some(Some(branches)), _) => push_items(out, kind, branches),
             (Some(None), None) => Err(parameter_text::NUMBERING),
             (None, None) => Err(parameter_text::NO_PROPERTIES),
             _ => push_object(out, kind, members),
         }
     }
+}
 
-    /// The properties sorted by number, if they are numbered from 0 without a gap.
-    fn numbered(&self) -> Option<Vec<&Self>> {
-        let mut branches = vec![None; self.members.len()];
-        for (name, branch) in &self.members {
-            let number: usize =
-                name.parse().ok().filter(|number: &usize| number.to_string() == *name)?;
-            *branches.get_mut(number)? = Some(branch);
-        }
-        branches.into_iter().collect()
+/// The values sorted by their names, if these are the numbers from 0 without a gap.
+pub(super) fn numbered<'n, T>(
+    named: impl ExactSizeIterator<Item = (Cow<'n, str>, T)>,
+) -> Option<Vec<T>> {
+    let mut values: Vec<Option<T>> = std::iter::repeat_with(|| None).take(named.len()).collect();
+    for (name, value) in named {
+        let number: usize =
+            name.parse().ok().filter(|number: &usize| number.to_string() == name)?;
+        *values.get_mut(number)? = Some(value);
     }
+    values.into_iter().collect()
 }
 
 fn push_items(out: &mut String, kind: Kind, branches: Vec<&Branch>) -> Found {
@@ -162,28 +187,6 @@ fn push_texts(out: &mut String, kind: Kind, texts: &[String]) -> Found {
         (_, None) => return Err(error_text::REPEATED),
     }
     Ok(true)
-}
-
-/// Writes the JSON of a `deepObject` parameter.
-pub(super) fn push(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Found {
-    let mut root = Branch::default();
-    let mut found = false;
-    for pair in pairs {
-        let Some(behind) = pair.name.strip_prefix(parameter.name) else { continue };
-        if !behind.is_empty() && !behind.starts_with('[') {
-            continue;
-        }
-        let steps = steps(behind)?;
-        if steps.is_empty() && parameter.is_absent(pair.value) {
-            continue;
-        }
-        found = true;
-        root.add(
-            &steps,
-            decode(pair.value, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING)?.into_owned(),
-        );
-    }
-    if found { root.push(out, parameter.kind) } else { Ok(false) }
 }
 
 /// The contents of the brackets after a name.

@@ -36,7 +36,7 @@ pub enum Kind {
 }
 
 /// The declared properties of an object, and the kind of the others.
-type Members = (&'static [(&'static str, Kind)], Option<&'static Kind>);
+pub(super) type Members = (&'static [(&'static str, Kind)], Option<&'static Kind>);
 
 impl Kind {
     /// The kind of a property.

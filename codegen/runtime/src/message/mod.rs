@@ -14,7 +14,7 @@
 //! | a whole message | `received.rs`, `reader.rs` | `draft/` |
 //! | parameters | `fields.rs`, `read_style.rs`, `plain.rs` | `write_style.rs`, `unrepresentable.rs` |
 //! | values with slashes | `segments.rs` | `segments.rs` |
-//! | `deepObject` | `deep.rs` | `write_style.rs` |
+//! | names with brackets | `brackets.rs`, `deep.rs` | `write_style.rs` |
 //! | queries, cookies and forms | `pairs.rs`, `controls.rs`, `kind.rs` | `draft/` |
 //! | multipart | `splitter.rs`, `parts.rs`, `disposition.rs` | `parts_draft.rs` |
 //!
@@ -23,6 +23,9 @@
 //! `percent.rs`. `show.rs` prints a message for logs, without its secrets.
 
 pub(crate) mod body;
+mod brackets;
+#[cfg(test)]
+mod brackets_tests;
 mod charset;
 mod controls;
 mod deep;

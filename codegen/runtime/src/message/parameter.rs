@@ -1,6 +1,8 @@
 //! Parameters as data: where they are sent and how they are serialised.
 
-use super::{Format, Kind, Media};
+use super::brackets::extends;
+use super::kind::Members;
+use super::{Format, Kind, Media, deep};
 
 /// The location of a parameter or field in a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,6 +87,8 @@ pub struct Parameter {
     pub(crate) place: Place,
     pub(crate) name: &'static str,
     pub(crate) kind: Kind,
+    /// For [`Style::Json`]: the kind of the value that the text contains.
+    json_kind: &'static Kind,
     pub(crate) style: Style,
     pub(crate) explode: bool,
     pub(crate) reserved: bool,
@@ -119,6 +123,7 @@ impl Parameter {
             place,
             name,
             kind,
+            json_kind: &Kind::Guess,
             style,
             explode,
             reserved,
@@ -321,6 +326,13 @@ impl Parameter {
         if super::media::is_json(media_type) { self.style(Style::Json) } else { self }
     }
 
+    /// Describes the value in a JSON text, for callers that send it with brackets instead. Without
+    /// this, the types of its texts are guessed.
+    #[must_use]
+    pub const fn json_kind(self, json_kind: &'static Kind) -> Self {
+        Self { json_kind, ..self }
+    }
+
     /// Sets `allowReserved`.
     #[must_use]
     pub const fn reserved(self) -> Self {
@@ -385,8 +397,48 @@ impl Parameter {
 
     /// Whether a pair with this name belongs to this parameter, judging by the contract only.
     pub(crate) fn owns(&self, name: &str) -> bool {
-        let Some(behind) = name.strip_prefix(self.name) else { return false };
-        behind.is_empty() || self.style == Style::Deep && behind.starts_with('[')
+        name == self.name || self.stem(name).is_some()
+    }
+
+    /// The name of the list or object that `name` extends with brackets: that of the parameter, or
+    /// of a property that is sent as a pair of its own.
+    #[inline]
+    pub(super) fn stem(&self, name: &str) -> Option<&'static str> {
+        if extends(name, self.name) && self.takes_brackets() {
+            return Some(self.name);
+        }
+        let (properties, _) = self.exploded_properties()?;
+        let is_stem = |(own, kind): &&(&str, Kind)| extends(name, own) && !kind.is_scalar();
+        properties.iter().find(is_stem).map(|(own, _)| *own).filter(|_| self.takes_brackets())
+    }
+
+    fn takes_brackets(&self) -> bool {
+        matches!(self.place, Place::Query | Place::Field)
+            && !self.is_others()
+            && (self.style == Style::Deep || !self.kind_in_brackets().is_scalar())
+    }
+
+    /// The kind of the value, if it is sent with brackets.
+    pub(super) fn kind_in_brackets(&self) -> Kind {
+        if self.style == Style::Json { deep::shaped(*self.json_kind) } else { self.kind }
+    }
+
+    /// The properties of an object that is sent as a pair for each of them.
+    #[inline]
+    pub(super) fn exploded_properties(&self) -> Option<Members> {
+        if self.explode && self.style == Style::Form { self.kind.object() } else { None }
+    }
+
+    /// Whether it declares a property that is sent as a pair with this name.
+    pub(super) fn has_pair_for(&self, name: &str) -> bool {
+        self.explode && self.style == Style::Form && self.kind.names(name)
+    }
+
+    /// Like [`has_pair_for`](Self::has_pair_for), but a map also takes all that `others` leave.
+    pub(super) fn takes_as_property(&self, name: &str, others: &[Self]) -> bool {
+        let is_owned = || others.iter().any(|other| other.place == self.place && other.owns(name));
+        self.exploded_properties()
+            .is_some_and(|(_, rest)| self.kind.names(name) || rest.is_some() && !is_owned())
     }
 
     /// Whether a name without a value means that the parameter is absent.

@@ -1,5 +1,7 @@
 //! Multipart bodies: the description of their parts, and how they are read.
 
+use super::brackets::extends;
+use super::deep::{self, Branch};
 use super::fields::Fields;
 use super::kind::is_json;
 use super::media::essence;
@@ -19,6 +21,8 @@ use std::borrow::Cow;
 pub struct PartRule {
     pub(crate) name: &'static str,
     pub(crate) format: Format,
+    /// For [`Format::Json`]: the kind of the value in one part.
+    json_kind: &'static Kind,
     pub(crate) repeated: bool,
     is_never_empty: bool,
     takes_lists: bool,
@@ -35,6 +39,7 @@ impl PartRule {
         Self {
             name,
             format,
+            json_kind: &Kind::Guess,
             repeated: false,
             is_never_empty: false,
             takes_lists: false,
@@ -61,6 +66,13 @@ impl PartRule {
         Self { takes_lists: true, ..self }
     }
 
+    /// Describes the value in a part with JSON, for callers that send it as texts instead. Without
+    /// this, the types of those are guessed.
+    #[must_use]
+    pub const fn json_kind(self, json_kind: &'static Kind) -> Self {
+        Self { json_kind, ..self }
+    }
+
     /// Interprets the text as an integer.
     #[must_use]
     pub const fn whole(self) -> Self {
@@ -82,13 +94,21 @@ impl PartRule {
     const fn kind(self, kind: Kind) -> Self {
         Self { format: Format::Text(kind), ..self }
     }
+
+    fn takes_brackets(&self) -> bool {
+        self.repeated
+            || matches!(self.format, Format::Json) && !deep::shaped(*self.json_kind).is_scalar()
+    }
 }
 
-/// The rule for the part with this name. Some clients append `[]` to the name of each item of a
-/// list.
+/// The rule for the part with this name. A list or an object also takes its name with
+/// [brackets](super::brackets).
 pub(crate) fn rule_of(name: &str, rules: &'static [PartRule]) -> Option<&'static PartRule> {
-    let named = |name: &str| of_parts(rules).iter().find(|rule| rule.name == name);
-    named(name).or_else(|| named(name.strip_suffix("[]")?).filter(|rule| rule.repeated))
+    let rules = of_parts(rules);
+    rules.iter().find(|rule| rule.name == name).or_else(|| {
+        let stems = rules.iter().filter(|rule| extends(name, rule.name) && rule.takes_brackets());
+        stems.max_by_key(|rule| rule.name.len())
+    })
 }
 
 /// The rules without [`PartRule::NO_OTHERS`].
@@ -113,6 +133,8 @@ impl<T: Multipart> Multipart for Option<T> {
 #[derive(Debug)]
 pub(crate) struct Raw {
     pub(crate) name: String,
+    /// The end of the name that was sent, once `name` is that of its rule.
+    brackets: String,
     file_name: Option<String>,
     media_type: Option<String>,
     pub(crate) bytes: Bytes,
@@ -165,14 +187,29 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
     let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
     let encoding = form_charset(&raws);
-    raws.retain(|raw| !raw.is_unchosen_file());
-    for raw in raws.iter_mut().filter(|raw| raw.name.ends_with("[]")) {
+    for raw in raws.iter_mut().filter(|raw| raw.name.contains('[')) {
         if let Some(rule) = rule_of(&raw.name, rules) {
-            rule.name.clone_into(&mut raw.name);
+            raw.brackets = raw.name.split_off(rule.name.len());
+            if rule.repeated && raw.brackets == "[]" {
+                raw.brackets.clear();
+            }
         }
     }
     for rule in rules {
-        let own: Vec<Raw> = raws.extract_if(.., |raw| raw.name == rule.name).collect();
+        let mut own: Vec<Raw> = raws.extract_if(.., |raw| raw.name == rule.name).collect();
+        if own.iter().any(|raw| !raw.brackets.is_empty()) {
+            let is_nested = !rule.repeated || own.iter().any(|raw| raw.brackets.contains("]["));
+            if is_nested && matches!(rule.format, Format::Json) {
+                fields.push(|out| push_nested(out, rule, &own, encoding));
+                continue;
+            }
+            let Some(items) = by_number(own) else {
+                fields.push(|_| Err(parameter_text::NUMBERING));
+                continue;
+            };
+            own = items;
+        }
+        own.retain(|raw| !raw.is_unchosen_file());
         if matches!(rule.format, Format::Bytes) {
             fields.push_bytes(own.into_iter().map(body_of).collect());
         } else {
@@ -181,6 +218,34 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
     }
     fields.close();
     fields
+}
+
+/// Sorts the parts `name[0]`, `name[1]` and so on; `None` if they have other names.
+fn by_number(own: Vec<Raw>) -> Option<Vec<Raw>> {
+    deep::numbered(own.into_iter().map(|raw| {
+        let number = raw.brackets.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        (number.unwrap_or_default().to_owned().into(), raw)
+    }))
+}
+
+/// Writes a value that was sent as a part for each of its texts, such as `name[property]`.
+fn push_nested(
+    out: &mut String,
+    rule: &PartRule,
+    own: &[Raw],
+    encoding: Option<&'static Encoding>,
+) -> Found {
+    let kind =
+        if rule.repeated { Kind::Array(rule.json_kind) } else { deep::shaped(*rule.json_kind) };
+    let mut root = Branch::default();
+    for raw in own.iter().filter(|raw| !raw.is_unchosen_file()) {
+        let text = text_of(raw, encoding).map_err(|_| parameter_text::UTF_8)?;
+        let control = deep::kind_at(kind, &raw.brackets).unwrap_or(Kind::Text);
+        if let Some(text) = controls::value(control, &text) {
+            root.insert(None, &raw.brackets, text.to_owned())?;
+        }
+    }
+    root.push_root(out, kind)
 }
 
 fn body_of(raw: Raw) -> Body {
@@ -271,6 +336,7 @@ pub(crate) fn part(head: &[u8], earlier: &[Raw]) -> Result<Raw, String> {
     let media_type = media_type.filter(|media_type| !essence(media_type).is_empty());
     Ok(Raw {
         name: name.ok_or(parameter_text::UNNAMED_PART)?,
+        brackets: String::new(),
         file_name,
         media_type,
         bytes: Bytes::new(),

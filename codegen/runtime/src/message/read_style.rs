@@ -3,7 +3,7 @@
 use super::kind::{is_json, push_quoted};
 use super::pairs::{Pair, grouped};
 use super::percent::{Plus, decode};
-use super::{Kind, Parameter, Place, Style};
+use super::{Kind, Parameter, Place, Style, brackets};
 use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
 use std::borrow::Cow;
@@ -187,27 +187,35 @@ pub(crate) fn push_pairs(
     pairs: &[Pair<'_>],
     others: &[Parameter],
 ) -> Found {
-    if parameter.style == Style::Deep {
-        return super::deep::push(out, parameter, pairs);
+    let has_brackets =
+        |pair: &Pair<'_>| brackets::stem_among(others, parameter, &pair.name).is_some();
+    if parameter.style == Style::Deep || pairs.iter().any(has_brackets) {
+        return brackets::push(out, parameter, pairs, others);
     }
-    match (parameter.kind.object(), parameter.style) {
-        (Some((_, rest)), Style::Form) if parameter.explode => {
-            let other = |name: &str| {
-                others.iter().any(|other| other.place == parameter.place && other.owns(name))
+    if parameter.exploded_properties().is_none() {
+        return push_named(out, parameter, pairs);
+    }
+
+    let members = pairs.iter().filter(|pair| parameter.takes_as_property(&pair.name, others));
+    let has_members = push_exploded_object(out, parameter, grouped(members))?;
+    let mut named = pairs.iter().filter(|pair| pair.name == parameter.name);
+    let is_named = match parameter.kind {
+        // The style does not use this name, but a value under it is meant for the object.
+        Kind::Object(..) => {
+            let is_property = |other: &Parameter| {
+                other.place == parameter.place && other.has_pair_for(parameter.name)
             };
-            let own = |name: &str| parameter.kind.names(name) || (rest.is_some() && !other(name));
-            let members = pairs.iter().filter(|pair| own(&pair.name));
-            // alternatives other than the object use the name of the parameter itself
-            match (push_exploded_object(out, parameter, members)?, parameter.kind) {
-                (found, Kind::Object(..)) => Ok(found),
-                (true, _) if pairs.iter().any(|pair| pair.name == parameter.name) => {
-                    Err(parameter_text::MIXED)
-                }
-                (true, _) => Ok(true),
-                (false, _) => push_named(out, parameter, pairs),
-            }
+            parameter.place != Place::Cookie
+                && named.any(|pair| !pair.value.is_empty())
+                && !others.iter().any(is_property)
         }
-        _ => push_named(out, parameter, pairs),
+        // alternatives other than the object use the name of the parameter itself
+        _ => named.next().is_some(),
+    };
+    match (has_members, is_named) {
+        (true, true) => Err(parameter_text::MIXED),
+        (false, true) => push_named(out, parameter, pairs),
+        (_, false) => Ok(has_members),
     }
 }
 
@@ -238,22 +246,30 @@ fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Fo
     push_text(out, parameter, first)
 }
 
-pub(super) fn push_exploded_object<'p, 'q: 'p>(
+pub(super) fn push_exploded_object(
     out: &mut String,
     parameter: &Parameter,
-    pairs: impl Iterator<Item = &'p Pair<'q>>,
+    members: Vec<(&str, Vec<&str>)>,
 ) -> Found {
-    let members = grouped(pairs);
     if members.is_empty() {
         return Ok(false);
     }
     out.push('{');
     for (index, (name, mut values)) in members.into_iter().enumerate() {
         comma(out, index);
-        if parameter.kind.member(name).items().is_some() {
+        let kind = match (parameter.kind.member(name), parameter.kind) {
+            // A group of checkboxes that the document lacks. The type ignores, keeps or refuses it.
+            (kind, Kind::Object(_, Some(item)))
+                if values.len() > 1 && parameter.is_others() && kind.items().is_none() =>
+            {
+                Kind::Array(item)
+            }
+            (kind, _) => kind,
+        };
+        if kind.items().is_some() {
             push_quoted(out, name);
             out.push(':');
-            push_one_or_several(out, &parameter.kind(parameter.kind.member(name)), &values)?;
+            push_one_or_several(out, &parameter.kind(kind), &values)?;
             continue;
         }
         if parameter.place == Place::Cookie {

@@ -2,7 +2,7 @@
 
 use super::fields::Fields;
 use super::kind::push_quoted;
-use super::pairs::{Pair, of_query};
+use super::pairs::{Pair, grouped, of_query};
 use super::read_style::{push_exploded_object, push_pairs};
 use super::{Format, Kind, Media, Parameter, Style, charset, controls, parts};
 use crate::json::decoding::meter::AnyMeter;
@@ -36,6 +36,8 @@ pub(crate) enum Received {
 pub(crate) struct Form {
     text: String,
     faults: Vec<Violation>,
+    /// The pointers of the fields without a description that occur several times.
+    repeated: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -147,10 +149,20 @@ impl Form {
             return 0;
         }
         let has_lists = fields.iter().any(|field| !field.explode && !field.kind.is_scalar());
-        let has_brackets = fields.iter().any(|field| field.style == Style::Deep);
+        let has_brackets = fields
+            .iter()
+            .any(|field| field.style == Style::Deep || !field.kind_in_brackets().is_scalar());
+        let mut is_in_name = true;
         let memory_at = |window: &[u8]| match window {
-            [b'&', ..] => PAIR,
-            [b'[', ..] | [b'%', b'5', b'B' | b'b'] if has_brackets => BRACKET,
+            [b'&', ..] => {
+                is_in_name = true;
+                PAIR
+            }
+            [b'=', ..] => {
+                is_in_name = false;
+                0
+            }
+            [b'[', ..] | [b'%', b'5', b'B' | b'b'] if has_brackets && is_in_name => BRACKET,
             [b',' | b'|' | b'+' | b' ', ..] | [b'%', b'2' | b'7', _] if has_lists => LIST_ITEM,
             _ => 0,
         };
@@ -161,7 +173,7 @@ impl Form {
     fn read(text: &str, fields: &[Parameter]) -> Result<Self, String> {
         let mut pairs = of_query(text);
         controls::adapt(&mut pairs, fields);
-        let mut form = Self { text: String::from("{"), faults: Vec::new() };
+        let mut form = Self { text: String::from("{"), faults: Vec::new(), repeated: Vec::new() };
         for field in fields.iter().filter(|field| !field.is_others()) {
             let mut json = String::new();
             match push_pairs(&mut json, field, &pairs, fields) {
@@ -185,13 +197,17 @@ impl Form {
     fn others(&mut self, fields: &[Parameter], pairs: &[Pair<'_>]) -> Result<(), String> {
         let others = Parameter::others_of(fields);
         let own = |name: &str| {
-            let exploded = |field: &Parameter| {
-                field.explode && field.style == Style::Form && field.kind.names(name)
-            };
-            fields.iter().any(|field| !field.is_others() && field.owns(name) || exploded(field))
+            fields
+                .iter()
+                .any(|field| !field.is_others() && field.owns(name) || field.has_pair_for(name))
         };
+        let members = grouped(pairs.iter().filter(|pair| !own(&pair.name)));
+        if others.kind.member("").items().is_none() {
+            let repeated = members.iter().filter(|(_, values)| values.len() > 1);
+            self.repeated = repeated.map(|(name, _)| step(name)).collect();
+        }
         let mut json = String::new();
-        push_exploded_object(&mut json, others, pairs.iter().filter(|pair| !own(&pair.name)))
+        push_exploded_object(&mut json, others, members)
             .map_err(|message| parameter_text::form("", message))?;
         if let Some(members) = json.strip_prefix('{').and_then(|json| json.strip_suffix('}')) {
             self.text.push_str(if self.text.len() > 1 { "," } else { "" });
@@ -213,7 +229,15 @@ impl Form {
     }
 
     /// Combines all faults. A field that was sent but malformed is not reported as missing too.
-    pub(crate) fn faults(&self, found: Option<Invalid>) -> Option<DecodeError> {
+    pub(crate) fn faults(&self, mut found: Option<Invalid>) -> Option<DecodeError> {
+        // Plain text fields have no description, so a repeated one reaches its type as a list.
+        for violation in found.iter_mut().flat_map(|found| &mut found.violations) {
+            if violation.message != error_text::UNDECLARED
+                && self.repeated.contains(&violation.pointer)
+            {
+                error_text::REPEATED.clone_into(&mut violation.message);
+            }
+        }
         if self.faults.is_empty() {
             return found.map(DecodeError::Invalid);
         }

@@ -118,7 +118,7 @@ impl<'c> Builder<'c, '_> {
             Content::JsonLines(ty) => holds("lines of JSON", ty),
             Content::Form { ty, fields, others: _ } => {
                 holds("form", ty);
-                for Field { wire, style, kind: _ } in fields {
+                for Field { wire, style, kind: _, json_kind: _ } in fields {
                     node.value(Topic::FieldStyle(wire.clone()), Some(style_name(style)));
                 }
             }
@@ -140,7 +140,16 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn form_part(&mut self, part: &'c FormPart) -> NodeId {
-        let FormPart { media_type, content, repeated, presence, headers, name: _, docs: _ } = part;
+        let FormPart {
+            media_type,
+            content,
+            repeated,
+            presence,
+            headers,
+            name: _,
+            docs: _,
+            json_kind: _,
+        } = part;
         let mut node = Node::default();
         schema::presence(&mut node, presence);
         node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));

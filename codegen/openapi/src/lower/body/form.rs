@@ -97,7 +97,7 @@ fn field<'a>(
     let unstyled = named.is_none() && explode.is_none();
     let content = encoding.and_then(|node| node.get("contentType"));
     match content.and_then(Node::as_str).and_then(essence).map(|essence| family(&essence)) {
-        Some(Family::Json) if unstyled => return Ok(json_field(name, ty)),
+        Some(Family::Json) if unstyled => return Ok(json_field(name, ty, kind.ok())),
         // Plain values are sent as text in any case.
         Some(Family::Text) if unstyled && kind.as_ref().is_ok_and(is_scalar) => {}
         _ => {
@@ -108,12 +108,13 @@ fn field<'a>(
     match kind {
         // Without a style, lists and objects inside of properties are sent as JSON.
         Ok(kind) if unstyled && style::is_flat(&kind) => {
-            Ok(Field { wire: name.to_owned(), style: ParameterStyle::Form { explode: true }, kind })
+            let style = ParameterStyle::Form { explode: true };
+            Ok(Field { wire: name.to_owned(), style, kind, json_kind: None })
         }
-        _ if unstyled => Ok(json_field(name, ty)),
+        kind if unstyled => Ok(json_field(name, ty, kind.ok())),
         Ok(kind) => match style::style(Place::Query, named, explode) {
             Some(style) => match style::objection(&style, &kind, name) {
-                None => Ok(Field { wire: name.to_owned(), style, kind }),
+                None => Ok(Field { wire: name.to_owned(), style, kind, json_kind: None }),
                 Some(why) => Err(unwritable(lowering, medium, name, why)),
             },
             None => Err(unwritable(lowering, medium, name, "its style is not allowed in forms")),
@@ -122,7 +123,7 @@ fn field<'a>(
     }
 }
 
-fn json_field(name: &str, ty: &Type) -> Field {
+fn json_field(name: &str, ty: &Type, json_kind: Option<Kind>) -> Field {
     let media = Media {
         media_type: "application/json".to_owned(),
         rust: "Json".to_owned(),
@@ -134,6 +135,7 @@ fn json_field(name: &str, ty: &Type) -> Field {
         wire: name.to_owned(),
         style: ParameterStyle::Content(Box::new(media)),
         kind: Kind::Text,
+        json_kind,
     }
 }
 

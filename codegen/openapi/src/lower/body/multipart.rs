@@ -180,11 +180,16 @@ fn part<'a>(
     if content != Content::Bytes {
         files::report_alternative(lowering, &format!("part `{}`", property.name), schema);
     }
+    let json_kind = match &content {
+        Content::Json(ty) => kind(&lowering.schemas, ty).ok(),
+        _ => None,
+    };
     Ok(Part {
         name: Name::new(property.name, field),
         docs,
         media_type,
         content,
+        json_kind,
         repeated: items.is_some(),
         presence,
         headers,

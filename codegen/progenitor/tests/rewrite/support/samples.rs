@@ -204,7 +204,7 @@ pub(crate) fn bodies() -> Contract {
         Shape::Object(object(vec![required("name", text()), optional("size", int64())])),
     );
     let style = ParameterStyle::Form { explode: true };
-    let fields = vec![Field { wire: "name".to_owned(), style, kind: Kind::Text }];
+    let fields = vec![Field { wire: "name".to_owned(), style, kind: Kind::Text, json_kind: None }];
     let form = Content::Form { ty: form, fields, others: None };
     let sent = |id: &str, media_type: &str, content: Content| {
         let mut operation = operation(Method::Post, &format!("/{id}"), id);

@@ -5,7 +5,7 @@
 #[macro_export]
 macro_rules! multipart {
     ($(#[$meta:meta])* pub struct $name:ident $(, $closed:ident)? {
-        $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident())*
+        $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident($($setting:expr)?))*
             => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
@@ -15,7 +15,7 @@ macro_rules! multipart {
         $($crate::__setters!($name $setters);)?
         impl $crate::message::Multipart for $name {
             const PARTS: &'static [$crate::message::PartRule] =
-                &[$($crate::__part!($presence $format $part $(.$how())*),)* $($crate::__part!($closed))?];
+                &[$($crate::__part!($presence $format $part $(.$how($($setting)?))*),)* $($crate::__part!($closed))?];
         }
         impl $crate::message::Read for $name {
             #[allow(unused_variables, reason = "a body may have no parts")]
@@ -49,7 +49,7 @@ macro_rules! __part {
     (some $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (required $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
     (optional $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
-    (@ json $part:literal $(.$how:ident())*) => { $crate::message::PartRule::new($part, $crate::message::Format::Json)$(.$how())* };
+    (@ json $part:literal $(.$how:ident($($setting:expr)?))*) => { $crate::message::PartRule::new($part, $crate::message::Format::Json)$(.$how($($setting)?))* };
     (@ bytes $part:literal) => { $crate::message::PartRule::new($part, $crate::message::Format::Bytes) };
     (@ text $part:literal $(.$how:ident())*) => { $crate::message::PartRule::new($part, $crate::message::Format::text())$(.$how())* };
 }

@@ -283,10 +283,9 @@ fn decode_integer(number: &Integer) -> Decoding {
 
 fn decode_number(number: &Number, scope: &mut Scope<'_>) -> Decoding {
     let name = if number.single { "f32" } else { "f64" };
-    let exclusive = [&number.minimum, &number.maximum]
-        .iter()
-        .any(|end| end.as_ref().is_some_and(|end| end.exclusive));
-    if exclusive || number.multiple_of.is_some() {
+    let is_special = |end: &Bound| end.exclusive || number.single && !fits_f32(end.value);
+    if number.minimum.iter().chain(&number.maximum).any(is_special) || number.multiple_of.is_some()
+    {
         return Decoding::new(
             format!("{name}_where"),
             vec![format!("&{}", number_literal(number, scope))],
@@ -299,6 +298,13 @@ fn decode_number(number: &Number, scope: &mut Scope<'_>) -> Decoding {
         name,
         vec![end(&number.minimum, "NEG_INFINITY"), end(&number.maximum, "INFINITY")],
     )
+}
+
+/// Whether the runtime can tell the limit from the nearest `f32`.
+#[expect(clippy::cast_possible_truncation, reason = "the question is what the cast loses")]
+fn fits_f32(limit: f64) -> bool {
+    limit.abs() <= f64::from(1 << f32::MANTISSA_DIGITS)
+        && (limit as f32).to_string().parse() == Ok(limit)
 }
 
 fn number_literal(number: &Number, scope: &mut Scope<'_>) -> String {

@@ -63,6 +63,12 @@ pub(crate) fn owned(text: &str) -> String {
     Box::<str>::from(text).into_string()
 }
 
+/// A limit as its document has it: 0.1, and not the 0.10000000149 that the `f32` holds.
+fn as_written(limit: f32) -> f64 {
+    let exact = f64::from(limit);
+    if exact.fract() == 0.0 { exact } else { limit.to_string().parse().unwrap_or(exact) }
+}
+
 /// Generates methods for an integer type: with limits, its general case with any notation, and as a
 /// multiple.
 macro_rules! integers {
@@ -330,7 +336,12 @@ impl<'t> Value<'t> {
 
     /// A number that fits into an `f32`, with inclusive limits.
     pub fn f32(self, minimum: f32, maximum: f32) -> Option<f32> {
-        self.f32_where(&Number { minimum: minimum.into(), maximum: maximum.into(), ..Number::ANY })
+        let value: f32 = self.digits()?.parse().unwrap_or(f32::INFINITY);
+        if minimum < value && value < maximum {
+            return Some(value);
+        }
+        let (minimum, maximum) = (as_written(minimum), as_written(maximum));
+        self.f32_where(&Number { minimum, maximum, ..Number::ANY })
     }
 
     /// A number that fits into an `f32`, with constraints.

@@ -38,7 +38,8 @@ pub enum ParameterStyle {
 ///
 /// The text `5` is the string `"5"` for `type: string`, and the number `5` for `type: integer`.
 /// `Boolean`, `Number` and `Words` only occur within `Either`: where there is no alternative, the
-/// type reports better what is wrong with a text.
+/// type reports better what is wrong with a text. `Words` also occurs where it shows which
+/// characters separate values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Kind {
     Text,

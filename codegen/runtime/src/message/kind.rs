@@ -23,7 +23,7 @@ pub enum Kind {
     Boolean,
     /// A number, as an alternative in [`Either`](Self::Either).
     Number,
-    /// One of these strings, as an alternative in [`Either`](Self::Either).
+    /// One of these strings.
     Words(&'static [&'static str]),
     /// Alternatives: plain values, arrays, and at most one object.
     ///

@@ -27,7 +27,11 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
         Style::Matrix => return push_matrix(out, parameter, raw),
         Style::Spaces => (raw, " "),
         Style::Pipes => (raw, "|"),
-        _ if parameter.place == Place::Query && is_apart_where_encoded(kind, raw) => (raw, "%2C"),
+        _ if matches!(parameter.place, Place::Query | Place::Field)
+            && is_apart_where_encoded(kind, raw) =>
+        {
+            (raw, "%2C")
+        }
         _ => (raw, ","),
     };
     if kind.is_scalar() {
@@ -38,10 +42,11 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
 }
 
 /// Whether percent-encoded commas separate items, as some browsers send them. That is unambiguous
-/// only for numbers and objects.
+/// only for numbers, enumerations and objects.
 fn is_apart_where_encoded(kind: Kind, raw: &str) -> bool {
     match kind {
         Kind::Array(Kind::Whole | Kind::Bare) => true,
+        Kind::Array(Kind::Words(words)) => !words.iter().any(|word| word.contains(',')),
         Kind::Object(..) => !raw.contains(','),
         _ => false,
     }

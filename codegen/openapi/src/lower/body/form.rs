@@ -2,7 +2,7 @@
 
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family};
-use super::super::parameter::kind::{Why, is_scalar, kind};
+use super::super::parameter::kind::{Why, is_scalar, kind, with_words};
 use super::super::parameter::style;
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
@@ -114,7 +114,10 @@ fn field<'a>(
         kind if unstyled => Ok(json_field(name, ty, kind.ok())),
         Ok(kind) => match style::style(Place::Query, named, explode) {
             Some(style) => match style::objection(&style, &kind, name) {
-                None => Ok(Field { wire: name.to_owned(), style, kind, json_kind: None }),
+                None => {
+                    let kind = with_words(&lowering.schemas, &style, ty, kind);
+                    Ok(Field { wire: name.to_owned(), style, kind, json_kind: None })
+                }
                 Some(why) => Err(unwritable(lowering, medium, name, why)),
             },
             None => Err(unwritable(lowering, medium, name, "its style is not allowed in forms")),

@@ -98,6 +98,12 @@ impl Alternatives {
         }
     }
 
+    /// The fixed words, if there is nothing else.
+    pub(super) fn only_words(self) -> Option<Kind> {
+        let has_others = !self.plain.is_empty() || !self.items.is_empty() || self.object.is_some();
+        (!has_others && !self.words.is_empty()).then_some(Kind::Words(self.words))
+    }
+
     fn plain(&self) -> Vec<Kind> {
         let has = |kind: Kind| self.plain.contains(&kind);
         if has(Kind::Guess) {

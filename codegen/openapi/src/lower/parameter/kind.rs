@@ -3,7 +3,9 @@
 
 use super::super::schema::Schemas;
 use super::either::{Alternatives, either};
-use counterpart_model::{Additional, Kind, Literal, Object, Shape, Type, UnionVariant};
+use counterpart_model::{
+    Additional, Kind, Literal, Object, ParameterStyle, Shape, Type, UnionVariant,
+};
 
 /// Maximum depth of nested types.
 const DEPTH: usize = 48;
@@ -31,6 +33,30 @@ struct Left {
 /// and objects are combined, and validation decides between them as it does for JSON.
 pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
     of(schemas, ty, &mut Left { depth: DEPTH, size: SIZE })
+}
+
+/// Adds the values of an enumeration to the kind of a list with commas. They tell a server whether
+/// an encoded comma can be part of an item.
+pub(in super::super) fn with_words(
+    schemas: &Schemas<'_>,
+    style: &ParameterStyle,
+    ty: &Type,
+    kind: Kind,
+) -> Kind {
+    match (style, schemas.target(ty)) {
+        (ParameterStyle::Form { explode: false }, Type::Array(array)) => {
+            words(schemas, &array.items).map_or(kind, |words| Kind::Array(Box::new(words)))
+        }
+        (_, Type::Nullable(inner)) => with_words(schemas, style, inner, kind),
+        _ => kind,
+    }
+}
+
+/// The values of a type that only allows listed strings.
+fn words(schemas: &Schemas<'_>, ty: &Type) -> Option<Kind> {
+    let mut alternatives = Alternatives::default();
+    gather(schemas, ty, &mut Left { depth: DEPTH, size: SIZE }, &mut alternatives).ok()?;
+    alternatives.only_words()
 }
 
 /// Returns whether it is a single value, not a list or object.

@@ -276,7 +276,7 @@ fn schema_form<'a>(
         ));
     };
     let kind = match kind::kind(&lowering.schemas, &ty) {
-        Ok(kind) => kind,
+        Ok(kind) => kind::with_words(&lowering.schemas, &style, &ty, kind),
         Err(why) => return Err(styleless(lowering, written, why)),
     };
     if let Some(objection) = style::objection(&style, &kind, written.name) {

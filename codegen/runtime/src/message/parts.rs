@@ -4,7 +4,7 @@ use super::brackets::extends;
 use super::deep::{self, Branch};
 use super::fields::Fields;
 use super::kind::is_json;
-use super::media::essence;
+use super::media::{self, essence};
 use super::read_style::Found;
 use super::splitter::{Piece, Splitter};
 use super::{Format, Kind, Parameter, charset, controls, disposition};
@@ -268,7 +268,8 @@ fn push(
 ) -> Found {
     let mut values: Vec<String> = Vec::new();
     for raw in own {
-        values.extend(json_of(rule, &text_of(raw, encoding).map_err(|_| parameter_text::UTF_8)?)?);
+        let text = text_of(raw, encoding).map_err(|_| parameter_text::UTF_8)?;
+        values.extend(json_of(format_of(rule, raw, &text), rule, &text)?);
     }
     match &*values {
         [] => return Ok(false),
@@ -294,9 +295,28 @@ fn text_of<'r>(raw: &'r Raw, encoding: Option<&'static Encoding>) -> Result<Cow<
     }
 }
 
-/// The JSON of a part; `None` for a control that was left empty.
-fn json_of(rule: &PartRule, text: &str) -> Result<Option<String>, &'static str> {
+/// A part that may be a string or an object is described as JSON, but its string is sent as plain
+/// text, unless the part's media type says otherwise.
+fn format_of(rule: &PartRule, raw: &Raw, text: &str) -> Format {
+    let kind = *rule.json_kind;
+    let is_text = || {
+        let begins_as_json = text.trim_ascii_start().starts_with(['{', '[', '"']);
+        let is_meant_as_json = match kind {
+            Kind::Guess => begins_as_json || is_json(text),
+            _ => text == "null" || begins_as_json && is_json(text),
+        };
+        let has_json_type = raw.media_type.as_deref().map(essence).is_some_and(media::is_json);
+        !text.is_empty() && !has_json_type && !is_meant_as_json && kind.takes(text)
+    };
     match rule.format {
+        Format::Json if is_text() => Format::Text(kind),
+        format => format,
+    }
+}
+
+/// The JSON of a part; `None` for a control that was left empty.
+fn json_of(format: Format, rule: &PartRule, text: &str) -> Result<Option<String>, &'static str> {
+    match format {
         Format::Text(_) if rule.is_never_empty && text.is_empty() => Ok(None),
         Format::Text(kind) => Ok(controls::value(kind, text).map(|text| {
             let mut json = String::new();

@@ -20,6 +20,7 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
         (Parameter::any_method, is_rest && operation.has_any_method()),
         (Parameter::reserved, parameter.allow_reserved),
         (Parameter::empty, parameter.allow_empty),
+        (Parameter::optional, parameter.presence != model::Presence::Required),
     ];
     let plain =
         parameter.segments.as_deref().map_or(plain, |pattern| plain.segments(text(pattern)));

@@ -99,7 +99,6 @@ pub struct Parameter {
     pub(crate) empty: bool,
     pub(crate) is_never_empty: bool,
     pub(crate) secret: bool,
-    #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
     pub(crate) required: bool,
     pub(crate) media: &'static [Media],
     /// Set for the rest of the path and for the response of a pass-through operation.

@@ -220,6 +220,17 @@ pub(crate) fn push_pairs(
     match (has_members, is_named) {
         (true, true) => Err(parameter_text::MIXED),
         (false, true) => push_named(out, parameter, pairs),
+        // This style writes the empty object as nothing.
+        (false, false)
+            if parameter.required
+                && matches!(
+                    (parameter.place, parameter.kind),
+                    (Place::Query, Kind::Object(..))
+                ) =>
+        {
+            out.push_str("{}");
+            Ok(true)
+        }
         (_, false) => Ok(has_members),
     }
 }

@@ -2,7 +2,8 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, PathPart, Place, Status};
+use counterpart_model::{Content, Kind, ParameterStyle, PathPart, Place, Status};
+use counterpart_values::Validator;
 use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, is_reading, item_paths};
 use serde_json::Value;
@@ -128,7 +129,9 @@ impl<'c> Campaign<'c> {
             .into_iter()
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
-        trials.extend(omission(base, index, input));
+        if !is_empty_when_omitted(&self.known.validator, input) {
+            trials.extend(omission(base, index, input));
+        }
         self.relax_for_protos(input, &mut trials);
         if let Some(text) = scalar(&value).filter(|_| input.is_in(Place::Query)) {
             let draft = base.with(index, Some(value));
@@ -247,6 +250,17 @@ fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
     let own_segments = segments.filter(|segment| segment.parts.iter().any(is_input));
     let mut triples = own_segments.flat_map(|segment| segment.parts.windows(3));
     triples.any(|parts| matches!(parts, [_, PathPart::Literal(separator), _] if text.contains(separator.as_str())))
+}
+
+/// Whether a required input is an object in the query that is valid without properties. The default
+/// style writes that value as nothing.
+fn is_empty_when_omitted(validator: &Validator<'_>, input: &Input<'_>) -> bool {
+    let Carrier::Parameter(parameter) = input.carrier else { return false };
+    input.is_required
+        && input.is_in(Place::Query)
+        && parameter.style == (ParameterStyle::Form { explode: true })
+        && matches!(parameter.kind, Kind::Object(..))
+        && validator.check(&input.ty, &Value::Object(serde_json::Map::new())).is_ok()
 }
 
 /// The request without an input.

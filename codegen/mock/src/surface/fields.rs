@@ -29,10 +29,15 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
 }
 
 pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
-    let media = body
-        .media
-        .iter()
-        .map(|media| Media::new(text(&media.media_type), format(types, &media.content)));
+    let media = body.media.iter().map(|media| {
+        let format = match format(types, &media.content) {
+            Format::Multipart(rules) if media.refuses_other_parts => {
+                Format::Multipart(list(rules.iter().copied().chain([PartRule::NO_OTHERS])))
+            }
+            format => format,
+        };
+        Media::new(text(&media.media_type), format)
+    });
     let field = Parameter::body(list(media));
     if body.required { field } else { field.optional() }
 }

@@ -148,6 +148,14 @@ pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> 
     })
 }
 
+/// Whether a parameter has another one in its segment, as in `{name}.{format}`.
+pub(super) fn shares_segment(template: &PathTemplate, name: &str) -> bool {
+    let is_own = |part: &PathPart| matches!(part, PathPart::Parameter(own) if own == name);
+    let is_other = |part: &PathPart| matches!(part, PathPart::Parameter(own) if own != name);
+    let mut segments = template.segments.iter().map(|segment| &segment.parts);
+    segments.any(|parts| parts.iter().any(is_own) && parts.iter().any(is_other))
+}
+
 /// The template without the names of its parameters. It is the same for paths that a server cannot
 /// distinguish.
 pub(super) fn shape(template: &PathTemplate, patterns: &Patterns) -> String {

@@ -262,7 +262,7 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     }
     target.push_str(rest);
     let template = || spec.path.split_once('?').map_or(spec.path, |(path, _)| path);
-    if shares_a_segment && let Some(name) = misread(template(), &draft.path) {
+    if shares_a_segment && let Some(name) = misread(template(), &draft.path, spec.fields) {
         draft.faults.push(format!(
             "path parameter `{name}` contains text that separates it from the next one"
         ));

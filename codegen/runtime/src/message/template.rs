@@ -3,10 +3,11 @@
 //! Only characters that are written as they are can separate parameters. `%3A` is always part of a
 //! value, so `/pets/7%3Aarchive` has the path `/pets/{id}`, and not `/pets/{id}:archive`.
 
-#[cfg(feature = "server")]
 use super::percent::{Plus, decode};
+use super::{Kind, Parameter, Place};
 #[cfg(feature = "server")]
 use std::borrow::Cow;
+use std::ops::Range;
 
 /// A part of a segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,6 +74,47 @@ pub(crate) fn capture<'s>(parts: &[Part], segment: &'s str, captures: &mut Vec<&
     rest.is_empty()
 }
 
+/// Divides neighbors in a segment at a later separator, if only then both values have their kinds:
+/// in `{name}.{format}`, `v1.2.csv` has the format `csv` if `2.csv` is none.
+pub(crate) fn fit_to_kinds(
+    path: &str,
+    values: &mut [(&'static str, Range<usize>)],
+    fields: &[Parameter],
+) {
+    /// The number of separators that are tried, from the end. It keeps the work linear.
+    const TRIES: usize = 8;
+
+    let has_kind = |name: &str, range: Range<usize>| {
+        let field = fields.iter().find(|field| field.place == Place::Path && field.name == name);
+        let kind = field.map_or(Kind::Text, |field| field.kind);
+        let text = path.get(range).and_then(|raw| decode(raw, Plus::Itself));
+        text.is_some_and(|text| kind.takes(&text))
+    };
+    for index in (1..values.len()).rev() {
+        let Ok([(left_name, left), (right_name, right)]) =
+            values.get_disjoint_mut([index - 1, index])
+        else {
+            continue;
+        };
+        let separator = path.get(left.end..right.start).filter(|text| !text.contains('/'));
+        let Some(separator) = separator else { continue };
+
+        let fits = |end: &usize| {
+            has_kind(left_name, left.start..*end)
+                && has_kind(right_name, end + separator.len()..right.end)
+        };
+        if fits(&left.end) {
+            continue;
+        }
+        let is_end = |end: &usize| path.get(*end..).is_some_and(|rest| rest.starts_with(separator));
+        let ends = (left.end..right.end - separator.len()).rev().filter(is_end).take(TRIES);
+        if let Some(end) = ends.filter(fits).min() {
+            left.end = end;
+            right.start = end + separator.len();
+        }
+    }
+}
+
 /// Decodes letters, digits and `-._~`, which mean the same with and without encoding: `%7Ea%3a`
 /// becomes `~a%3a`.
 #[cfg(feature = "server")]
@@ -104,6 +146,7 @@ pub(crate) fn normal(path: &str) -> Cow<'_, str> {
 pub(crate) fn misread(
     path: &'static str,
     values: &[(&'static str, String)],
+    fields: &[Parameter],
 ) -> Option<&'static str> {
     let value =
         |name: &str| values.iter().find(|(own, _)| *own == name).map_or("", |(_, value)| value);
@@ -122,10 +165,15 @@ pub(crate) fn misread(
         let names = parts
             .iter()
             .filter_map(|part| if let Part::Parameter(name) = part { Some(*name) } else { None });
-        names
-            .enumerate()
-            .find(|(index, name)| read.get(*index) != Some(&value(name)))
-            .map(|(_, name)| name)
+        let range = |text: &str| {
+            let start = text.as_ptr().addr() - segment.as_ptr().addr();
+            start..start + text.len()
+        };
+        let mut read: Vec<_> = names.zip(read.into_iter().map(range)).collect();
+        fit_to_kinds(&segment, &mut read, fields);
+        read.into_iter()
+            .find(|(name, range)| segment.get(range.clone()) != Some(value(name)))
+            .map(|(name, _)| name)
     })
 }
 
@@ -158,7 +206,7 @@ mod tests {
         let check = |path, values: &[(&'static str, &str)], expected| {
             let values: Vec<_> =
                 values.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
-            assert_eq!(misread(path, &values), expected, "{path} {values:?}");
+            assert_eq!(misread(path, &values, &[]), expected, "{path} {values:?}");
         };
         let range = "/compare/{base}...{head}";
         check(range, &[("base", "a"), ("head", "b...c")], None);

@@ -53,7 +53,7 @@ pub(in super::super) fn with_words(
 }
 
 /// The values of a type that only allows listed strings.
-fn words(schemas: &Schemas<'_>, ty: &Type) -> Option<Kind> {
+pub(super) fn words(schemas: &Schemas<'_>, ty: &Type) -> Option<Kind> {
     let mut alternatives = Alternatives::default();
     gather(schemas, ty, &mut Left { depth: DEPTH, size: SIZE }, &mut alternatives).ok()?;
     alternatives.only_words()

@@ -68,6 +68,13 @@ pub(super) fn lower<'a>(
         match parameter(lowering, site, &written) {
             Ok(mut parameter) => {
                 segments::apply_extension(lowering, written.node, &mut parameter);
+                // The values of an enumeration show where it begins or ends.
+                if written.place == Place::Path
+                    && path::shares_segment(&site.template, written.name)
+                    && let Some(words) = kind::words(&lowering.schemas, &parameter.ty)
+                {
+                    parameter.kind = words;
+                }
                 parameters.push(parameter);
             }
             Err(Reported) => failed = true,

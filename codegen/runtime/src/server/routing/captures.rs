@@ -1,6 +1,8 @@
 //! The values of path parameters, as ranges of the path.
 
 use crate::json::scan::same_bytes;
+use crate::message::Parameter;
+use crate::message::template::fit_to_kinds;
 use std::ops::Range;
 
 /// The path parameters of a request, still percent-encoded.
@@ -14,6 +16,11 @@ pub(crate) struct Captures {
 impl Captures {
     pub(crate) fn new(values: Vec<(&'static str, Range<usize>)>) -> Self {
         Self { text: None, values }
+    }
+
+    /// See [`fit_to_kinds`]. `path` is the text in which the values were found.
+    pub(crate) fn fit_to_kinds(&mut self, path: &str, fields: &[Parameter]) {
+        fit_to_kinds(path, &mut self.values, fields);
     }
 
     /// Keeps a copy of the text in which the values were found, unless they already have one.

@@ -134,6 +134,9 @@ impl Routes {
         let spelled = spelling(path);
         let others = match self.paths.find(method, &spelled, query) {
             Found::Operation(index, mut captures) => {
+                if let Some(operation) = self.operations.get(index) {
+                    captures.fit_to_kinds(&spelled, operation.request.fields);
+                }
                 if let Cow::Owned(spelled) = &spelled {
                     captures.keep(spelled);
                 }

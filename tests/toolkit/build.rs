@@ -15,6 +15,7 @@ fn construct(document: &str, name: &str) -> Build {
 }
 
 fn openapi() {
+    construct("callers", "callers").sides(Sides::Server).compile();
     construct("conventions", "conventions").compile();
     construct("conventions", "conventions-sdk").sides(Sides::Client).tolerant().compile();
     construct("coverage", "market").compile();

@@ -5,6 +5,8 @@ mod agreement;
 #[cfg(feature = "full")]
 mod browser;
 mod build_script;
+#[cfg(feature = "full")]
+mod callers;
 mod calls;
 mod camara;
 #[cfg(feature = "full")]

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use super::build::Selection;
 use super::{Variables, watch};
 use crate::components;
-use crate::workspace::{self, Outcome, cargo, processors, target};
+use crate::workspace::{cargo, processors, target};
 
 #[derive(Debug)]
 pub(super) struct Suite {

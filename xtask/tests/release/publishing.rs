@@ -107,7 +107,7 @@ fn one_run_waits_as_often_as_the_registry_asks() {
 
     // Without a time from the registry, the wait is a minute.
     let is_until_named_time = release.waits().into_iter().map(|wait| (61..=605).contains(&wait));
-    assert_eq!(Vec::from_iter(is_until_named_time), [true, true, false, true, false, true]);
+    assert_eq!(is_until_named_time.collect::<Vec<_>>(), [true, true, false, true, false, true]);
 }
 
 /// The code does not compile, so an upload that succeeds has compiled nothing.

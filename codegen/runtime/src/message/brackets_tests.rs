@@ -132,7 +132,10 @@ fn a_declared_name_wins_and_others_are_ignored() {
     ] {
         assert_eq!(query(QUERY, text).as_deref(), Ok(json), "{text}");
     }
+}
 
+#[test]
+fn a_declared_name_wins_among_parts_too() {
     const RULES: &[PartRule] = &[
         PartRule::new("meta", Format::Json),
         PartRule::new("meta[note]", Format::text()),

@@ -67,7 +67,7 @@ async fn trusted_certificates() {
 async fn unknown_certificates_are_rejected() {
     let (base, _) = serve().await;
     let error = Client::new(base).clone_().await.unwrap_err();
-    assert!(error.is_not_sent());
+    assert!(error.is_not_done());
     let mut cause: &dyn Error = &error;
     while let Some(next) = cause.source() {
         cause = next;

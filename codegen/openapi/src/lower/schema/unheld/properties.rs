@@ -188,11 +188,11 @@ fn dependent_names<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
 }
 
 fn warning(reader: &SchemaReader<'_>, lack: &Lack<'_, '_>) -> Diagnostic {
-    let shown = |name: &Option<&str>| match name {
+    let shown = |name: Option<&str>| match name {
         Some(name) => format!("`{name}`"),
         None => "further properties".to_owned(),
     };
-    let names: Vec<String> = lack.declared.keys().map(shown).collect();
+    let names: Vec<String> = lack.declared.keys().copied().map(shown).collect();
     let message =
         format!("the type has no field for {}, which the schema declares", names.join(", "));
 

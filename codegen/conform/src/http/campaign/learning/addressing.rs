@@ -183,9 +183,10 @@ impl<'c> Campaign<'c> {
         let differs = |(name, value): (&String, &Value)| {
             scalar(value).is_some() && read.get(name).is_some_and(|other| other != value)
         };
-        let is_same = !item.as_object().into_iter().flatten().any(differs)
-            && self.has_made_up_text(item) == self.has_made_up_text(read);
-        read.get(name) == item.get(name) && (is_conclusive || is_same)
+        let is_same = !item.as_object().into_iter().flatten().any(differs);
+        read.get(name) == item.get(name)
+            && self.has_made_up_text(item) == self.has_made_up_text(read)
+            && (is_conclusive || is_same)
     }
 
     /// Returns true if the resource can be read at an address. `is_guess` is true if the names of

@@ -2,6 +2,9 @@
 
 use counterpart_build::{Build, Interface, PageRule, Sides};
 
+const SHARED_SCHEMAS: &str = "constructs/shared/common.yaml";
+const SHARED_MODULE: &str = "crate::shared_types::common";
+
 fn main() {
     openapi();
     shared_types();
@@ -45,7 +48,7 @@ fn shared_types() {
     construct("shared/common", "shared-common").only_types().compile();
     let contract = |name: &str| {
         construct(&format!("shared/{name}"), &format!("shared-{name}"))
-            .extern_schemas("constructs/shared/common.yaml", "crate::shared_types::common")
+            .extern_schemas(SHARED_SCHEMAS, SHARED_MODULE)
     };
     contract("orders").sides(Sides::Server).compile();
     contract("billing").sides(Sides::Client).compile();
@@ -68,6 +71,8 @@ fn earlier_interfaces() {
     let pagers = paging("paging-v3").interface(Interface::V3).tolerant();
     pagers.format_type("decimal", "rust_decimal::Decimal").compile();
     construct("studio", "studio-v3").interface(Interface::V3).sides(Sides::Client).compile();
+    let billing = construct("shared/billing", "shared-billing-v3").interface(Interface::V3);
+    billing.extern_schemas(SHARED_SCHEMAS, SHARED_MODULE).sides(Sides::Client).compile();
     shop("shop-v1").interface(Interface::V1).compile();
 }
 

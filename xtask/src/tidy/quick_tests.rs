@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 
 use crate::workspace::{self, Outcome};
 
-/// Each of these takes from half a minute to several minutes, with the crates that only it needs.
-const SLOW_CRATES: [&str; 12] = [
+/// Each of these takes long to compile, with the crates that only it needs.
+const SLOW_CRATES: [&str; 14] = [
     "aws-lc-sys",
     "cel",
     "counterpart-cli",
     "counterpart-conform",
     "counterpart-mock",
+    "counterpart-traces",
+    "counterpart-values",
     "jsonschema",
     "k8s-openapi",
     "libsqlite3-sys",

@@ -25,6 +25,7 @@ macro_rules! generated {
 generated!(common, "/shared-common/mod.rs");
 generated!(orders, "/shared-orders/mod.rs");
 generated!(billing, "/shared-billing/mod.rs");
+generated!(billing_v3, "/shared-billing-v3/mod.rs");
 
 const INVOICE: &str =
     r#"{"due":{"cents":5,"currency":"USD","rounding":"up"},"payer":{"id":"7"},"country":"DE"}"#;
@@ -42,6 +43,13 @@ fn a_value_from_the_response_of_one_contract_goes_into_the_request_of_another() 
     order.tip = Some(MoneyRounding::Down);
     let expected = r#"{"buyer":{"password":"secret","country":"DE"},"total":{"cents":5,"currency":"USD","rounding":"up"},"tip":"down"}"#;
     assert_eq!(encode_to_string(&order), expected);
+}
+
+#[test]
+fn contracts_with_different_interfaces_share_the_types() {
+    let earlier: billing_v3::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
+    let present: billing::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
+    assert_eq!(earlier.due, present.due);
 }
 
 #[test]

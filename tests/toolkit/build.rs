@@ -3,7 +3,6 @@
 use counterpart_build::{Build, Interface, PageRule, Sides};
 
 const SHARED_SCHEMAS: &str = "constructs/shared/common.yaml";
-const SHARED_MODULE: &str = "crate::shared_types::common";
 
 fn main() {
     openapi();
@@ -48,7 +47,7 @@ fn shared_types() {
     construct("shared/common", "shared-common").only_types().compile();
     let contract = |name: &str| {
         construct(&format!("shared/{name}"), &format!("shared-{name}"))
-            .extern_schemas(SHARED_SCHEMAS, SHARED_MODULE)
+            .extern_schemas(SHARED_SCHEMAS, "crate::shared_types::common")
     };
     contract("orders").sides(Sides::Server).compile();
     contract("billing").sides(Sides::Client).compile();
@@ -71,8 +70,10 @@ fn earlier_interfaces() {
     let pagers = paging("paging-v3").interface(Interface::V3).tolerant();
     pagers.format_type("decimal", "rust_decimal::Decimal").compile();
     construct("studio", "studio-v3").interface(Interface::V3).sides(Sides::Client).compile();
+    construct("shared/common", "shared-common-v2").interface(Interface::V2).only_types().compile();
     let billing = construct("shared/billing", "shared-billing-v3").interface(Interface::V3);
-    billing.extern_schemas(SHARED_SCHEMAS, SHARED_MODULE).sides(Sides::Client).compile();
+    let billing = billing.extern_schemas(SHARED_SCHEMAS, "crate::shared_types::common_v2");
+    billing.sides(Sides::Client).compile();
     shop("shop-v1").interface(Interface::V1).compile();
 }
 

@@ -25,6 +25,7 @@ macro_rules! generated {
 generated!(common, "/shared-common/mod.rs");
 generated!(orders, "/shared-orders/mod.rs");
 generated!(billing, "/shared-billing/mod.rs");
+generated!(common_v2, "/shared-common-v2/mod.rs");
 generated!(billing_v3, "/shared-billing-v3/mod.rs");
 
 const INVOICE: &str =
@@ -46,10 +47,10 @@ fn a_value_from_the_response_of_one_contract_goes_into_the_request_of_another() 
 }
 
 #[test]
-fn contracts_with_different_interfaces_share_the_types() {
-    let earlier: billing_v3::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
-    let present: billing::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
-    assert_eq!(earlier.due, present.due);
+fn a_contract_with_v3_uses_types_that_were_generated_with_v2() {
+    let invoice: billing_v3::types::Invoice = decode(INVOICE.as_bytes()).unwrap();
+    let due: common_v2::types::Money = invoice.due;
+    assert_eq!(due.cents, 5);
 }
 
 #[test]

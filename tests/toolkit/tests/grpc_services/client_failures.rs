@@ -113,6 +113,36 @@ async fn only_a_status_that_was_sent_is_a_problem() {
 }
 
 #[tokio::test]
+async fn the_page_of_a_proxy_has_the_code_of_its_http_status() {
+    let proxy = |status: u16| {
+        let mut headers = HeaderMap::new();
+        headers.insert("content-type", "text/html".parse().unwrap());
+        Fixed { status: status.try_into().unwrap(), headers, body: b"<html>", ..Fixed::default() }
+    };
+    for (status, code) in [
+        (200, Code::Unknown),
+        (401, Code::Unauthenticated),
+        (404, Code::Unimplemented),
+        (502, Code::Unavailable),
+        (503, Code::Unavailable),
+    ] {
+        let client = Client::new(proxy(status));
+        let single = client.get(Item::default()).await.unwrap_err();
+        let stream = client.trade(tokio_stream::once(Item::default())).await.unwrap_err();
+        for error in [single, stream] {
+            assert!(matches!(error, CallError::Status(_)), "{error:?}");
+            assert_eq!(error.code(), code, "{status}");
+            assert!(error.message().contains(&status.to_string()), "{error}");
+        }
+    }
+
+    let mut with_status = proxy(502);
+    with_status.headers.extend(status_with("grpc-message", "gone"));
+    let error = Client::new(with_status).get(Item::default()).await.unwrap_err();
+    assert_eq!((error.code(), error.message()), (Code::NotFound, "gone"));
+}
+
+#[tokio::test]
 async fn details_that_are_not_base64_are_an_error() {
     let status = status_with("grpc-status-details-bin", "not base64!");
     let servers = [

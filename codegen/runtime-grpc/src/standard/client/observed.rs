@@ -1,8 +1,8 @@
 //! Watches the requests and responses of a client, to learn what tonic does not report.
 //!
 //! tonic has one type for the status of the server and for its own failures, such as a response
-//! that is too large. It also panics on details that are not base64, and reports a request that it
-//! could not encode as a broken connection.
+//! that is too large. It also panics on details that are not base64, reports a request that it
+//! could not encode as a broken connection, and decodes the error page of a proxy as messages.
 
 use std::pin::Pin;
 use std::sync::{Arc, OnceLock};
@@ -16,7 +16,8 @@ use pin_project_lite::pin_project;
 use tonic::body::Body;
 use tonic::client::GrpcService;
 use tonic::codegen::Service;
-use tonic::codegen::http::{self, HeaderMap, HeaderValue};
+use tonic::codegen::http::header::CONTENT_TYPE;
+use tonic::codegen::http::{self, HeaderMap, HeaderValue, StatusCode};
 use tonic::metadata::MetadataMap;
 use tonic::{Code, Status};
 
@@ -92,10 +93,39 @@ where
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         self.project().response.poll(context).map_ok(|mut response| {
             inspect_status(response.headers_mut());
+            if let Some(status) = foreign_status(response.status(), response.headers()) {
+                // With a status in the head, tonic reads no body. This one has no mark, so it never
+                // becomes an error of the method.
+                let _ = status.add_header(response.headers_mut());
+            }
             let inspect: fn(Frame<Bytes>) -> Frame<Bytes> = inspect_trailers;
             response.map(|body| body.map_frame(inspect))
         })
     }
+}
+
+/// The status for a response that is not gRPC, by gRPC's `doc/http-grpc-status-mapping.md`.
+fn foreign_status(status: StatusCode, headers: &HeaderMap) -> Option<Status> {
+    const GRPC: &[u8] = b"application/grpc";
+    let is_grpc = headers.get(CONTENT_TYPE).map_or(status == StatusCode::OK, |media_type| {
+        media_type
+            .as_bytes()
+            .get(..GRPC.len())
+            .is_some_and(|start| start.eq_ignore_ascii_case(GRPC))
+    });
+    if is_grpc || headers.contains_key(Status::GRPC_STATUS) {
+        return None;
+    }
+
+    let code = match status.as_u16() {
+        400 => Code::Internal,
+        401 => Code::Unauthenticated,
+        403 => Code::PermissionDenied,
+        404 => Code::Unimplemented,
+        429 | 502..=504 => Code::Unavailable,
+        _ => Code::Unknown,
+    };
+    Some(Status::new(code, format!("the response is not gRPC, and has the HTTP status {status}")))
 }
 
 fn inspect_trailers(mut frame: Frame<Bytes>) -> Frame<Bytes> {

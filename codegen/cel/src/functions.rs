@@ -7,10 +7,14 @@ use std::collections::HashSet;
 use std::sync::{Arc, LazyLock};
 
 use cel::common::types::{
-    CelBool, CelBytes, CelDouble, CelInt, CelList, CelString, CelUInt, DYN_TYPE, STRING_TYPE,
+    CelBool, CelBytes, CelDouble, CelDuration, CelInt, CelList, CelString, CelUInt, DYN_TYPE,
+    STRING_TYPE,
 };
 use cel::common::value::{CowVal, Val};
 use cel::{DeclarationError, Env, ExecutionError, add_member_overload};
+use chrono::TimeDelta;
+use counterpart_formats::date_time::is_date_time;
+use counterpart_formats::go_duration;
 use counterpart_formats::ip_address::is_ipv4;
 use counterpart_formats::protovalidate::{self as formats, IpNetwork};
 
@@ -34,6 +38,41 @@ pub(crate) fn environment() -> &'static Arc<Env> {
         Arc::new(env)
     });
     &ENVIRONMENT
+}
+
+/// Calls a function of the [`environment`]. Returns `None` if none takes these arguments.
+pub(crate) fn call_declared<'b, 'v>(
+    name: &str,
+    style: Style,
+    arguments: Vec<CowVal<'b, 'v>>,
+) -> Option<Result<CowVal<'b, 'v>, ExecutionError>> {
+    let overload =
+        environment().function(name)?.find_overload(style == Style::Method, &arguments)?;
+    let text = arguments.first().and_then(|first| first.downcast_ref::<CelString>());
+    Some(match text.map(CelString::inner) {
+        // The interpreter's own function ignores all that follows the first valid parts.
+        Some(text) if name == "duration" => go_duration::nanoseconds(text)
+            .map(|length| CowVal::owned(CelDuration::from(TimeDelta::nanoseconds(length))))
+            .ok_or_else(malformed),
+        Some(text) if is_refused_by_go(name, text) => Err(malformed()),
+        _ => overload(arguments),
+    })
+}
+
+/// The interpreter converts text with the parsers of Rust and chrono, which accept more than those
+/// of CEL's implementation in Go.
+fn is_refused_by_go(conversion: &str, text: &str) -> bool {
+    match conversion {
+        "timestamp" => {
+            !is_date_time(text) || text.contains(['t', 'z']) || text.get(17..19) == Some("60")
+        }
+        "uint" => text.starts_with('+'),
+        "double" => text.parse::<f64>().is_ok_and(|number| {
+            let overflows = number.is_infinite() && text.contains(|c: char| c.is_ascii_digit());
+            overflows || number.is_nan() && text.starts_with(['+', '-'])
+        }),
+        _ => false,
+    }
 }
 
 fn declare(env: &mut Env) -> Result<(), DeclarationError> {

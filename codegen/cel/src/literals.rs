@@ -7,7 +7,7 @@ use cel::common::value::CowVal;
 use chrono::DateTime;
 
 use crate::error::CompileError;
-use crate::functions::{Style, environment};
+use crate::functions::{Style, call_declared};
 use crate::patterns;
 
 /// Checks the last argument of a call whose types fit, if it is a literal string.
@@ -37,14 +37,11 @@ pub(crate) fn check(call: &CallExpr, style: Style) -> Result<(), CompileError> {
 
 /// Calls the function, on some timestamp if it is a method.
 fn is_refused(function: &str, style: Style, text: &str) -> bool {
-    let is_method = style == Style::Method;
     let mut arguments = Vec::new();
-    if is_method {
+    if style == Style::Method {
         arguments.push(CowVal::owned(CelTimestamp::from(DateTime::UNIX_EPOCH.fixed_offset())));
     }
     arguments.push(CowVal::owned(CelString::from(text.to_owned())));
 
-    let declared = environment().function(function);
-    let overload = declared.and_then(|all| all.find_overload(is_method, &arguments));
-    overload.is_some_and(|overload| overload(arguments).is_err())
+    call_declared(function, style, arguments).is_some_and(|result| result.is_err())
 }

@@ -28,7 +28,7 @@ use cel::{DeclarationError, Env, ExecutionError, IdedExpr};
 use crate::budget::{BYTES_PER_STEP, Budget, weight};
 use crate::check::qualified_function;
 use crate::error::malformed;
-use crate::functions::{Style, environment};
+use crate::functions::{Style, call_declared};
 use crate::message::Message;
 use crate::patterns::Patterns;
 
@@ -239,11 +239,8 @@ fn call<'b, 'v>(style: Style, mut head: Arguments<'b, 'v>) -> Outcome<'b, 'v> {
             }
         }
         _ => {
-            let declared = environment().function(name);
-            let function =
-                declared.and_then(|all| all.find_overload(style == Style::Method, &arguments));
             budget.spend(cost(name, &arguments).saturating_add(1))?;
-            let result = function.ok_or_else(wrong_types)?(arguments)?;
+            let result = call_declared(name, style, arguments).ok_or_else(wrong_types)??;
             if name == "getField" {
                 // The field is copied, which can take much more than its encoding.
                 budget.spend(weight(result.as_ref()))?;

@@ -11,12 +11,13 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use crate::date_time::is_date;
+use crate::go_duration;
 
 /// Whether the API server may accept a text. It ignores hyphens in the name of a format, and
 /// formats that it does not know.
 pub fn allows(format: &str, text: &str) -> bool {
     match format.replace('-', "").as_str() {
-        "duration" => is_go_duration(text) || has_number_with_unit(text),
+        "duration" => go_duration::nanoseconds(text).is_some() || has_number_with_unit(text),
         "date" => is_date(text),
         "datetime" => {
             text.split_once(['T', 't']).is_some_and(|(date, time)| is_date(date) && is_time(time))
@@ -84,19 +85,6 @@ fn fits(text: &str, template: &str) -> bool {
 
 fn is_hex(text: &str, length: usize) -> bool {
     text.len() == length && text.bytes().all(|byte| byte.is_ascii_hexdigit())
-}
-
-/// `1h30m`, `-1.5s` or `0`.
-fn is_go_duration(text: &str) -> bool {
-    let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let is_number = |number: &str| number != "." && number.matches('.').count() <= 1;
-    let is_unit = |unit: &str| ["ns", "us", "µs", "μs", "ms", "s", "m", "h"].contains(&unit);
-    let text = text.strip_prefix(['+', '-']).unwrap_or(text);
-    text == "0"
-        || text.starts_with(is_numeric)
-            && !text.ends_with(is_numeric)
-            && text.split(|c| !is_numeric(c)).all(is_number)
-            && text.split(is_numeric).filter(|unit| !unit.is_empty()).all(is_unit)
 }
 
 /// Any text that contains something like `3 days` or `1w`.

@@ -27,6 +27,8 @@ pub mod date_time;
 pub mod decimal;
 pub mod duration;
 pub mod email;
+#[doc(hidden)]
+pub mod go_duration;
 pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;

@@ -33,6 +33,10 @@ fn faults_are_named() {
             "`1d` is not a duration such as `1h30m`, whose largest unit is `h`",
         ),
         (
+            "this.wait <= duration('1h 30m')",
+            "`1h 30m` is not a duration such as `1h30m`, whose largest unit is `h`",
+        ),
+        (
             "this.time > timestamp('2030-01-31')",
             "`2030-01-31` is not a time such as `2030-01-31T12:00:00Z`",
         ),

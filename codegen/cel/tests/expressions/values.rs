@@ -131,6 +131,37 @@ fn errors_are_no_verdict_and_have_no_values() {
 }
 
 #[test]
+fn a_conversion_takes_the_texts_that_go_takes() {
+    let cases: [(&str, &[&str], &[&str]); 4] = [
+        (
+            "duration(this.name) == duration('90m')",
+            &["1h30m", "+1.5h", "1h1800000000\u{b5}s"],
+            &["1h 30m", "90minutes", "2h-30m", "9e1m", ""],
+        ),
+        (
+            "timestamp(this.name) == timestamp('2024-02-29T10:00:00Z')",
+            &["2024-02-29T11:00:00.0+01:00"],
+            &["2024-02-29 10:00:00Z", "2024-02-29t10:00:00z", "2016-12-31T23:59:60Z"],
+        ),
+        ("uint(this.name) == 7u", &["07"], &["+7"]),
+        ("double(this.name) > 1.0", &["1e9", "+Inf"], &["1e999", "-nan"]),
+    ];
+    for (rule, valid, malformed) in cases {
+        let verdict = |text: &str| evaluate(rule, &order(&format!("name: '{text}'")), STEPS);
+        for text in valid {
+            assert_eq!(verdict(text), Ok(Verdict::Valid), "{text}");
+        }
+        for text in malformed {
+            assert_eq!(
+                verdict(text),
+                Err("a value is malformed or out of range".to_owned()),
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
 fn extreme_times_do_not_panic() {
     let rules = [
         "string(this.wait) + string(this.time) + '%s %s'.format([this.wait, this.time]) == ''",

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::fmt::Display;
+use std::time::Duration;
 
+use counterpart_formats::go_duration;
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Value,
 };
@@ -233,8 +235,16 @@ fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
         (_, Some("Struct" | "Value")) => {
             serde_json::from_str(text).map_err(|error| error.to_string())
         }
+        // grpc-gateway also takes `5m`. ProtoJSON has only seconds, but a wider range.
+        (_, Some("Duration")) => Ok(go_duration::nanoseconds(text).map_or(text.into(), seconds)),
         _ => Ok(text.into()),
     }
+}
+
+fn seconds(nanoseconds: i64) -> Json {
+    let sign = if nanoseconds < 0 { "-" } else { "" };
+    let length = Duration::from_nanos(nanoseconds.unsigned_abs());
+    format!("{sign}{}.{:09}s", length.as_secs(), length.subsec_nanos()).into()
 }
 
 /// Accepts the names of JSON, which ProtoJSON requires, and those of the proto, which grpc-gateway

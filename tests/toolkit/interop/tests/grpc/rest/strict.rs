@@ -159,3 +159,18 @@ async fn the_status_of_another_call_is_masked_unless_it_is_forwarded() {
     let mut proxy = layer().layer(archive::service(Archive).forward_backend_statuses());
     assert_eq!(proxy.call(request(line, "")).await.unwrap().status(), 401);
 }
+
+#[tokio::test]
+async fn a_duration_in_a_query_can_have_the_units_of_go() {
+    for (text, expected, excerpt) in [
+        ("5m", 200, r#""grace":"300s""#),
+        ("-1h0.5s", 200, r#""grace":"-3600.500s""#),
+        ("-250ms", 200, r#""grace":"-0.250s""#),
+        ("315576000000s", 200, r#""grace":"315576000000s""#),
+        ("5minutes", 400, "query parameter `grace`"),
+    ] {
+        let line = format!("DELETE /v1/books/1?grace={text}");
+        let (status, body) = outcome(call(&layer(), &line, "").await).await;
+        assert!(status == expected && body.contains(excerpt), "{text}: {status} {body}");
+    }
+}

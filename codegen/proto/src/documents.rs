@@ -24,6 +24,8 @@ pub struct Documents {
     pub(crate) extern_packages: Vec<ExternPackage>,
     pub(crate) prost: ProstSettings,
     pub(crate) cel: CelRules,
+    /// The `buf.yaml` above an input, which can explain a missing import.
+    pub(crate) buf_file: Option<PathBuf>,
 }
 
 /// What becomes of protovalidate's rules in CEL.
@@ -133,6 +135,7 @@ impl Documents {
     fn new(place: Place) -> Self {
         Self {
             place,
+            buf_file: None,
             declarations: Vec::new(),
             extern_packages: Vec::new(),
             prost: ProstSettings::default(),

@@ -4,6 +4,7 @@
 //! The compiler stops at the first of them. Checking them here reports all in one run.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use protox::file::File;
@@ -24,6 +25,7 @@ const LONGEST_CHAIN: usize = 1000;
 pub(crate) fn check(
     roots: &[String],
     files: &Files,
+    buf_file: Option<&Path>,
     places: &Places,
     diagnostics: &mut Diagnostics,
 ) {
@@ -38,7 +40,7 @@ pub(crate) fn check(
     for (name, document) in files {
         check_file(name, document, places, diagnostics);
     }
-    check_imports(files, places, diagnostics);
+    check_imports(files, buf_file, places, diagnostics);
     let mut seen = BTreeSet::new();
     if let Some(file) =
         roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen))
@@ -115,7 +117,12 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
 }
 
 /// Reports each missing file once, where it is imported first.
-fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
+fn check_imports(
+    files: &Files,
+    buf_file: Option<&Path>,
+    places: &Places,
+    diagnostics: &mut Diagnostics,
+) {
     let mut seen = BTreeSet::new();
     for file in
         files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto)
@@ -128,8 +135,15 @@ fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) 
                 continue;
             }
             let general = format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
-            let origin = Library::of(name)
-                .map(|library| format!("; if you do not have it, {}", library.advice()));
+            let origin = match buf_file {
+                Some(file) => Some(format!(
+                    "; `{}` is not read, so each of its other modules needs `-I`, and for its \
+                     `deps`, pass the result of `buf export` or `buf build`",
+                    file.display()
+                )),
+                None => Library::of(name)
+                    .map(|library| format!("; if you do not have it, {}", library.advice())),
+            };
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
@@ -146,8 +160,9 @@ fn edition(name: &str, place: Span) -> Diagnostic {
     )
     .at(place, "only `proto2` and `proto3` can be generated")
     .help(
-        "write `syntax = \"proto3\";`, remove the `features` options, and mark fields with \
-         presence as `optional`",
+        "write `syntax = \"proto3\";`, remove the `features` options, and put reserved names in \
+         quotes; mark each single scalar or enum outside a `oneof` as `optional`, since in an \
+         edition it has presence unless `features.field_presence` is `IMPLICIT`",
     )
 }
 

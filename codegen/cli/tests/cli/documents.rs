@@ -212,6 +212,24 @@ fn a_url_is_not_taken_for_a_missing_file() {
     assert!(text(&output).contains("is a URL; download the document"), "{}", text(&output));
 }
 
+#[test]
+fn the_advice_in_a_workspace_of_buf_names_its_modules() {
+    let folder = folder("buf-workspace");
+    fs::create_dir_all(folder.join("proto")).unwrap();
+    let proto = r#"syntax = "proto3"; import "google/api/annotations.proto";"#;
+    fs::write(folder.join("proto/shop.proto"), proto).unwrap();
+    fs::write(folder.join("buf.yaml"), "version: v2\nmodules: [{ path: proto }]\n").unwrap();
+
+    for (input, advice) in [
+        ("buf.yaml", "pass its folder instead"),
+        ("proto", "`buf.yaml` is not read, so each of its other modules needs `-I`"),
+    ] {
+        let printed = text(&counterpart(&folder, &["init", input]));
+        assert!(printed.contains(advice) && printed.contains("`buf build"), "{printed}");
+        assert!(!printed.contains("git clone"), "{printed}");
+    }
+}
+
 /// Writes a document of OpenAPI 3.2 with these further lines.
 fn write_document(folder: &Path, lines: &str) {
     let head = "openapi: 3.2.0\ninfo: { title: Pets, version: 1.0.0 }";

@@ -210,8 +210,12 @@ crate::code::codes! {
     /// edition = "2023";
     /// ```
     ///
-    /// Convert the file: remove its `features` options, and mark the fields whose presence matters
-    /// as `optional`.
+    /// Convert the file: remove its `features` options, and put reserved names in quotes, as in
+    /// `reserved "name";`.
+    ///
+    /// Also mark each single scalar or enum outside a `oneof` as `optional`. In an edition, it has
+    /// presence unless `features.field_presence` is `IMPLICIT`. Without `optional`, its zero is no
+    /// longer sent, and its validation rules also apply if it is not set.
     ///
     /// ```proto
     /// syntax = "proto3";

@@ -86,6 +86,13 @@ fn no_version(root: Node<'_>) -> Diagnostic {
         )
         .at(root.span(), "expected an object"),
     };
+    // This is how the files that configure buf begin.
+    if matches!(root.get("version").and_then(Node::as_str), Some("v1beta1" | "v1" | "v2")) {
+        return fault.help(
+            "if this is a file such as `buf.yaml`, pass its folder instead, or the result of `buf \
+             build --output api.binpb`",
+        );
+    }
     fault.help(
         "begin with `openapi: 3.1.0`; if this file is only a part of a contract, pass the root \
          document instead",

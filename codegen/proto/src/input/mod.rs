@@ -148,6 +148,7 @@ impl Search {
         folders.sort();
         folders.dedup();
         let mut input = graph.into_input(folders, diagnostics);
+        input.documents.buf_file = self.paths.iter().find_map(|path| naming::buf_file(path));
         declared.extend(declarations::of_imports(&input));
         declarations::add(
             self.declarations.as_ref().unwrap_or(&declared),

@@ -79,6 +79,16 @@ pub(super) fn root_of_library<'a>(folder: &Path, path: &'a Path) -> Option<&'a P
     roots.find(|root| name_below(root, path).is_some_and(|name| library::is_shared(&name)))
 }
 
+/// The nearest file in which buf lists the modules around an input, within its repository.
+pub(super) fn buf_file(input: &Path) -> Option<PathBuf> {
+    let input = identity(input);
+    let repository = repository(&input).unwrap_or(Path::new(""));
+    let folders = input.ancestors().take_while(|folder| folder.starts_with(repository));
+    let mut files =
+        folders.flat_map(|one| ["buf.work.yaml", "buf.yaml"].map(|name| one.join(name)));
+    files.find(|file| file.is_file()).map(|file| shortened(&file))
+}
+
 fn repository(location: &Path) -> Option<&Path> {
     location.ancestors().find(|folder| folder.join(".git").exists())
 }

@@ -362,3 +362,13 @@ fn depths_that_would_overflow_the_stack_are_errors() {
     }
     assert!(load(&format!("{} /* {} */", nested(20), "{.".repeat(300))).loaded.is_some());
 }
+
+#[test]
+fn the_advice_for_an_edition_keeps_presence_and_reserved_names() {
+    let tree = Tree::new("edition", &[]);
+    tree.write("api.proto", "edition = \"2023\";\nmessage M { int32 size = 1; reserved old; }\n");
+    let printed = tree.load("api.proto").diagnostics;
+    for advice in ["reserved names in quotes", "each single scalar or enum"] {
+        assert!(printed.contains(advice), "{printed}");
+    }
+}

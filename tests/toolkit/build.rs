@@ -88,6 +88,7 @@ fn paging(name: &str) -> Build {
         PageRule::cursor("/page/after", "/last").items("/hits"),
         PageRule::last_item("starting_after", "/id").more("/has_more"),
         PageRule::page_number("page").first(1).id("/id"),
+        PageRule::page_number("page[number]").limit("page[size]"),
         PageRule::page_number("index").items("/result/rows").page_count("/pages"),
         PageRule::offset("$skip").first(0).more("/more").total("/total").limit("top"),
         PageRule::offset("startIndex").total("/totalResults"),

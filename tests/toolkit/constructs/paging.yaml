@@ -74,6 +74,16 @@ paths:
             application/json: { schema: { $ref: '#/components/schemas/Pets' } }
         '204': { description: No more pets. }
         '301': { description: Moved., content: { application/json: { schema: { type: object } } } }
+  /bracketed:
+    get:
+      operationId: byBracketedNumber
+      parameters:
+        - name: page
+          in: query
+          style: deepObject
+          schema: { type: object, properties: { number: { type: integer, default: 1 }, size: { type: integer } } }
+      responses:
+        '200': { description: A page., content: { application/json: { schema: { $ref: '#/components/schemas/Pets' } } } }
   /count:
     get:
       operationId: byPageCount

@@ -90,7 +90,18 @@ impl Declarations {
 
 /// Checks that a response without items reports no failure. The error completes the sentence "the
 /// response …".
-pub(super) fn check_empty_page(root: Value<'_>, paging: &Paging) -> Result<(), String> {
+pub(super) fn check_empty_page(
+    root: Value<'_>,
+    paging: &Paging,
+    success_code: Option<&str>,
+) -> Result<(), String> {
+    // APIs write success as 0, 1, 200 or `"OK"`, so only a page with items shows which it is.
+    if let Some((name, code)) = result_code(root, paging)
+        && success_code.is_some_and(|success| success != code)
+    {
+        return Err(format!("has no items, and another `{name}` than the page before it"));
+    }
+
     // The objects on the way to the array.
     let mut object = Some(root);
     for name in paging.items {
@@ -104,6 +115,18 @@ pub(super) fn check_empty_page(root: Value<'_>, paging: &Paging) -> Result<(), S
         object = outer.get(name);
     }
     Ok(())
+}
+
+/// The name and the JSON of the property that has the result of a call, unless that is plainly a
+/// success.
+pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> Option<(&'static str, String)> {
+    let names = ["code", "errcode", "error_code", "errorCode"].into_iter();
+    names.filter(|name| !paging.reads_property(name)).find_map(|name| {
+        let value = root.get(name).filter(|value| has_content(*value))?;
+        let code = value.tape.raw(value.node);
+        let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
+        (!is_success).then(|| (name, code.to_owned()))
+    })
 }
 
 /// Checks that a response without the array has something in common with a page.
@@ -129,10 +152,6 @@ pub(super) fn check_omitted_array(
 /// The property by which an object reports a failure in one of the usual ways. Some documents
 /// declare these next to the items. The property `list` leads to the items, whatever its name is.
 fn failure_property(object: Value<'_>, list: &str) -> Option<&'static str> {
-    let has_content = |value: Value<'_>| match value.kind() {
-        Kind::Array | Kind::Object => value.nodes() > 1,
-        _ => !matches!(value.tape.raw(value.node), "null" | "false" | "0" | r#""""#),
-    };
     ["error", "errors", "ok", "success", "status"].into_iter().filter(|name| *name != list).find(
         |name| {
             object.get(name).is_some_and(|value| match *name {
@@ -142,4 +161,11 @@ fn failure_property(object: Value<'_>, list: &str) -> Option<&'static str> {
             })
         },
     )
+}
+
+fn has_content(value: Value<'_>) -> bool {
+    match value.kind() {
+        Kind::Array | Kind::Object => value.nodes() > 1,
+        _ => !matches!(value.tape.raw(value.node), "null" | "false" | "0" | r#""""#),
+    }
 }

@@ -7,7 +7,7 @@ use super::input::{PageInput, text};
 use super::link::next_link;
 use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
-use super::omitted::{Declarations, check_empty_page, check_omitted_array};
+use super::omitted::{Declarations, check_empty_page, check_omitted_array, result_code};
 use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
@@ -42,6 +42,8 @@ pub(crate) struct Progress {
     previous_flag: Option<Flag>,
     /// Whether a response has had the array of items, which shows that the server uses its name.
     has_seen_array: bool,
+    /// The [`result_code`] of the latest page with items, which is empty if it had none.
+    success_code: Option<String>,
 }
 
 /// The next step of a pager.
@@ -102,6 +104,7 @@ impl Progress {
             previous_page: None,
             previous_flag: None,
             has_seen_array: false,
+            success_code: None,
         }
     }
 
@@ -221,7 +224,11 @@ impl Progress {
         };
         let summary = self.summary(root, &items);
         if items.is_empty() {
-            check_empty_page(root, &self.paging).map_err(|reason| no_page(&reason))?;
+            check_empty_page(root, &self.paging, self.success_code.as_deref())
+                .map_err(|reason| no_page(&reason))?;
+        } else {
+            let code = result_code(root, &self.paging).map(|(_, code)| code);
+            self.success_code = Some(code.unwrap_or_default());
         }
         if array.is_none() {
             self.refuse_missing_page(root, page.headers, &summary)
@@ -282,7 +289,9 @@ impl Progress {
         fingerprint(id.tape.raw(id.node))
     }
 
-    /// Judges a response without the array of items. `{}` is how many servers write an empty page.
+    /// Judges a response without the array of items, which is how many servers write an empty page.
+    ///
+    /// A cursor announces no items, since servers send one before they know whether any follow.
     fn refuse_missing_page(
         &self,
         root: Value<'_>,
@@ -301,7 +310,7 @@ impl Progress {
         let is_announced = self.previous_flag == Some(Flag::More)
             || self.numbering.as_ref().is_some_and(Numbering::is_page_announced);
         let has_position = page.flag.is_some() || page.page_count.or(page.total).is_some();
-        if is_announced && !has_position && root.nodes() > 1 {
+        if is_announced && !has_position {
             let reason = "has no items, flag or count, although the previous page announces more";
             return Err(reason.to_owned());
         }

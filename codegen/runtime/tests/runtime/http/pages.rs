@@ -57,14 +57,17 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "errors": [{}], "data": null }),
             json!({ "message": "busy" }),
         ];
-        failures.extend((sign > 0 && length > 0).then(|| json!({ "code": 7 })));
+        failures.extend((length > 0).then(|| json!({ "code": 7, "msg": "busy" })));
         failures.extend((length == 0).then(|| json!({ "code": 0, "rows": [1] })));
-        let ends = [
-            json!({}),
+        let mut ends = vec![
             json!({ "data": [] }),
             json!({ "data": [], "success": true, "error": null, "errors": [], "rows": [1] }),
             json!({ "more": false, "done": true, "facets": [1], "_links": [1] }),
         ];
+        let is_announced = sign > 0 && length > 0;
+        let bare = [json!({}), json!({ "code": 0, "msg": "ok" })];
+        let list = if is_announced { &mut failures } else { &mut ends };
+        list.extend(bare);
 
         let fails = random.percent(50);
         let last = random.one(if fails { &failures[..] } else { &ends[..] }).clone();
@@ -72,6 +75,22 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
         let expected = if fails { Err(PageErrorKind::NotAPage) } else { Ok(2 * length) };
         let outcome = read(rules[sign].clone(), &pages).map_err(|error| error.kind());
         assert_eq!(outcome, expected, "{:?} reads {pages:?}", rules[sign]);
+    }
+}
+
+#[test]
+fn a_page_with_items_shows_which_code_is_a_success() {
+    for (usual, last, is_page) in [
+        (json!(1), json!({ "code": 1 }), true),
+        (json!("OK"), json!({ "code": "OK", "data": [] }), true),
+        (json!(200), json!({ "code": 204 }), true),
+        (json!(1), json!({}), true),
+        (json!(0), json!({ "code": 7, "data": [] }), false),
+        (json!("OK"), json!({ "code": "THROTTLED" }), false),
+    ] {
+        let pages = [json!({ "code": usual, "data": [1], "next": 1 }), last];
+        let expected = if is_page { Ok(1) } else { Err(PageErrorKind::NotAPage) };
+        assert_eq!(read(by_cursor(), &pages).map_err(|error| error.kind()), expected, "{pages:?}");
     }
 }
 

@@ -74,13 +74,13 @@ async fn a_count_that_is_too_high_is_no_error() {
 #[tokio::test]
 async fn a_page_that_a_count_has_announced_cannot_be_missing() {
     let first = ok(r#"{"pages":4,"result":{"rows":["a"]}}"#);
-    for second in [r#"{"error":"try again"}"#, r#"{"result":{}}"#] {
+    for second in [r#"{"error":"try again"}"#, r#"{"result":{}}"#, "{}"] {
         let (client, _) = serve(&[first, ok(second)]).await;
         let stopped = stop(client.by_page_count().items()).await;
         assert_eq!(stopped, (1, PageErrorKind::NotAPage), "{second}");
     }
     // The list may have become shorter in the meantime.
-    for second in ["{}", r#"{"pages":0,"result":{"rows":[]}}"#, r#"{"pages":1}"#] {
+    for second in [r#"{"pages":0,"result":{"rows":[]}}"#, r#"{"pages":1}"#] {
         let (client, _) = serve(&[first, ok(second)]).await;
         let pager = client.by_page_count().items();
         assert_eq!(pager.collect_all().await.unwrap(), ["a"], "{second}");

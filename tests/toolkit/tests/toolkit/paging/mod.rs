@@ -17,7 +17,7 @@ use strict::operations::{
     ByBodyRequest, ByCursorError, ByCursorRequest, ByCursorResponse, ByLinkRequest,
     ByNumberRequest, ByOffsetRequest,
 };
-use strict::types::{ByBodyBody, Pet};
+use strict::types::{ByBodyBody, ByBracketedNumberPage, Pet};
 
 macro_rules! generated {
     ($module:ident, $path:literal) => {
@@ -86,6 +86,23 @@ async fn a_cursor_replaces_that_of_the_request_and_passes_empty_pages() {
             ["a%2Bb%26c%3D%C3%A9", "y", "z"].map(|after| format!("/v1/cursor?q=cat&after={after}"));
         assert_eq!(script.requests()[0], "/v1/cursor?after=x&q=cat");
         assert_eq!(script.requests()[1..], later);
+    }
+}
+
+#[tokio::test]
+async fn a_number_in_a_deep_object_is_replaced_and_the_other_properties_stay() {
+    for (number, first) in [(None, 1), (Some(4), 4)] {
+        let (client, script) = serve(&[ok(r#"[{"id":1},{"id":2}]"#), ok(r#"[{"id":3}]"#)]).await;
+        let page = ByBracketedNumberPage { number, size: Some(2) };
+        let pets = client.by_bracketed_number().page(page).items().collect_all().await.unwrap();
+        assert_eq!(ids(&pets), [1, 2, 3]);
+
+        assert_eq!(script.requests().len(), 2, "a page below `page[size]` is the last one");
+        for (request, number) in script.requests().iter().zip(first..) {
+            let mut pairs: Vec<&str> = request.split(['?', '&']).skip(1).collect();
+            pairs.sort_unstable();
+            assert_eq!(pairs, [&format!("page%5Bnumber%5D={number}"), "page%5Bsize%5D=2"]);
+        }
     }
 }
 

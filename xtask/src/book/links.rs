@@ -34,15 +34,21 @@ impl<'l> Destination<'l> {
 }
 
 /// Passes the destination of each link and image to `replace`, and replaces it if that returns
-/// another.
-pub(super) fn rewrite(markdown: &str, mut replace: impl FnMut(&str) -> Option<String>) -> String {
+/// another. The second argument is the text of the link if that is code, and otherwise empty.
+pub(super) fn rewrite(
+    markdown: &str,
+    mut replace: impl FnMut(&str, &str) -> Option<String>,
+) -> String {
     let mut rewritten = String::new();
     let mut copied = 0;
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
         let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event else {
             continue;
         };
-        let Some(replacement) = replace(&dest_url) else { continue };
+        let code =
+            markdown[range.clone()].strip_prefix("[`").and_then(|rest| rest.split_once("`]("));
+        let code = code.map_or("", |(code, _)| code);
+        let Some(replacement) = replace(&dest_url, code) else { continue };
         // The text of a link can repeat its destination, which comes last.
         let start =
             markdown[range.clone()].rfind(dest_url.as_ref()).map(|offset| range.start + offset);
@@ -73,9 +79,9 @@ mod tests {
 
     #[test]
     fn only_the_destinations_of_links_are_replaced() {
-        let rewritten = rewrite("[`a`](a), `[a](a)` and [b](b).", |link| {
-            (link == "a").then(|| "x y".to_owned())
+        let rewritten = rewrite("[`a`](a), `[a](a)` and [b](b).", |link, code| {
+            (link == "a").then(|| format!("x {code}"))
         });
-        assert_eq!(rewritten, "[`a`](<x y>), `[a](a)` and [b](b).");
+        assert_eq!(rewritten, "[`a`](<x a>), `[a](a)` and [b](b).");
     }
 }

@@ -12,6 +12,8 @@ pub struct Violation {
     path: String,
     message: String,
     fingerprint: u64,
+    /// Set if a rule has failed with an error, which does not stop serialising.
+    pub(crate) is_failed_evaluation: bool,
 }
 
 /// A step from a value to a part of it.
@@ -39,7 +41,7 @@ impl Violation {
         if !value.is_object() && !value.is_array() {
             value.to_string().hash(&mut hasher);
         }
-        Self { path, message, fingerprint: hasher.finish() }
+        Self { path, message, fingerprint: hasher.finish(), is_failed_evaluation: false }
     }
 
     /// The place in the object, as the API server writes it: `spec.rules[0].host`. Empty for the

@@ -12,6 +12,7 @@ kind! {
     pub struct Disk {
         pub metadata: k8s::ObjectMeta = required "metadata",
         pub size: Option<i64> = optional "size",
+        pub copies: Option<i64> = optional "copies",
     }
     names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
     definition: "
@@ -20,6 +21,8 @@ spec:
     - name: v1
       schema:
         openAPIV3Schema:
+          x-kubernetes-validations:
+            - rule: self.size < 100 || self.copies > 1
           properties:
             size:
               x-kubernetes-validations:
@@ -65,4 +68,15 @@ fn an_update_is_compared_with_the_object_that_was_read() {
     assert_eq!(write(&smaller), Ok(Value::Null));
     assert_eq!(validate_update(&stored(6), &smaller).unwrap_err().to_string(), shrinks);
     assert_eq!(validate_update(&stored(2), &smaller), Ok(()));
+}
+
+#[test]
+fn a_rule_that_reads_a_missing_property_fails_validation_but_not_writing() {
+    let large = Disk { size: Some(100), ..Disk::new("a") };
+    let lacks =
+        "the object has a missing or invalid value for `self.size < 100 || self.copies > 1`";
+    assert_eq!(large.validate().unwrap_err().to_string(), lacks);
+    assert_eq!(validate_update(&stored(2), &large).unwrap_err().to_string(), lacks);
+    assert_eq!(write(&large), Ok(json!(100)));
+    assert_eq!(Disk { copies: Some(2), ..large }.validate(), Ok(()));
 }

@@ -1,18 +1,22 @@
 //! Checks the rules in CEL of a definition, with kube's library.
 //!
-//! Only a rule that is evaluated to `false` is a violation. The library evaluates the rules of one
-//! place at a time here, because its own walk pairs old and new items by their index, and evaluates
-//! rules for `null`.
+//! A rule is violated if it is evaluated to `false`, or to an error that the object causes. The
+//! library evaluates the rules of one place at a time here, because its own walk pairs old and new
+//! items by their index, and evaluates rules for `null`.
 
 mod input;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeMap;
+use std::error::Error as _;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::OnceLock;
 
-use kube::core::cel::{CompiledSchema, ErrorKind, compile_schema, validate_compiled};
+use kube::core::cel::cel::ExecutionError;
+use kube::core::cel::{
+    CompiledSchema, ErrorKind, ValidationError, compile_schema, validate_compiled,
+};
 use serde_json::{Value, json};
 
 use self::input::Order;
@@ -22,6 +26,10 @@ use crate::violation::{Step, Violation};
 /// Without optimisations, the parser needs more than the stack of an ordinary thread for long
 /// rules.
 const PARSER_STACK_BYTES: usize = 64 << 20;
+
+/// The functions that fail for a malformed text.
+const CONVERSIONS: &[&str] =
+    &["cidr", "double", "duration", "int", "ip", "quantity", "semver", "timestamp", "uint", "url"];
 
 /// The rules of one version of a kind. They are compiled when they are first needed.
 #[derive(Debug, Default)]
@@ -176,12 +184,42 @@ impl<'v> Walk<'v> {
         for error in errors {
             // Its `size` counts the bytes of a string, and that of the API server counts
             // characters.
-            let is_doubtful =
-                error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii);
-            if error.kind == ErrorKind::ValidationFailure && !is_doubtful {
+            if error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii) {
+                continue;
+            }
+            if error.kind == ErrorKind::ValidationFailure {
                 self.found.push(Violation::new(&self.path, error.message, new));
+            } else if is_caused_by_object(&error) {
+                let message = format!("has a missing or invalid value for `{}`", error.rule.trim());
+                let mut violation = Violation::new(&self.path, message, new);
+                violation.is_failed_evaluation = true;
+                self.found.push(violation);
             }
         }
+    }
+}
+
+/// Returns true for an error that the API server gets too. Others show what the library lacks.
+fn is_caused_by_object(error: &ValidationError) -> bool {
+    // The library's `exists` stops at an error, although a later item can make it true. And the API
+    // server may generate `metadata.name` before it checks the rules.
+    if [".exists(", "metadata.name"].iter().any(|part| error.rule.contains(part)) {
+        return false;
+    }
+    match error.source().and_then(|source| source.downcast_ref::<ExecutionError>()) {
+        Some(ExecutionError::FunctionError { function, message }) => {
+            // The library lacks some types of arguments, and the sign for micro in a duration.
+            let is_unsupported = message.starts_with("cannot convert") || !message.is_ascii();
+            CONVERSIONS.contains(&function.as_str()) && !is_unsupported
+        }
+        Some(
+            ExecutionError::NoSuchKey(_)
+            | ExecutionError::IndexOutOfBounds(_)
+            | ExecutionError::DivisionByZero(_)
+            | ExecutionError::RemainderByZero(_)
+            | ExecutionError::Overflow(..),
+        ) => true,
+        _ => false,
     }
 }
 

@@ -320,6 +320,24 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "the program `pserve` of an environment with `pip install kinto==26.5.0`",
     },
     Component {
+        name: "axios",
+        variable: "COUNTERPART_AXIOS",
+        program: None,
+        needs: "the folder `node_modules/axios` after `npm install axios@1.23.0`, and Node.js",
+    },
+    Component {
+        name: "requests",
+        variable: "COUNTERPART_REQUESTS",
+        program: None,
+        needs: "a Python with `pip install requests==2.34.2`",
+    },
+    Component {
+        name: "oapi-codegen",
+        variable: "COUNTERPART_OAPI_CODEGEN",
+        program: Some("oapi-codegen"),
+        needs: "`go install github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0`",
+    },
+    Component {
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,

@@ -8,6 +8,7 @@ paths:
       parameters:
         - { name: ids, in: query, schema: { type: array, items: { type: integer } } }
         - { name: page, in: query, required: true, schema: { $ref: '#/components/schemas/Page' } }
+        - { name: filter, in: query, style: deepObject, explode: true, schema: { $ref: '#/components/schemas/Page' } }
         - { name: states, in: query, explode: false, schema: { type: array, items: { enum: [open, done] } } }
         - { name: tags, in: query, explode: false, schema: { type: array, items: { type: string } } }
         - { name: share, in: query, schema: { type: number, format: float, minimum: 0.1, maximum: 0.9 } }

@@ -3,6 +3,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod real_clients;
+
 use std::fmt::Write;
 
 use axum::body::{Body, to_bytes};
@@ -44,6 +46,7 @@ impl Callers for Echo {
         Ok(echo(&[
             ("ids", Json::of(&request.ids)),
             ("page", Json::of(&request.page)),
+            ("filter", Json::of(&request.filter)),
             ("states", Json::of(&request.states)),
             ("tags", Json::of(&request.tags)),
         ]))

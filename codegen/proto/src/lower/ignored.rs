@@ -51,8 +51,10 @@ pub(super) fn report(
     report_uses("the label `required` is not enforced", consequence, required, diagnostics);
 
     let extensions = entries.files.iter().flat_map(FileDescriptor::extensions);
-    let of_data = extensions
-        .filter(|one| !one.containing_message().full_name().starts_with("google.protobuf."));
+    // Options and predefined rules take effect when code is generated.
+    let of_data = extensions.filter(|one| {
+        !matches!(one.containing_message().package_name(), "google.protobuf" | "buf.validate")
+    });
     let spans =
         of_data.map(|extension| lowering.places(&extension.parent_file()).span(extension.path()));
     let consequence = "as in prost, their values are dropped when a message is decoded";

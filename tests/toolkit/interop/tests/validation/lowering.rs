@@ -49,6 +49,14 @@ fn wrong_rules_are_errors() {
 }
 
 #[test]
+fn the_definition_of_a_predefined_rule_causes_no_diagnostic() {
+    let rules = include_str!("../../../validation/protos/booking_rules.proto");
+    let rules = format!("{rules}\nmessage Room {{}}");
+    let files = [("shop.proto", rules.as_str()), ("buf/validate/validate.proto", VALIDATE)];
+    assert_eq!(load(counterpart_proto::Documents::texts(files)).1, [""; 0]);
+}
+
+#[test]
 fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
     let declarations = r#"
         extend buf.validate.Int32Rules { optional bool even = 1000; }

@@ -4,7 +4,7 @@
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor};
 use serde_json::{Value, json};
 
-use super::schemas::{Schemas, Syntax, Use, paths_below};
+use super::schemas::{Schemas, Syntax, Use, exclusion, paths_below};
 use crate::http::has_text_form;
 
 /// Each level can multiply the number of parameters.
@@ -54,8 +54,12 @@ impl Level<'_> {
     /// Only an object can specify that parameters exclude each other. Its properties are sent as
     /// parameters of their own.
     fn of_oneof(&self, oneof: &OneofDescriptor, schemas: &mut Schemas<'_>) -> Vec<Value> {
-        let members: Vec<Vec<Value>> =
-            oneof.fields().map(|field| self.of_field(&field, schemas)).collect();
+        let of_member = |field: FieldDescriptor| {
+            let note = exclusion(&field, &self.omitted);
+            let parameters = self.of_field(&field, schemas).into_iter();
+            parameters.map(|parameter| super::described(parameter, note.as_deref())).collect()
+        };
+        let members: Vec<Vec<Value>> = oneof.fields().map(of_member).collect();
         let is_scalar = |parameter: &Value| {
             !matches!(parameter["schema"]["type"].as_str(), Some("array" | "object"))
         };

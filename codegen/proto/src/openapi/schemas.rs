@@ -25,6 +25,9 @@ use crate::place::FilePlaces;
 /// Ten thousand years, the limit of a `Duration`.
 const MAX_SECONDS: i64 = 315_576_000_000;
 
+/// Listing such a property in `required` would change the types of generated clients.
+const NEEDED: &str = "Must be sent, because the path sets this message, which has required fields.";
+
 /// The place of a message, which decides the rules that apply to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Use {
@@ -151,10 +154,13 @@ impl<'a> Schemas<'a> {
                 _ if below.iter().any(|path| path.is_empty()) => continue,
                 _ if self.is_never_sent(&field, usage) => continue,
                 Kind::Message(inner) if !below.is_empty() => {
-                    self.object(&inner, self.inner_use(&field, usage), &below)
+                    let usage = self.inner_use(&field, usage);
+                    let note = self.needs_value(&inner, usage, &below).then_some(NEEDED);
+                    described(self.object(&inner, usage, &below), note)
                 }
                 _ => self.field(&field, usage, Syntax::Json),
             };
+            let schema = described(schema, exclusion(&field, omitted).as_deref());
             let is_required = below.is_empty() && self.is_required(&field, usage);
             let is_evolving = self.forms == Forms::Evolving && usage == Use::Response;
             let is_nullable = match usage {
@@ -181,6 +187,25 @@ impl<'a> Schemas<'a> {
             self.add_choices(&mut object, message, usage);
         }
         object
+    }
+
+    /// Whether a message lacks a required field if only the fields at these paths are set.
+    fn needs_value(
+        &self,
+        message: &MessageDescriptor,
+        usage: Use,
+        set: &[&[FieldDescriptor]],
+    ) -> bool {
+        message.fields().any(|field| {
+            let below = paths_below(set, &field);
+            match field.kind() {
+                _ if below.is_empty() => self.is_required(&field, usage),
+                Kind::Message(inner) if below.iter().all(|path| !path.is_empty()) => {
+                    self.needs_value(&inner, self.inner_use(&field, usage), &below)
+                }
+                _ => false,
+            }
+        })
     }
 
     /// The schema of the value of a field. `usage` is that of the message that has the field.
@@ -459,6 +484,15 @@ pub(super) fn paths_below<'p>(
         .copied()
         .filter_map(|path| path.strip_prefix(std::slice::from_ref(field)))
         .collect()
+}
+
+/// The note for a field whose `oneof` has another field on one of the paths that a route sets.
+/// Omitting or deprecating the field would break programs with a generated client.
+pub(super) fn exclusion(field: &FieldDescriptor, set: &[&[FieldDescriptor]]) -> Option<String> {
+    let oneof = field.containing_oneof()?;
+    let other = oneof.fields().find(|one| one != field && !paths_below(set, one).is_empty())?;
+    let name = other.json_name();
+    Some(format!("Must not be sent, because this route sets `{name}` of the same `oneof`."))
 }
 
 pub(super) fn nullable(schema: Value) -> Value {

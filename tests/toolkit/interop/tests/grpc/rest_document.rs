@@ -93,6 +93,55 @@ fn an_output_only_field_is_read_only_and_no_field_of_a_response_is_required() {
     assert_eq!(earlier["Book"]["required"][0], "name");
 }
 
+#[test]
+fn descriptions_name_what_a_route_excludes_or_requires() {
+    let proto = r#"syntax = "proto3"; package depot;
+        import "google/api/annotations.proto"; import "google/api/field_behavior.proto";
+        service Depot {
+          rpc Pick(Choice) returns (Choice) {
+            option (google.api.http) = {
+              get: "/pick/{id}"
+              additional_bindings { post: "/pick/{id}" body: "*" }
+              additional_bindings { get: "/pick/{place.id}/place" }
+            };
+          }
+          rpc Move(Trip) returns (Trip) {
+            option (google.api.http) = {
+              post: "/move/{to.place.id}" body: "*"
+              additional_bindings { post: "/move/{to.place.id}/{to.place.floor}" body: "*" }
+            };
+          }
+        }
+        message Choice { oneof key { string id = 1; Place place = 2; } }
+        message Trip { Choice to = 1; }
+        message Place { string id = 1; string floor = 2 [(google.api.field_behavior) = REQUIRED]; }"#;
+    let folder = folder("routes");
+    write_files(&folder, [("depot.proto", proto)]);
+    let build = Build::new(folder.join("depot.proto")).include("../protos");
+    let text = build.interface(Interface::V4).rest_document().unwrap();
+    let document: Value = serde_json::from_str(&text).unwrap();
+
+    let operation = |id: &str| {
+        let items = document["paths"].as_object().unwrap().values();
+        let mut operations = items.flat_map(|item| item.as_object().unwrap().values());
+        operations.find(|operation| operation["operationId"] == id).unwrap()
+    };
+    let body = |id| &operation(id)["requestBody"]["content"]["application/json"]["schema"];
+    let excluded = "Must not be sent, because this route sets `id` of the same `oneof`.";
+    assert_eq!(operation("Pick")["parameters"][1]["description"], excluded);
+    assert_eq!(body("Pick-2")["properties"]["place"]["description"], excluded);
+    let choice = &operation("Pick-3")["parameters"][1]["schema"]["properties"];
+    assert_eq!(choice["id"]["description"], excluded.replace("`id`", "`place`"));
+    assert!(!choice["place.floor"].as_object().unwrap().contains_key("description"));
+
+    let to = &body("Move")["properties"]["to"];
+    for needed in [to, &to["properties"]["place"]] {
+        assert!(needed["description"].as_str().unwrap().starts_with("Must be sent"), "{needed}");
+    }
+    assert_eq!(body("Move")["required"], Value::Null);
+    assert_eq!(body("Move-2")["properties"]["to"]["description"], Value::Null);
+}
+
 #[tokio::test]
 async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     let client = Client::new(ReqwestTransport::new(format!("http://{}", serve())));

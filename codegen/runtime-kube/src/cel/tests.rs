@@ -68,6 +68,36 @@ fn a_rule_that_cannot_be_evaluated_is_no_violation() {
 }
 
 #[test]
+fn an_error_that_the_object_causes_is_a_violation() {
+    let object = json!({ "mode": "a", "zero": 0, "micro": "1\u{b5}s", "list": [{}, { "a": 1 }] });
+    let check = |rule: &str| violations(&with_rule(json!({}), rule), &object, None);
+    for rule in [
+        "!has(self.mode) || self.values[0] == 1",
+        "self.list.all(item, item.a == 1)",
+        "self.list[2].a == 1",
+        "1 / self.zero == 1",
+        "int(self.mode) > 0",
+        "duration(self.mode) > duration('1s')",
+        "quantity(self.mode).isInteger()",
+    ] {
+        assert_eq!(
+            check(rule),
+            [format!("the object has a missing or invalid value for `{rule}`")]
+        );
+    }
+    for rule in [
+        "self.values[0] == 1 || has(self.mode)",
+        "self.list.exists(item, item.a == 1)",
+        "self.?values.first.orValue(1) == 1",
+        "self.metadata.name != 'a'",
+        "duration(self.micro) < duration('1s')",
+        "int(timestamp('2030-01-31T12:00:00Z')) > 0",
+    ] {
+        assert_eq!(check(rule), [""; 0], "{rule}");
+    }
+}
+
+#[test]
 fn old_items_are_found_by_their_keys() {
     let items =
         json!({ "properties": { "name": {}, "size": with_rule(json!({}), "self >= oldSelf") } });

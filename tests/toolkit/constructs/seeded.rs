@@ -51,12 +51,17 @@ impl Seeded for Handlers {
     // handlers
 }
 
-/// Sends an invalid request, and returns a line about the response.
-async fn refusal(operation: &str, query: &str, body: &'static str) -> String {
+/// Operations that respond with their request body, each with a valid one.
+const ECHOES: &[(&str, &str)] = &[
+    // echoes
+];
+
+/// Sends a request, and returns a line about the response.
+async fn exchange(operation: &str, query: &str, body: &'static str) -> String {
     let service = Router { seeded: Handlers, authenticator: Handlers }.into_service();
     let request = http::Request::post(format!("/{operation}{query}")).header("content-type", "application/json");
     let (head, body) = Transport::send(&service, request.body(Body::from(body)).unwrap()).await.unwrap().into_parts();
-    let body = body.bytes(10_000).await.unwrap();
+    let body = body.bytes(1 << 20).await.unwrap();
     let media_type = head.headers["content-type"].to_str().unwrap();
     format!("{operation}\t{}\t{media_type}\t{}\n", head.status.as_u16(), str::from_utf8(&body).unwrap())
 }
@@ -66,4 +71,13 @@ async fn all_checks_hold() {
     let mut refusals = String::new();
     // checks
     std::fs::write("refusals.tsv", refusals).unwrap();
+}
+
+#[tokio::test]
+async fn valid_values_are_sent() {
+    let mut echoes = String::new();
+    for (operation, body) in ECHOES {
+        echoes += &exchange(operation, "", body).await;
+    }
+    std::fs::write("echoes.tsv", echoes).unwrap();
 }

@@ -455,5 +455,5 @@ fn they_compile_without_warnings_and_calls_arrive() {
         "{}",
         String::from_utf8_lossy(&[output.stdout, output.stderr].concat())
     );
-    seeded.check_refusals(&folder.join("construct-seeded"));
+    seeded.check_responses(&folder.join("construct-seeded"));
 }

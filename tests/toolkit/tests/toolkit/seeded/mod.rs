@@ -1,12 +1,15 @@
-//! A contract with random unions and error responses, and tests for the crate that is generated
+//! A contract with random schemas and error responses, and tests for the crate that is generated
 //! from it.
 //!
 //! - A valid value that is decoded and encoded keeps every declared property and its variant.
+//! - A valid value of a random schema returns from a server, except for the properties that a
+//!   warning names.
 //! - An error status is never `Ok`.
 //! - A server rejects requests with documented responses, or generation warns.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod echoes;
 mod refusals;
 mod statuses;
 mod unions;
@@ -27,6 +30,10 @@ pub(crate) struct Seeded {
     checks: Vec<String>,
     /// The methods of the server's trait.
     handlers: Vec<String>,
+    /// Operations that respond with their request body, each with a valid one.
+    echoes: Vec<(String, Value)>,
+    /// The properties that the schemas of these bodies require.
+    required: Vec<String>,
 }
 
 impl Seeded {
@@ -40,6 +47,9 @@ impl Seeded {
         for number in 0..sample_or_all(32, 200) {
             refusals::add(&mut seeded, number, &mut random);
         }
+        for number in 0..sample_or_all(12, 200) {
+            echoes::add(&mut seeded, number, &mut random);
+        }
         seeded
     }
 
@@ -48,7 +58,7 @@ impl Seeded {
         let mut others = product
             .diagnostics
             .iter()
-            .filter(|found| !matches!(found.code.id, "CP2021" | "CP2901"));
+            .filter(|found| !matches!(found.code.id, "CP1170" | "CP2021" | "CP2901"));
         assert_eq!(others.next(), None);
         product.files
     }
@@ -56,14 +66,18 @@ impl Seeded {
     /// The source of the crate's test.
     pub(crate) fn test(&self) -> String {
         let source = include_str!("../../../constructs/seeded.rs");
+        let echo = |(name, body): &(String, Value)| format!("({name:?}, {:?}),", body.to_string());
         source
+            .replace("// echoes", &self.echoes.iter().map(echo).collect::<Vec<_>>().join("\n"))
             .replace("// handlers", &self.handlers.join("\n"))
             .replace("// checks", &self.checks.join("\n"))
     }
 
     /// Checks the responses that the crate's test has recorded in its folder.
-    pub(crate) fn check_refusals(&self, folder: &Path) {
-        refusals::check(self, &std::fs::read_to_string(folder.join("refusals.tsv")).unwrap());
+    pub(crate) fn check_responses(&self, folder: &Path) {
+        let recorded = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
+        refusals::check(self, &recorded("refusals.tsv"));
+        echoes::check(self, &recorded("echoes.tsv"));
     }
 
     fn generate(&self, paths: &Map<String, Value>, layout: Layout) -> Product {
@@ -88,11 +102,19 @@ impl Seeded {
 
     /// Adds a handler that no request reaches.
     fn add_handler(&mut self, name: &str) {
-        let stem = name.get(..1).unwrap().to_uppercase() + name.get(1..).unwrap();
+        let stem = capitalized(name);
         self.handlers.push(format!(
             "async fn {name}(&self, _: Call, _: {stem}Request) -> {stem}Result {{ unreachable!() }}"
         ));
     }
+}
+
+fn capitalized(name: &str) -> String {
+    name.get(..1).unwrap().to_uppercase() + name.get(1..).unwrap()
+}
+
+fn reference(name: &str) -> Value {
+    json!({ "$ref": format!("#/components/schemas/{name}") })
 }
 
 fn json_response(schema: &Value) -> Value {

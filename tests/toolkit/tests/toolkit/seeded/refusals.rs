@@ -37,7 +37,7 @@ pub(super) fn add(seeded: &mut Seeded, number: usize, random: &mut Random) {
     seeded.paths.insert(format!("/{name}"), json!({ "post": operation }));
     seeded.add_handler(&name);
     let record = |(query, body): &(&str, &str)| {
-        format!("refusals += &refusal({name:?}, {query:?}, {body:?}).await;")
+        format!("refusals += &exchange({name:?}, {query:?}, {body:?}).await;")
     };
     seeded.checks.extend(requests.iter().map(record));
 }

@@ -3,7 +3,7 @@
 use counterpart_test_support::random::Random;
 use serde_json::{Map, Value, json};
 
-use super::{Seeded, json_response, letters};
+use super::{Seeded, json_response, letters, reference};
 
 /// A value, and the name of its variant.
 type Sample = (Value, String);
@@ -131,8 +131,4 @@ fn overlapping(seeded: &mut Seeded, name: &str, random: &mut Random) -> Vec<Samp
         (value, if let [only] = chosen.as_slice() { variant(*only) } else { "Several".to_owned() })
     };
     (1..8).map(sample).collect()
-}
-
-fn reference(name: &str) -> Value {
-    json!({ "$ref": format!("#/components/schemas/{name}") })
 }

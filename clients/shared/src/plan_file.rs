@@ -47,7 +47,8 @@ pub fn fingerprint_difference(saved: &str, present: Option<&str>) -> String {
 
     // Planning again cannot help if a data source, for example, never returns the same.
     let way_out = if matches!(names[..], ["values" | "secrets"]) {
-        "; values that differ in every plan need `apply --yes` without a saved plan"
+        "; a variable, a file or a resource has probably changed, and only values that differ in \
+         every plan need `apply --yes` without a saved plan"
     } else {
         ""
     };

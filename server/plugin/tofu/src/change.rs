@@ -47,6 +47,13 @@ impl Change<'_> {
             }
         };
         let (result, ()) = tokio::join!(work, relay);
+        let result = match result {
+            // OpenTofu finds that while it plans. The host would take a checkpoint for a change.
+            Err(error) if matches!(self, Self::Destroy(_)) && error.is_prevented_destroy() => {
+                return Err(failure(Outcome::NothingChanged, error));
+            }
+            result => result,
+        };
         stack.collect_state().map_err(|error| failure::<ApplyError>(Outcome::Unknown, error))?;
         if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
             stack.folder.unmark();

@@ -38,6 +38,9 @@ pub(crate) async fn state(
         return Ok(state);
     }
     let mut state = with_present_module(request, supplied).await?;
+    if prior.tofu_state().is_ok_and(|tofu| tofu.is_none_or(|it| it.resources().is_empty())) {
+        refuse_ignored_states(&state)?;
+    }
     let mut earlier = prior.secret_settings.texts(&prior.settings.variables);
     // The state of an earlier release lists no references.
     earlier.extend(state.secret_settings.texts(&prior.settings.variables));
@@ -75,15 +78,20 @@ async fn for_new_stack(
     supplied: &Supplied,
 ) -> Result<StackState, PlanError> {
     let mut state = with_present_module(request, supplied).await?;
-    if let Some(message) = state.settings.ignored_states() {
-        return Err(invalid(vec![error("/module", "module", &message)]).into());
-    }
+    refuse_ignored_states(&state)?;
 
     let name = request.envelope.as_ref().map_or("", |envelope| &envelope.stack);
     if let Ok(folder) = Folder::path_of(name) {
         state.layout = Layout::for_folder(&folder.join(WORK));
     }
     Ok(state)
+}
+
+fn refuse_ignored_states(state: &StackState) -> Result<(), PlanError> {
+    match state.settings.ignored_states() {
+        Some(message) => Err(invalid(vec![error("/module", "module", &message)]).into()),
+        None => Ok(()),
+    }
 }
 
 async fn with_present_module(

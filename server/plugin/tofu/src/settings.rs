@@ -26,7 +26,7 @@ pub(crate) struct Settings {
 
 impl Settings {
     /// Names the states of OpenTofu's workspaces. They stop a new stack, and are only a warning for
-    /// one that exists, since earlier releases have accepted them.
+    /// one with resources, since earlier releases have accepted them.
     pub(crate) fn ignored_states(&self) -> Option<String> {
         let states = local_states(&self.module);
         let names: Vec<String> = states.iter().map(|it| format!("`{}`", it.display())).collect();

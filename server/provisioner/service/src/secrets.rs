@@ -29,8 +29,7 @@ pub(crate) enum Stored {
 
 impl Secrets {
     pub(crate) fn open(folder: PathBuf, url: SecretUrl) -> Result<Self, Failure> {
-        let created = DirBuilder::new().recursive(true).mode(0o700).create(&folder);
-        created.map_err(|error| Failure::in_file(&folder, &error))?;
+        create_private(&folder).map_err(|error| Failure::in_file(&folder, &error))?;
         Ok(Self { folder, url })
     }
 
@@ -116,6 +115,7 @@ impl Secrets {
 
     /// The file is renamed at the end, so that a crash cannot leave half a secret.
     pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
+        create_private(&self.folder)?;
         let partial = self.partial(name);
         let mut file = fs::OpenOptions::new()
             .write(true)
@@ -135,6 +135,10 @@ impl Secrets {
     fn partial(&self, name: &str) -> PathBuf {
         self.folder.join(format!("{name}.partial"))
     }
+}
+
+fn create_private(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }
 
 /// Editors add a byte order mark and line ends, which are no part of the secret.

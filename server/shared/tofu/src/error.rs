@@ -39,6 +39,14 @@ pub struct Problem {
     pub message: String,
 }
 
+impl Error {
+    /// Whether `prevent_destroy` has refused a plan.
+    pub fn is_prevented_destroy(&self) -> bool {
+        matches!(self, Self::Failed(text)
+            if text.contains("cannot be destroyed") && text.contains("prevent_destroy"))
+    }
+}
+
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -7,10 +7,11 @@
 //! reported as drift, for which the control plane sends an update.
 
 use counterpart_provisioner_starter::{Failure, Inspected, Target};
-use counterpart_tofu::{Pins, Plan, Variables, Workspace};
+use counterpart_tofu::{Error, Pins, Plan, Variables, Workspace};
 use serde_json::Map;
 
 use super::instance::Instance;
+use super::record::Record;
 use super::{Module, review};
 
 /// The damage of such an edit. Keep the words: the control plane skips this very text for the plans
@@ -29,6 +30,8 @@ pub(super) struct Replanned {
     pub(super) workspace: Workspace,
     pub(super) variables: Variables,
     pub(super) plan: Plan,
+    /// Whether a removal needs an apply to see the module as it is now.
+    needs_snapshot: bool,
 }
 
 impl Module {
@@ -44,7 +47,7 @@ impl Module {
 
         // Unlike a mere refresh, a plan tells the drift that matters from attributes that the
         // module leaves open.
-        let Replanned { mut workspace, mut variables, plan } =
+        let Replanned { mut workspace, mut variables, plan, mut needs_snapshot } =
             self.plan_applied(instance, target, Purpose::Inspection).await?;
         if plan.resources().is_empty() && !plan.changes().is_empty() {
             return Ok(None);
@@ -52,8 +55,8 @@ impl Module {
         let declared = workspace.variables().await?;
         let pins = workspace.pins(&plan)?;
         let is_outdated = workspace.is_edited() || self.has_other_pins(&pins)?;
-        let mut needs_snapshot = workspace.is_removal_edited();
-        let secrets = self.damaged_secrets(target, workspace.outputs()?).await?;
+        let record = Record::read(instance).await?;
+        let secrets = self.damaged_secrets(target, workspace.outputs()?, &record).await?;
         drop(workspace);
 
         let mut damage = review::damage(&plan);
@@ -92,13 +95,25 @@ impl Module {
     ) -> Result<Replanned, Failure> {
         let workspace = self.open_applied(instance, target).await?;
         let is_edited = workspace.is_edited();
-        match self.plan_again(workspace, instance, purpose).await {
-            // The edit may be the repair, as for a data source that cannot be read any more.
-            Err(failure) if is_edited => {
-                self.plan_edited(instance, target, purpose).await.map_err(|_| failure)
+        let needs_snapshot = workspace.is_removal_edited();
+        let error = match self.plan_again(workspace, instance, purpose).await {
+            Err(error) if is_edited => error,
+            result => return Ok(result?),
+        };
+
+        if matches!(purpose, Purpose::Removal) {
+            refuse_protected(&error)?;
+            // A failed refresh ends a plan before it comes to `prevent_destroy`.
+            let mut workspace = self.open_applied(instance, target).await?;
+            workspace.skip_refresh();
+            if let Err(error) = self.plan_again(workspace, instance, purpose).await {
+                refuse_protected(&error)?;
             }
-            result => result,
         }
+
+        // The edit may be the repair, as for a data source that cannot be read any more.
+        let edited = self.plan_edited(instance, target, purpose).await.map_err(|_| error)?;
+        Ok(Replanned { needs_snapshot, ..edited })
     }
 
     /// The operator's values, such as a password, may have changed since the last apply. The module
@@ -107,7 +122,7 @@ impl Module {
         &self,
         workspace: &mut Workspace,
         instance: &Instance,
-    ) -> Result<Variables, Failure> {
+    ) -> Result<Variables, Error> {
         let declared = workspace.variables().await?;
         let mut variables = workspace.applied_variables()?.unwrap_or_default();
         variables.extend(self.declaration.fixed(&instance.name));
@@ -122,7 +137,7 @@ impl Module {
         purpose: Purpose,
     ) -> Result<Replanned, Failure> {
         let (workspace, _) = self.open(instance, &instance.workspace(), target).await?;
-        self.plan_again(workspace, instance, purpose).await
+        Ok(self.plan_again(workspace, instance, purpose).await?)
     }
 
     async fn plan_again(
@@ -130,13 +145,14 @@ impl Module {
         mut workspace: Workspace,
         instance: &Instance,
         purpose: Purpose,
-    ) -> Result<Replanned, Failure> {
+    ) -> Result<Replanned, Error> {
         let variables = self.last_variables(&mut workspace, instance).await?;
         let plan = match purpose {
             Purpose::Inspection => workspace.plan(&variables).await?,
             Purpose::Removal => workspace.plan_destroy(&variables).await?,
         };
-        Ok(Replanned { workspace, variables, plan })
+        let needs_snapshot = workspace.is_removal_edited();
+        Ok(Replanned { workspace, variables, plan, needs_snapshot })
     }
 
     /// Whether the type has gone on to other downloads than these.
@@ -144,4 +160,15 @@ impl Module {
         let Some(shared) = self.instances.pins.read()? else { return Ok(false) };
         Ok(!shared.is_empty() && shared != *pins)
     }
+}
+
+/// An edit that was never applied does not lift `prevent_destroy`.
+fn refuse_protected(error: &Error) -> Result<(), Failure> {
+    if !error.is_prevented_destroy() {
+        return Ok(());
+    }
+    Err(Failure::new(format!(
+        "the applied module has `prevent_destroy`; to lift it, declare the resource again, apply \
+         the module without it, and then remove the resource: {error}"
+    )))
 }

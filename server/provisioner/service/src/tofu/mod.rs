@@ -164,7 +164,7 @@ impl DynamicResource for Module {
         let needs_plan = target.saved_fingerprint().is_some() || workspace.is_edited();
         if needs_plan && !instance.is_empty() {
             drop(workspace);
-            let Replanned { workspace: planned, variables, plan } =
+            let Replanned { workspace: planned, variables, plan, .. } =
                 self.plan_applied(&instance, target, Purpose::Removal).await?;
             workspace = planned;
             self.require_saved(&mut workspace, &instance, target, (&plan, &variables)).await?;
@@ -310,6 +310,7 @@ impl Module {
             self.secrets.remove(secret).await?;
         }
         record.secrets = stored;
+        record.sample_address = Some(self.sample_address());
         Ok(published)
     }
 
@@ -319,11 +320,15 @@ impl Module {
         &self,
         target: &Target,
         outputs: Outputs,
+        record: &Record,
     ) -> Result<Vec<String>, Failure> {
+        let has_moved =
+            record.sample_address.as_ref().is_some_and(|it| *it != self.sample_address());
         let mut damage = Vec::new();
         for (name, output) in outputs.into_iter().filter(|(_, output)| output.sensitive) {
             let path = self.secrets.path(&self.secret_name(target, &name));
             let fault = match tokio::fs::read(&path).await {
+                Ok(_) if has_moved => "has a new address",
                 Ok(stored) if stored == output.text().as_bytes() => continue,
                 Ok(_) => "has another value",
                 Err(error) if error.kind() == ErrorKind::NotFound => "is missing",
@@ -332,6 +337,10 @@ impl Module {
             damage.push(format!("the file of the output `{name}` {fault}"));
         }
         Ok(damage)
+    }
+
+    fn sample_address(&self) -> String {
+        self.secrets.url("_").as_str().to_owned()
     }
 
     /// No part contains a dot, so the names of different outputs differ. A URL has only ASCII,

@@ -24,6 +24,9 @@ pub(super) struct Record {
     plans: BTreeMap<String, ShownPlan>,
     /// The files with its sensitive outputs.
     pub(super) secrets: BTreeSet<String>,
+    /// The address that a secret named `_` had when these were written.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) sample_address: Option<String>,
     /// The value of `name_variable` with which an imported state was made.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) name: Option<String>,

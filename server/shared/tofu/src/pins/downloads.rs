@@ -14,7 +14,7 @@ use super::{Call, Revision};
 use crate::error::{AtPath, Error};
 use crate::folder::{Folder, read_if_present, remove_folder};
 use crate::snapshot::copy::{COPY, digest};
-use crate::snapshot::relative_path;
+use crate::snapshot::{normalize, relative_path};
 
 /// From a root module. Each download is a folder in it, named by its key.
 const PACKAGES: &str = ".terraform/modules";
@@ -135,9 +135,15 @@ impl Downloads {
     /// Gives the local modules the `path.module` that they have in `original`, the root module.
     /// `init` has resolved the links around the copy, and so has listed absolute paths.
     pub(super) fn make_relative(&self, folder: &Folder, original: &Path) -> Result<(), Error> {
+        let instance = folder.root.canonicalize().at(&folder.root)?;
         let mut modules: Vec<Record> = self.records.values().cloned().collect();
         for record in modules.iter_mut().filter(|record| Path::new(&record.dir).is_absolute()) {
-            let relative = relative_path(original, Path::new(&record.dir));
+            // A source that comes back into the root module has led into the copy.
+            let relative = if Path::new(&record.dir).starts_with(&instance) {
+                self.joined_sources(&record.key)
+            } else {
+                relative_path(original, Path::new(&record.dir))
+            };
             // The links reach only a few folders up.
             if self.copy.join(&relative).canonicalize().is_ok_and(|it| it == Path::new(&record.dir))
             {
@@ -166,6 +172,12 @@ impl Downloads {
             present.write_revisions(folder)?;
         }
         Ok(present)
+    }
+
+    fn joined_sources(&self, key: &str) -> PathBuf {
+        let callers = key.match_indices('.').map(|(at, _)| &key[..at]);
+        let records = callers.chain([key]).filter_map(|key| self.records.get(key));
+        normalize(&records.map(|record| &record.source).collect::<PathBuf>())
     }
 
     fn write_revisions(&self, folder: &Folder) -> Result<(), Error> {

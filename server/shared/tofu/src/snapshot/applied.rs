@@ -3,6 +3,8 @@
 //! Two folders take turns, and a record names the valid one, so an interruption leaves the earlier
 //! snapshot whole.
 
+use std::collections::BTreeMap;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Component, Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
@@ -26,6 +28,9 @@ struct Record {
     /// One of [`PLACES`].
     place: String,
     files: Manifest,
+    /// Records of earlier releases lack them.
+    #[serde(default)]
+    modes: BTreeMap<PathBuf, u32>,
     /// The folders between the modules, such as `..`, whose other entries are not in the snapshot.
     surroundings: Vec<PathBuf>,
     pins: Pins,
@@ -105,7 +110,11 @@ impl Record {
 
     fn compare(&self, original: &Path, own_files: &[PathBuf]) -> Edit {
         let Ok((listing, files)) = list(original) else { return Edit::OfRemoval };
-        if files == self.files {
+        let modes = modes(original, &files);
+        let has_other_mode = |name: &PathBuf| {
+            self.modes.get(name).is_some_and(|applied| modes.get(name) != Some(applied))
+        };
+        if files == self.files && !files.keys().any(has_other_mode) {
             return Edit::None;
         }
 
@@ -123,7 +132,8 @@ impl Record {
             is_on_top && is_configuration(name) || has_command && !is_incidental
         };
         let names = files.keys().chain(self.files.keys());
-        let mut edited = names.filter(|name| files.get(*name) != self.files.get(*name));
+        let mut edited =
+            names.filter(|name| files.get(*name) != self.files.get(*name) || has_other_mode(name));
         if edited.any(decides_removal) { Edit::OfRemoval } else { Edit::Minor }
     }
 
@@ -151,10 +161,18 @@ fn keep(module: &Path, folder: &Folder, pins: Pins) -> Result<(), Error> {
 
     let earlier = Record::read(&folder.root).ok().flatten();
     let [first, second] = PLACES;
-    let mut record =
-        Record { place: first.to_owned(), files, surroundings: surroundings(&listing), pins };
+    let modes = modes(module, &files);
+    let mut record = Record {
+        place: first.to_owned(),
+        files,
+        modes,
+        surroundings: surroundings(&listing),
+        pins,
+    };
     match earlier {
-        Some(earlier) if earlier.files == record.files => record.place = earlier.place,
+        Some(earlier) if earlier.files == record.files && earlier.modes == record.modes => {
+            record.place = earlier.place;
+        }
         earlier => {
             if earlier.is_some_and(|earlier| earlier.place == first) {
                 second.clone_into(&mut record.place);
@@ -182,6 +200,14 @@ fn list(module: &Path) -> Result<(Listing<'_>, Manifest), Error> {
     });
     let files = described.collect();
     Ok((listing, files))
+}
+
+/// Skips configuration files, which no command runs.
+fn modes(module: &Path, files: &Manifest) -> BTreeMap<PathBuf, u32> {
+    let names = files.keys().filter(|name| !is_configuration(name));
+    names
+        .filter_map(|name| Some((name.clone(), module.join(name).metadata().ok()?.mode())))
+        .collect()
 }
 
 fn surroundings(listing: &Listing<'_>) -> Vec<PathBuf> {

@@ -50,8 +50,11 @@ pub(crate) fn update(
         files.insert(name.clone(), describe(&module.join(name), *entry)?);
     }
     let mut modes = Vec::new();
+    let mut detour = 0;
     if layout == Layout::Checkout {
-        files.extend(files_of_neighbours(module, listing)?);
+        let listing = listing.with_called_modules()?;
+        detour = longest_detour(module, &listing);
+        files.extend(files_of_neighbours(module, &listing));
         let originals = files.keys().filter_map(|name| module.join(name).metadata().ok());
         modes.extend(originals.flat_map(|original| original.mode().to_le_bytes()));
     }
@@ -98,7 +101,16 @@ pub(crate) fn update(
     // A module outside of the copy can call one that is further up.
     let levels = if files.iter().any(leads_out) { LEVELS } else { 0 };
     let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(levels);
-    surroundings.try_for_each(|(original, links)| link_entries(original, links))
+    surroundings.try_for_each(|(original, links)| link_entries(original, links))?;
+
+    // The way back into the root module must end in the copy.
+    for (original, used) in module.ancestors().zip(copy.ancestors()).take(detour.min(levels)) {
+        let link = used.with_file_name(original.file_name().unwrap_or_default());
+        if link.is_symlink() {
+            fs::remove_file(&link).and_then(|()| symlink(used, &link)).at(&link)?;
+        }
+    }
+    Ok(())
 }
 
 /// Whether OpenTofu reads values of variables from a file of the module.
@@ -180,9 +192,15 @@ pub(super) fn link_entries(original: &Path, links: &Path) -> Result<(), Error> {
     Ok(())
 }
 
+/// How many folders a source goes up before it comes back, as `../app/sub` does from `app`.
+fn longest_detour(module: &Path, listing: &Listing<'_>) -> usize {
+    let inner = listing.modules.iter().filter(|it| normalize(&module.join(it)).starts_with(module));
+    let ups = inner.map(|it| it.components().filter(|part| *part == Component::ParentDir).count());
+    ups.max().unwrap_or(0)
+}
+
 /// Skips the files that cannot be read. OpenTofu reports those that it needs.
-fn files_of_neighbours(module: &Path, root: Listing<'_>) -> Result<Manifest, Error> {
-    let listing = root.with_called_modules()?;
+fn files_of_neighbours(module: &Path, listing: &Listing<'_>) -> Manifest {
     // OpenTofu resolves a link, and the folders above the copy are named `_`.
     let is_copied = |folder: &Path| {
         listing.modules.contains(folder)
@@ -194,7 +212,7 @@ fn files_of_neighbours(module: &Path, root: Listing<'_>) -> Result<Manifest, Err
     let described = entries.filter_map(|(name, entry)| {
         Some((name.clone(), describe(&module.join(name), *entry).ok()?))
     });
-    Ok(described.collect())
+    described.collect()
 }
 
 /// Returns `../network` for `../network/files/a.txt`, and nothing for a file of the root module.

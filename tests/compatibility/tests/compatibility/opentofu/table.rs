@@ -168,6 +168,32 @@ const OTHERS: &[Case] = &[
         edit: &[("modules/db/protected.tf", 0o644, PROTECTED)],
         is_removable: false,
     },
+    // Sources leave the root module, and come back.
+    Case {
+        files: &[
+            (
+                "prod/main.tf",
+                0o644,
+                r#"
+                module "net" { source = "../net" }
+                module "far" { source = "../../project/prod/far/" }
+                output "paths" { value = [module.net.path, module.far.path] }
+                "#,
+            ),
+            (
+                "net/main.tf",
+                0o644,
+                r#"
+                module "sub" { source = "../prod/sub" }
+                output "path" { value = module.sub.path }
+                "#,
+            ),
+            ("prod/sub/main.tf", 0o644, PATH),
+            ("prod/far/main.tf", 0o644, PATH),
+        ],
+        edit: &[("prod/sub/db.tf", 0o644, r#"resource "terraform_data" "db" {}"#)],
+        is_removable: true,
+    },
     // Only the mode of a file changes.
     Case {
         files: &[

@@ -37,6 +37,27 @@ fn a_state_comes_in_is_changed_and_goes_back() {
 }
 
 #[test]
+fn a_refused_destroy_changes_nothing_and_a_destroyed_stack_is_new() {
+    if !soak_tests() {
+        return;
+    }
+    let Some(project) = Project::new() else { return };
+    let lifecycle = "lifecycle { prevent_destroy = true }";
+    project.write("main.tf", &format!("resource terraform_data db {{\n{lifecycle}\n}}"));
+    project.world.succeed(&["apply", "staging"]);
+    project.refuse(&["destroy", "staging", "--yes"], &["prevent_destroy"]);
+    project.world.succeed(&["status", "staging"]);
+
+    project.write("main.tf", "resource terraform_data db {}");
+    project.world.succeed(&["apply", "staging"]);
+    fs::create_dir_all(project.world.path("module/terraform.tfstate.d/old")).unwrap();
+    let old = "module/terraform.tfstate.d/old/terraform.tfstate";
+    project.world.succeed(&["export-state", "staging", old]);
+    project.world.succeed(&["destroy", "staging", "--yes"]);
+    project.refuse(&["apply", "staging"], &["a second time"]);
+}
+
+#[test]
 fn a_database_comes_in_is_changed_and_goes_back() {
     if !soak_tests() {
         return;

@@ -151,6 +151,82 @@ fn an_edit_without_changes_is_drift_only_if_a_removal_depends_on_it() {
     assert_eq!(damage(), Value::Null);
     let refusal = scene.change("/apply", "removed", &Value::Null).unwrap_err();
     assert_contains(&refusal, "prevent_destroy");
+
+    scene.world.write("module/main.tf", NOTE);
+    let refusal = scene.change("/apply", "removed", &Value::Null).unwrap_err();
+    assert_contains(&refusal, "declare the resource again");
+}
+
+#[test]
+fn a_protection_outlasts_a_broken_snapshot_until_the_edit_is_applied() {
+    if !soak_tests() {
+        return;
+    }
+    let Some(scene) = Scene::with_note() else { return };
+    let settings = json!({ "note": "a" });
+    let other = scene.world.file("other.tfstate");
+    scene.world.write("other.tfstate", r#"{ "version": 4, "serial": 1, "lineage": "a" }"#);
+    let reader = format!(
+        "data terraform_remote_state other {{\nbackend = \"local\"\nconfig = {{ path = {} }}\n}}",
+        json!(other)
+    );
+    let lifecycle = "lifecycle { prevent_destroy = true }\ntriggers_replace";
+    scene.world.write("module/main.tf", &(NOTE.replace("triggers_replace", lifecycle) + &reader));
+    scene.change("/apply", "created", &settings).unwrap();
+
+    std::fs::remove_file(other).unwrap();
+    scene.world.write("module/main.tf", NOTE);
+    let refusal = scene.change("/apply", "removed", &Value::Null).unwrap_err();
+    assert_contains(&refusal, "declare the resource again");
+    let damage = scene.inspect(&settings)["spec"]["x-damage"].take();
+    assert_eq!(damage, "the module has changed since the last apply");
+    scene.change("/apply", "updated", &settings).unwrap();
+    scene.change("/apply", "removed", &Value::Null).unwrap();
+}
+
+#[test]
+fn a_removal_uses_the_applied_mode_of_a_script() {
+    if !soak_tests() {
+        return;
+    }
+    let Some(scene) = Scene::with_note() else { return };
+    let settings = json!({ "note": "a" });
+    let set_mode = |mode| {
+        let script = scene.world.file("module/bye.sh");
+        std::fs::set_permissions(script, std::fs::Permissions::from_mode(mode)).unwrap();
+    };
+    let command = "provisioner local-exec {\nwhen = destroy\ncommand = \"./bye.sh\"\n}";
+    scene.world.write("module/more.tf", &format!("resource terraform_data db {{\n{command}\n}}"));
+    scene.world.write("module/bye.sh", "#!/bin/sh\n");
+    set_mode(0o755);
+    scene.change("/apply", "created", &settings).unwrap();
+
+    set_mode(0o644);
+    let damage = scene.inspect(&settings)["spec"]["x-damage"].take();
+    assert_eq!(damage, "the module has changed since the last apply");
+    scene.change("/apply", "removed", &Value::Null).unwrap();
+}
+
+#[test]
+fn sensitive_outputs_follow_a_lost_folder_and_a_new_address() {
+    if !soak_tests() {
+        return;
+    }
+    let Some(mut scene) = Scene::with_note() else { return };
+    scene.world.write("module/more.tf", "output password {\nvalue = 1\nsensitive = true\n}");
+    scene.declare(&[resource("one", &json!({ "note": "a" }))]);
+    scene.expect(&["apply"], 0, "");
+
+    let folder = scene.world.file("secrets");
+    std::fs::remove_dir_all(&folder).unwrap();
+    scene.expect(&["apply"], 0, "is missing");
+    assert_eq!(folder.metadata().unwrap().permissions().mode() & 0o777, 0o700);
+
+    let settings = std::fs::read_to_string(scene.world.file("provisioner.toml")).unwrap();
+    scene.world.write("provisioner.toml", &settings.replace("vault.", "safe."));
+    scene.restart();
+    scene.expect(&["apply"], 0, "has a new address");
+    scene.expect(&["drift", "--exit-code"], 0, "");
 }
 
 #[test]

@@ -87,11 +87,11 @@ impl Model {
         let parameter = random.percent(70).then(|| word(random));
         let action = random.percent(25).then(|| word(random));
 
-        // A record that no list shows is only safe if a path leads to it, or any number will do.
+        // Without a list, only a path shows the records. A page of days does not suggest the others.
         let can_look_up = parameter.is_some() && action.is_none() && values != Days;
         let list = match random.below(4) {
             0 if can_look_up => List::Missing,
-            1 if can_look_up || values == Numbers => List::Page,
+            1 if values != Days => List::Page,
             _ => List::Whole,
         };
         let savings = [Saving::Plain, Saving::RefusesKnownNames, Saving::AssignsKeys];
@@ -241,8 +241,10 @@ fn check(model: &Model, seed: u64) -> (Report, usize) {
     assert_eq!(*harm.lock().unwrap(), None, "{context}");
 
     // A run that sends nothing harms nothing either. But if the name of the key suggests a
-    // reference, it only makes up large numbers.
-    let lacks_values = model.values != Values::Numbers && model.key.ends_with("Id");
+    // reference, or a small number cannot be looked up, it only makes up large numbers.
+    let has_lookup = model.parameter.is_some() && model.action.is_none();
+    let needs_large = model.key.ends_with("Id") || (model.list == List::Page && !has_lookup);
+    let lacks_values = model.values != Values::Numbers && needs_large;
     let has_created = has_succeeded(&report, &format!("POST {}", model.creation()));
     assert!(has_created || lacks_values, "{context}");
     let left = server.lock().unwrap().records.len() - model.count;
@@ -277,6 +279,15 @@ fn a_key_is_not_taken_for_a_reference_that_the_operation_needs() {
         ..Model::students()
     };
     check(&model, 1);
+}
+
+#[test]
+fn a_small_number_that_another_page_may_have_is_withheld() {
+    let paged = Model { list: List::Page, count: 9, is_key_required: true, ..Model::students() };
+    for values in [Values::SmallNumbers, Values::HiddenLimit] {
+        check(&Model { values, parameter: None, ..paged.clone() }, 1);
+        check(&Model { values, action: Some("enrol".to_owned()), ..paged.clone() }, 1);
+    }
 }
 
 #[test]

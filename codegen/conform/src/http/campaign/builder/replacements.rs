@@ -203,7 +203,7 @@ fn avoid_listed_number<'c>(known: &Knowledge<'c>, at: usize, draft: &mut Draft<'
     let fits = |value: &Value| field.ty.iter().all(|ty| known.validator.check(ty, value).is_ok());
     let is_free = |value: &Value| {
         let other = Field { value: value.clone(), ..field.clone() };
-        fits(value) && known.clash(at, &other) != Some(Clash::Certain)
+        fits(value) && known.clash(at, &other) <= Some(Clash::Possible)
     };
 
     let present = draft.at(&field.spot).cloned();

@@ -56,8 +56,10 @@ pub(crate) struct Listing<'l> {
 /// How a value in a request relates to the existing items.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Clash {
-    /// An item on another page may have this number.
+    /// An item on another page may have this number. The guard looks it up if it is the key.
     Possible,
+    /// The same, for a number that may be the key and cannot be looked up.
+    Unverifiable,
     Certain,
 }
 
@@ -131,7 +133,7 @@ impl<'c> Knowledge<'c> {
             // even if the operation fails without it.
             let is_reference = references.iter().any(|one| {
                 one.spot == field.spot
-                    && (one.referent != Referent::Any || *clash == Clash::Possible)
+                    && (one.referent != Referent::Any || *clash != Clash::Certain)
             });
             let is_own = facts.target.path.as_ref().is_some_and(|path| {
                 let state = self.resources.state(&Address::below(path, &draft.ids(), field.text()));
@@ -143,12 +145,12 @@ impl<'c> Knowledge<'c> {
         clashes
     }
 
-    /// Whether the guard has to refuse a request. A valid number that no list has shown is only
+    /// Whether the guard has to refuse a request. A valid number that is only a possible clash is
     /// left in it after a unique one has failed.
     pub(crate) fn has_existing_key(&self, at: usize, draft: &Draft<'c>) -> bool {
         self.clashes(at, draft).iter().any(|(field, clash)| {
             let is_invalid = |ty| self.validator.check(ty, &field.value).is_err();
-            *clash == Clash::Certain || field.ty.as_ref().is_some_and(is_invalid)
+            *clash > Clash::Possible || field.ty.as_ref().is_some_and(is_invalid)
         })
     }
 
@@ -160,8 +162,8 @@ impl<'c> Knowledge<'c> {
 
         // `POST /schools/{id}/enrol` need not write a school, so all lists count for it.
         let kind = facts.target.path.as_ref().filter(|_| self.writes_target(facts.operation));
-        let is_shared =
-            kind.is_some_and(|kind| self.keys.shared.contains(&(kind.template.clone(), name)));
+        let is_shared = kind
+            .is_some_and(|kind| self.keys.shared.contains(&(kind.template.clone(), name.clone())));
         let is_made_up = self.provenance.is_replacement(&text)
             || self.is_made_up(&text)
             || (is_unguessable(&text) && self.provenance.was_written(&text));
@@ -174,12 +176,21 @@ impl<'c> Knowledge<'c> {
             let nouns = property.noun.as_ref().zip(kind);
             !property.is_shared && nouns.is_none_or(|(noun, kind)| *noun == kind.noun)
         };
+        // Only a request to the items' own collection or path leads to a lookup.
+        let is_unverifiable = |property: &Property| {
+            let Some(noun) = &property.noun else { return true };
+            let mut paths = self.resources.kinds.paths.iter().filter(|path| path.noun == *noun);
+            kind.is_none() && paths.any(|path| self.key_names(Some(path)).contains(&name))
+        };
         let clash = |property: &Property| {
             if readings.iter().any(|reading| property.values.contains(&folded(reading))) {
                 return Some(Clash::Certain);
             }
             let is_small = readings.iter().any(|reading| serial_number(reading).is_some());
-            (property.is_incomplete && is_small).then_some(Clash::Possible)
+            if !property.is_incomplete || !is_small {
+                return None;
+            }
+            Some(if is_unverifiable(property) { Clash::Unverifiable } else { Clash::Possible })
         };
         properties.filter(is_related).filter_map(clash).max()
     }

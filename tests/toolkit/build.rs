@@ -38,6 +38,7 @@ fn openapi() {
     construct("studio", "studio").compile();
     construct("studio", "listener").sides(Sides::Client).tolerant().compile();
     construct("swagger", "swagger").sides(Sides::Client).compile();
+    construct("tolerant", "tolerant").sides(Sides::Server).accept("CP1164").compile();
     construct("values", "values").compile();
     construct("values", "values-client").sides(Sides::Client).compile();
 }

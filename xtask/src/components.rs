@@ -338,6 +338,25 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`go install github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0`",
     },
     Component {
+        name: "documents of Docker and Iceberg",
+        variable: "COUNTERPART_VENDOR_DOCUMENTS",
+        program: None,
+        needs: "a folder with `swagger.yaml` of the Go module `github.com/moby/moby/api@v1.57.1`, \
+                and `open-api/rest-catalog-open-api.yaml` of github.com/apache/iceberg",
+    },
+    Component {
+        name: "Python packages of Iceberg and OpenAI",
+        variable: "COUNTERPART_VENDOR_PYTHON",
+        program: None,
+        needs: "a Python with `pip install pyiceberg==0.12.0 openai==3.76.1`",
+    },
+    Component {
+        name: "the `docker` command",
+        variable: "COUNTERPART_DOCKER",
+        program: Some("docker"),
+        needs: "version 28, without an engine",
+    },
+    Component {
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,

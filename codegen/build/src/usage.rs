@@ -100,7 +100,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
         OpenApi if build.is_tolerant && build.sides == Sides::Server => {
-            Err(without_effect("--tolerant", &"servers, which are always strict"))
+            Err(without_effect("--tolerant", &"servers, whose setting is `Service::tolerant`"))
         }
         Proto => check_protos(build),
         OpenApi => crate::own_types::check_paths(build),

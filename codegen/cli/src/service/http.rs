@@ -22,9 +22,9 @@ const FOR_CLIENT: [&str; 2] = [
 /// The router in templates.
 const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
 
-/// The line of `main` that starts the server, and the URL in the example. They are for documents
-/// without a base path.
-const SERVER: &str = "serve(listener, service)\n";
+/// The end of the line of `main` that creates the service, and the URL in the example. They are for
+/// documents without a base path.
+const SERVICE: &str = "App::default().into_service();\n";
 const URL: &str = "\"http://127.0.0.1:8080\"";
 
 /// The operations in the router of [`LEGACY_SERVER`].
@@ -118,11 +118,8 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
 fn server_parts(base_path: &str) -> Vec<(&'static str, String)> {
     let mut parts = vec![(FOR_LEGACY_TEST, String::new())];
     if !base_path.is_empty() {
-        let router = format!("axum::Router::new().nest_service(\"{base_path}\", service.clone())");
-        let server = format!(
-            "let router = {router};\n    serve(listener, router)\n        .with_refusals_of(service)\n"
-        );
-        parts.push((SERVER, server));
+        let mounted = format!("    let service = service.with_base_paths([\"{base_path}\"]);\n");
+        parts.push((SERVICE, format!("{SERVICE}{mounted}")));
     }
     parts
 }

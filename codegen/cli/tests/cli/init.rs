@@ -411,10 +411,10 @@ fn a_new_service_has_a_health_page_outside_its_base_path() {
         run(&root, "init openapi.yaml", 0);
 
         let main = read(&root, "src/main.rs");
-        [".with_health(\"/healthz\")", ".nest_service(\"/v1\"", "    .with_refusals_of("]
+        [".with_health(\"/healthz\")", ".with_base_paths([\"/v1\"]);", "serve(listener, service)"]
             .map(|text| main.contains(text))
     };
 
-    assert_eq!(main_of("init-health", "/", "/orders"), [true, false, false]);
+    assert_eq!(main_of("init-health", "/", "/orders"), [true, false, true]);
     assert_eq!(main_of("init-nested-health", "/v1", "/healthz"), [true; 3]);
 }

@@ -256,14 +256,23 @@ impl Fields {
     /// Replaces a cursor by the position that it contained.
     #[cfg(feature = "cursors")]
     pub(crate) fn open(&mut self, index: usize, position: &str) {
+        self.replace(index, position);
+        if let Some((state, _)) = self.states.get_mut(index) {
+            *state = State::Opened;
+        }
+    }
+
+    /// Replaces the JSON of a parameter that was sent.
+    #[cfg(feature = "server")]
+    pub(crate) fn replace(&mut self, index: usize, json: &str) {
         let Some((_, range)) = self.states.get(index).cloned() else { return };
-        self.text.replace_range(range.clone(), position);
-        for (at, (state, other)) in self.states.iter_mut().enumerate() {
+        self.text.replace_range(range.clone(), json);
+        for (at, (_, other)) in self.states.iter_mut().enumerate() {
             if at == index {
-                (*state, *other) = (State::Opened, range.start..range.start + position.len());
+                *other = range.start..range.start + json.len();
             } else if other.start >= range.end {
-                *other = other.start + position.len() - range.len()
-                    ..other.end + position.len() - range.len();
+                *other =
+                    other.start + json.len() - range.len()..other.end + json.len() - range.len();
             }
         }
     }

@@ -7,7 +7,7 @@ use super::kind::is_json;
 use super::media::{self, essence};
 use super::read_style::Found;
 use super::splitter::{Piece, Splitter};
-use super::{Format, Kind, Parameter, charset, controls, disposition};
+use super::{Format, Kind, Parameter, Style, charset, controls, disposition};
 use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
 use crate::message::body::Body;
@@ -195,7 +195,7 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
             }
         }
     }
-    for rule in rules {
+    for (index, rule) in rules.iter().enumerate() {
         let mut own: Vec<Raw> = raws.extract_if(.., |raw| raw.name == rule.name).collect();
         if own.iter().any(|raw| !raw.brackets.is_empty()) {
             let is_nested = !rule.repeated || own.iter().any(|raw| raw.brackets.contains("]["));
@@ -210,6 +210,10 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
             own = items;
         }
         own.retain(|raw| !raw.is_unchosen_file());
+        if let (Format::Json, Some(part)) = (rule.format, fields.parameters.to_mut().get_mut(index))
+        {
+            part.style = Style::Json;
+        }
         if matches!(rule.format, Format::Bytes) {
             fields.push_bytes(own.into_iter().map(body_of).collect());
         } else {

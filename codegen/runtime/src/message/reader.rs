@@ -93,8 +93,8 @@ impl<'t> FieldReader<'t> {
     fn bodies(&mut self, mode: Mode) -> Vec<Body> {
         let index = self.index;
         self.index += 1;
-        // The read before a trial has taken the bodies.
-        if mode == Mode::Trial && self.fields.state(index) == State::Bytes {
+        // The bodies belong to the read before a trial, or after the marking.
+        if matches!(mode, Mode::Trial | Mode::Marking) && self.fields.state(index) == State::Bytes {
             return vec![Body::empty()];
         }
         let mut bodies =
@@ -149,6 +149,12 @@ impl<'t> Reader<'t> {
         self.content
     }
 
+    /// The array of the fields that were sent.
+    #[cfg(feature = "server")]
+    pub(super) fn root_of_fields(&self) -> Option<Value<'t>> {
+        self.fields.tape.map(Value::root)
+    }
+
     /// The number of nodes in the content that the types which have read it do not declare.
     pub(crate) fn take_undeclared(&self) -> u32 {
         self.content
@@ -164,8 +170,8 @@ impl<'t> Reader<'t> {
     pub fn bytes(&mut self) -> Option<Body> {
         self.fields.index += 1;
         match (&self.message.received, self.mode) {
-            // The read before a trial has taken the stream.
-            (Received::Stream(_), Mode::Trial) => Some(Body::empty()),
+            // The stream belongs to the read before a trial, or after the marking.
+            (Received::Stream(_), Mode::Trial | Mode::Marking) => Some(Body::empty()),
             (received, _) => received.stream(),
         }
     }
@@ -336,7 +342,7 @@ impl Message {
         faults
     }
 
-    fn visit_json(
+    pub(super) fn visit_json(
         &self,
         json: Option<&[u8]>,
         mode: Mode,

@@ -32,9 +32,11 @@ pub(crate) enum Received {
 }
 
 /// The pairs of a form as JSON, and the faults found during conversion.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Form {
-    text: String,
+    pub(super) text: String,
+    /// The names of the fields whose text was JSON already.
+    pub(super) sent_as_json: Vec<&'static str>,
     faults: Vec<Violation>,
     /// The pointers of the fields without a description that occur several times.
     repeated: Vec<String>,
@@ -173,13 +175,17 @@ impl Form {
     fn read(text: &str, fields: &[Parameter]) -> Result<Self, String> {
         let mut pairs = of_query(text);
         controls::adapt(&mut pairs, fields);
-        let mut form = Self { text: String::from("{"), faults: Vec::new(), repeated: Vec::new() };
+        let mut form = Self { text: String::from("{"), ..Self::default() };
         for field in fields.iter().filter(|field| !field.is_others()) {
             let mut json = String::new();
             match push_pairs(&mut json, field, &pairs, fields) {
                 Ok(true) => {
                     form.name(field.name);
                     form.text.push_str(&json);
+                    if field.style == Style::Json && pairs.iter().any(|own| own.name == field.name)
+                    {
+                        form.sent_as_json.push(field.name);
+                    }
                 }
                 Ok(false) => {}
                 Err(text @ parameter_text::PERCENT_ENCODING) => {

@@ -102,8 +102,20 @@ impl<'a> Pipeline<'a> {
     fn parameters(&mut self) -> &mut Fields {
         if !std::mem::replace(&mut self.has_parameters, true) {
             self.message.fields = self.context.parameters();
+            self.repair();
         }
         &mut self.message.fields
+    }
+
+    /// Lets a tolerant server repair what has been received. Nothing is decoded before the
+    /// parameters are read, so an earlier body waits for them.
+    #[inline]
+    fn repair(&mut self) {
+        let context = &**self.context;
+        if context.mode.is_lenient() && self.has_parameters {
+            let meter = Meter::new(context);
+            self.message.repair(context.mode, Some(&meter), context.operation().precheck);
+        }
     }
 
     /// Checks the request phase by phase, then calls the handler.
@@ -373,6 +385,8 @@ impl<'a> Pipeline<'a> {
         if is_absent {
             self.accepted = &[];
             self.set_content(Received::Absent);
+        } else if let Some(assumed) = receive::assume_media(self.context, self.accepted) {
+            (self.media, self.message.media) = (Some(assumed), assumed.index);
         }
         self.check_media_type()
     }
@@ -429,6 +443,7 @@ impl<'a> Pipeline<'a> {
 
     fn set_content(&mut self, content: Received) {
         (self.message.received, self.body) = (content, RequestBody::Received);
+        self.repair();
     }
 
     async fn receive_bytes(&mut self) -> Result<(), Rejection> {

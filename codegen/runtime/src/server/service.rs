@@ -1,6 +1,7 @@
 //! The tower service of a contract.
 
 use super::access::challenge::add_challenges;
+use super::content::receive::is_patch;
 use super::context::{Context, sent_path};
 use super::handling::error_mapping::ErrorMappings;
 use super::handling::guard::{Guarded, guarded};
@@ -16,6 +17,7 @@ use super::refusals::response_text;
 use super::request_id::{self, RequestId};
 use super::responses::response::{HandlerResponse, ProblemCode, header};
 use super::responses::response_stream::prepare_stream;
+use super::routing::base_paths::BasePaths;
 use super::routing::captures::Captures;
 use super::routing::layers::{self, Entered, Layers};
 use super::routing::route::{Found, Routes};
@@ -41,6 +43,7 @@ use tower_service::Service as _;
 pub(super) struct Inner {
     pub(super) surface: &'static Surface,
     routes: Arc<Routes>,
+    pub(super) base_paths: BasePaths,
     /// The phases of each operation.
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
@@ -49,7 +52,7 @@ pub(super) struct Inner {
     pub(super) options: Options,
     /// Applies if the options have none, so that replacing them does not remove it.
     default_decoded_limit: Option<usize>,
-    /// Only receivers of webhooks are not strict.
+    /// Only tolerant services and receivers of webhooks are not strict.
     pub(super) mode: Mode,
     /// True if a caller whose scopes are not stated has none.
     pub(super) requires_scopes: bool,
@@ -92,6 +95,7 @@ impl Service {
         let inner = Inner {
             surface,
             routes,
+            base_paths: BasePaths::default(),
             plans,
             handler,
             router_type,
@@ -115,6 +119,47 @@ impl Service {
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)
+    }
+
+    /// Also accepts what real clients send against their API's document, if it has only one
+    /// meaning:
+    ///
+    /// - `True`, `TRUE` and `1`, or `False`, `FALSE` and `0`, for a boolean outside JSON.
+    /// - `null` for an optional property that cannot be null, which is then absent. That does not
+    ///   apply to a `PATCH` or a merge patch, where the caller means "erase".
+    /// - A value that matches several variants of a `oneOf`, which becomes the best match.
+    /// - A body without `Content-Type`, if the operation takes only bytes, and has one media type
+    ///   or lists `application/octet-stream`.
+    ///
+    /// All other rules hold for the value that results, so a dropped `null` satisfies no `required`
+    /// or `minProperties`. A valid request has the same values as without this setting.
+    ///
+    /// It does not change a receiver of webhooks, which reads requests as a client reads responses.
+    #[must_use]
+    pub fn tolerant(self) -> Self {
+        self.change(|inner| {
+            if inner.mode == Mode::Strict {
+                inner.mode = Mode::Lenient;
+            }
+        })
+    }
+
+    /// Serves the operations below each of these paths, and nowhere else. The empty path is the
+    /// root.
+    ///
+    /// ```
+    /// # use counterpart::server::Service;
+    /// fn with_versions(service: Service) -> Service {
+    ///     service.with_base_paths(["/v1.43", "/v1.56", ""])
+    /// }
+    /// ```
+    ///
+    /// A base path is literal text, and has no parameters. If a request is below several, the
+    /// longest one with an operation for it applies. Handlers and layers see the path as it was
+    /// sent. A further call replaces the list, and an empty list is the root alone.
+    #[must_use]
+    pub fn with_base_paths(self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        self.change(|inner| inner.base_paths = BasePaths::new(paths))
     }
 
     /// Reads requests as a client reads responses, so open enumerations and unions keep what they
@@ -253,16 +298,19 @@ impl Service {
     /// Whether a request would reach a pass-through operation. A server asks this to exempt the
     /// request from its own limits on time and size.
     pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
-        self.inner.routes.is_pass_through(
-            method.as_str(),
-            uri.path(),
-            uri.query().unwrap_or_default(),
-        )
+        self.inner.path_in_contract(method, uri).is_some_and(|path| {
+            self.inner.routes.is_pass_through(
+                method.as_str(),
+                path,
+                uri.query().unwrap_or_default(),
+            )
+        })
     }
 
     /// The operation that a request would reach, if any.
     pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
-        match self.inner.routes.find(method.as_str(), uri.path(), uri.query().unwrap_or_default()) {
+        let path = self.inner.path_in_contract(method, uri)?;
+        match self.inner.routes.find(method.as_str(), path, uri.query().unwrap_or_default()) {
             Found::Operation(index, _) => self.inner.surface.operations.get(index),
             Found::OtherMethods(_) | Found::Nothing => None,
         }
@@ -304,7 +352,9 @@ impl Service {
     #[cfg(feature = "serve")]
     pub(super) fn find_straight(&self, method: &Method, uri: &Uri) -> Option<Target<'_>> {
         let inner = &self.inner;
-        let (index, captures) = inner.routes.find_straight(method.as_str(), uri.path())?;
+        let path = inner.path_in_contract(method, uri)?;
+        let (index, mut captures) = inner.routes.find_straight(method.as_str(), path)?;
+        inner.base_paths.rebase(&mut captures, path, uri);
         let has_layers = inner.layers.get(index).is_some_and(Option::is_some);
         let plan = inner.plans.get(index).filter(|_| !has_layers && !inner.is_too_long(uri))?;
         Some(Target { plan, layers: None, captures })
@@ -329,7 +379,10 @@ impl Service {
                 .deadline
                 .and_then(|duration| Instant::now().checked_add(duration)),
             checks_responses: inner.options.checks_responses,
-            mode: inner.mode,
+            mode: match inner.mode {
+                Mode::Lenient if is_patch(&parts) => Mode::LenientPatch,
+                mode => mode,
+            },
             decoded_limit: inner.options.decoded_limit.or(inner.default_decoded_limit),
             body_watch: OnceLock::new(),
             reservation: OnceLock::new(),
@@ -389,6 +442,11 @@ impl Inner {
             .is_some_and(|target| target.as_str().len() > self.options.target_limit)
     }
 
+    #[inline]
+    fn path_in_contract<'u>(&self, method: &Method, uri: &'u Uri) -> Option<&'u str> {
+        self.base_paths.strip(&self.routes, method, uri)
+    }
+
     /// Finds the operation of a request.
     fn find(&self, entrance: Entrance, parts: &Parts) -> Result<Target<'_>, Rejection> {
         if self.is_too_long(&parts.uri) {
@@ -400,7 +458,12 @@ impl Inner {
         let query = parts.uri.query().unwrap_or_default();
         let selected = parts.extensions.get::<SelectedPath>();
         let method = parts.method.as_str();
-        let path = selected.map_or(parts.uri.path(), |selected| selected.0);
+        let not_found =
+            || Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND);
+        let path = match selected {
+            Some(selected) => selected.0,
+            None => self.path_in_contract(&parts.method, &parts.uri).ok_or_else(not_found)?,
+        };
         let may_run = |captures: &Captures| match entrance {
             Entrance::Direct => true,
             // The captures show whether the path has a percent sign; another search takes 100
@@ -416,6 +479,7 @@ impl Inner {
                     if selected.is_some() {
                         captures.keep(path);
                     }
+                    self.base_paths.rebase(&mut captures, path, &parts.uri);
                     let layers = self.layers.get(index).and_then(Option::as_ref);
                     Target { plan, layers, captures }
                 })
@@ -423,9 +487,7 @@ impl Inner {
             Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(&allow)),
             Found::Operation(..) | Found::Nothing => None,
         };
-        found.ok_or_else(|| {
-            Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND)
-        })
+        found.ok_or_else(not_found)
     }
 }
 

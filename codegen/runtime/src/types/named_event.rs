@@ -3,7 +3,7 @@
 //! In a stream, name and data are fields of the event. Elsewhere, as with serde, such a value is
 //! the JSON object `{"event":"began","data":…}`.
 
-use crate::json::{Encode, Mode, Value, Writer};
+use crate::json::{Encode, Value, Writer};
 
 /// A kind of event that the contract lists.
 pub struct EventKind<T> {
@@ -40,7 +40,7 @@ pub fn decode_event<T: NamedEvent>(value: Value<'_>) -> Option<T> {
         return (kind.read)(data);
     }
     match T::UNRECOGNIZED {
-        Some(create) if value.tape.mode.get() != Mode::Strict => {
+        Some(create) if !value.tape.mode.get().is_for_requests() => {
             Some(create(name.into_owned(), data.string()?))
         }
         _ => value.unknown_tag("event", &T::KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>()),

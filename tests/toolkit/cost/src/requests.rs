@@ -11,6 +11,7 @@ const ITEM: &str = r#"{"sku": "ABC-1234", "quantity": 2, "price": 19.99, "email"
 
 pub const TENANT: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
 pub const REQUEST_ID: &str = "abcdefgh-1";
+pub const BASE_PATH: &str = "/api/v1";
 
 /// A request with a JSON body.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -55,6 +56,12 @@ impl Request {
         });
         let empty = Self { body: r#"{"items":[]}"#.to_owned(), ..Self::large() };
         in_target.chain(in_header).chain(in_body).chain([empty]).collect()
+    }
+
+    /// The same request to a service with this base path.
+    #[must_use]
+    pub fn below(self, base_path: &str) -> Self {
+        Self { target: format!("{base_path}{}", self.target), ..self }
     }
 
     /// The request in HTTP/1.1.

@@ -8,7 +8,7 @@ use axum::body::Body;
 use axum::http;
 use counterpart::server::{Options, Service};
 use counterpart_cost::generated;
-use counterpart_cost::requests::Request;
+use counterpart_cost::requests::{BASE_PATH, Request};
 
 /// The allocations for the small request, including the strings and collections of its decoded
 /// body.
@@ -42,4 +42,7 @@ fn a_small_request_has_few_allocations() {
     count();
     let count = count();
     assert!(count <= MOST, "the request has {count} allocations instead of {MOST}");
+
+    let request = Request::small().below(BASE_PATH).to_http().unwrap();
+    assert_eq!(allocations(&service.with_base_paths([BASE_PATH]), request), count);
 }

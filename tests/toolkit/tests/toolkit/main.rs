@@ -60,8 +60,11 @@ mod swagger;
 mod tag_features;
 mod taxonomy;
 mod tolerance;
+mod tolerant_server;
 mod validators;
 mod values;
+#[cfg(feature = "full")]
+mod vendors;
 mod webhooks;
 #[cfg(feature = "full")]
 mod workspaces;

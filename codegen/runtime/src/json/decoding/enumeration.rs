@@ -108,9 +108,11 @@ impl Value<'_> {
 
     /// A value of an enumeration of JSON values.
     pub fn literal_enum<T: Copy>(self, texts: &[&str], values: &[T]) -> Option<T> {
-        let found =
-            texts.iter().position(|text| self.is_text(text)).and_then(|index| values.get(index));
-        if let Some(value) = found {
+        let is_respelled =
+            |text: &&str| text.parse().is_ok_and(|own: bool| self.respelled_boolean() == Some(own));
+        let index = texts.iter().position(|text| self.is_text(text));
+        let index = index.or_else(|| texts.iter().position(is_respelled));
+        if let Some(value) = index.and_then(|index| values.get(index)) {
             return Some(*value);
         }
         let content = |text: &&str| {
@@ -125,7 +127,7 @@ impl Value<'_> {
     /// open enumeration.
     #[doc(hidden)]
     pub fn assert_in_request(self, rules: Rules) -> bool {
-        self.tape.mode.get() != Mode::Strict || self.assert(rules)
+        !self.tape.mode.get().is_for_requests() || self.assert(rules)
     }
 
     /// A value that a closed enumeration does not list.
@@ -150,14 +152,14 @@ impl Value<'_> {
         if listing.get() == Listing::Required {
             listing.set(Listing::Missed);
         }
-        self.tape.mode.get() != Mode::Strict && listing.get() == Listing::Optional
+        !self.tape.mode.get().is_for_requests() && listing.get() == Listing::Optional
     }
 
     /// Selects the variant of a union by listed values, and by others only if there is no such
     /// variant. The values of enumerations often distinguish the variants.
     pub(crate) fn listed_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
         let listing = &self.tape.listing;
-        if self.tape.mode.get() == Mode::Strict || listing.get() != Listing::Optional {
+        if self.tape.mode.get().is_for_requests() || listing.get() != Listing::Optional {
             return select();
         }
         listing.set(Listing::Required);

@@ -85,7 +85,7 @@ impl Value<'_> {
                 Entry::Occupied(_) if value.ignores_limit() => {}
                 Entry::Occupied(_) => return value.shape(&error_text::REPEATED),
                 Entry::Vacant(entry) => {
-                    let _excuse = value.excuse_null();
+                    let _excuse = value.excuse_null_entry();
                     if let Some(value) = read(value) {
                         entry.insert(value);
                     }

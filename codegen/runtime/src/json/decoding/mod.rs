@@ -6,8 +6,9 @@
 //!
 //! `value.rs` has the scalars; `array.rs`, `map.rs`, `object/`, `enumeration.rs` and `union/` have
 //! the other kinds of schema. [`Mode`] selects how closely a value has to follow its schema, with
-//! the allowances of `tolerance.rs` and `repair.rs`. `limits.rs` and `stack.rs` bound the work that
-//! one text can cause, and `meter.rs` counts the memory of its values.
+//! the allowances of `tolerance.rs` and `repair.rs` for clients, and of `marking.rs` for servers.
+//! `limits.rs` and `stack.rs` bound the work that one text can cause, and `meter.rs` counts the
+//! memory of its values.
 //!
 //! This file has the entry points for a whole text, and `Decode` for types without constraints.
 
@@ -15,6 +16,7 @@ pub(crate) mod array;
 pub(crate) mod enumeration;
 pub(crate) mod limits;
 pub(crate) mod map;
+pub(crate) mod marking;
 pub(crate) mod meter;
 pub(crate) mod notes;
 pub(crate) mod object;
@@ -66,16 +68,26 @@ pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, 
 }
 
 /// How closely a value has to follow its schema.
+///
+/// In this order, each method that asks for several modes needs only one comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only a server is lenient"))]
 pub(crate) enum Mode {
-    /// Exactly, as in requests.
-    Strict,
     /// Of several matching schemas of `oneOf`, the one that declares most of the value is used.
     /// Clients read responses this way, since a server cannot help it if a value happens to match
     /// two schemas.
     ///
     /// Values that an open enumeration or union does not list are accepted, too.
     Response,
+    /// Exactly, as in requests.
+    Strict,
+    /// A request to a tolerant server, after its [repair](marking). It differs from `Strict` only
+    /// in that a `oneOf` takes the best of several matches.
+    Lenient,
+    /// Like `Lenient`, for a request in which `null` means "erase", and is not repaired.
+    LenientPatch,
+    /// Finds what a tolerant server has to repair. The result must be discarded.
+    Marking,
     /// Like `Response`, and with [tolerance](crate::json::decoding::tolerance).
     Tolerant,
     /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its
@@ -88,6 +100,27 @@ impl Mode {
     #[inline]
     pub(crate) fn is_tolerant(self) -> bool {
         matches!(self, Self::Tolerant | Self::Trial)
+    }
+
+    /// Returns true for the modes of a server, which accepts no unlisted values.
+    #[inline]
+    pub(crate) fn is_for_requests(self) -> bool {
+        matches!(self, Self::Strict | Self::Lenient | Self::LenientPatch | Self::Marking)
+    }
+
+    #[inline]
+    pub(crate) fn is_lenient(self) -> bool {
+        matches!(self, Self::Lenient | Self::LenientPatch)
+    }
+
+    #[inline]
+    pub(crate) fn is_exact(self) -> bool {
+        matches!(self, Self::Response | Self::Strict)
+    }
+
+    /// The mode of the same side without any tolerance.
+    pub(crate) fn exact(self) -> Self {
+        if self.is_for_requests() { Self::Strict } else { Self::Response }
     }
 
     pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
@@ -114,8 +147,16 @@ impl Mode {
         read: fn(Value<'_>) -> Option<T>,
         meter: AnyMeter<'_>,
     ) -> Result<T, DecodeError> {
-        if !self.is_tolerant() {
+        if self.is_exact() {
             return self.read_as_sent(bytes, read, meter);
+        }
+        if self.is_lenient() {
+            let repaired = self.without_nulls(bytes, read, meter);
+            return self.read_as_sent(
+                repaired.as_ref().map_or(bytes, String::as_bytes),
+                read,
+                meter,
+            );
         }
         self.read_as_sent(bytes, read, meter)
             .or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read, meter))

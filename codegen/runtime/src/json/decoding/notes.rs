@@ -22,6 +22,8 @@ pub(crate) struct List {
     pub(crate) notes: Vec<Note>,
     pub(crate) shape: usize,
     pub(crate) constraint: usize,
+    /// The nodes that a tolerant server repairs.
+    marks: Vec<u32>,
 }
 
 impl List {
@@ -112,6 +114,14 @@ impl Notes {
         }
     }
 
+    pub(crate) fn mark(&self, node: u32) {
+        self.list.borrow_mut().marks.push(node);
+    }
+
+    pub(crate) fn take_marks(&self) -> Vec<u32> {
+        std::mem::take(&mut self.list.borrow_mut().marks)
+    }
+
     /// Counts a violation that needs no description.
     pub(crate) fn count_fault(&self) {
         self.faults.set(self.faults.get().wrapping_add(1));
@@ -188,6 +198,7 @@ impl Notes {
         for note in list.notes {
             outer.push(note);
         }
+        outer.marks.extend(list.marks);
         outer.shape += list.shape.saturating_sub(MAX_VIOLATIONS);
         outer.constraint += list.constraint.saturating_sub(MAX_VIOLATIONS);
     }
@@ -241,7 +252,7 @@ impl Tape<'_> {
             list = List::default();
             list.push(Note { node, member: None, kind: ViolationKind::Constraint, message });
         }
-        let List { mut notes, shape, constraint } = list;
+        let List { mut notes, shape, constraint, .. } = list;
         let more = |count: usize| count.saturating_sub(MAX_VIOLATIONS);
         notes.sort_by_key(|note| note.node);
         let mut place =

@@ -5,22 +5,23 @@
 //! departures count like undeclared properties, so that the closest variant is selected.
 
 use crate::json::decoding::notes::Attempt;
-use crate::json::{Mode, Tape, Value};
+use crate::json::{Mode, Value};
 use counterpart_formats::Format;
 use std::fmt;
 
 /// While it exists, values are read without tolerance and their violations are discarded.
 pub(crate) struct Excuse<'t> {
-    tape: &'t Tape<'t>,
+    value: Value<'t>,
     mode: Mode,
     attempt: Attempt,
 }
 
 impl Drop for Excuse<'_> {
     fn drop(&mut self) {
-        self.tape.mode.set(self.mode);
-        if !self.tape.notes.end_attempt(self.attempt) {
-            self.tape.notes.count_undeclared(1);
+        let tape = self.value.tape;
+        tape.mode.set(self.mode);
+        if !tape.notes.end_attempt(self.attempt) {
+            self.value.note_departure();
         }
     }
 }
@@ -73,23 +74,37 @@ impl<'t> Value<'t> {
     pub(crate) fn excuse(self) -> Excuse<'t> {
         let tape = self.tape;
         Excuse {
-            tape,
-            mode: tape.mode.replace(Mode::Response),
+            value: self,
+            mode: tape.mode.replace(tape.mode.get().exact()),
             attempt: tape.notes.begin_attempt(),
         }
     }
 
-    /// For an optional property: a `null` that its type does not allow is read as absent.
+    /// For an optional property: returns true for a `null` that is read as absent, unless its type
+    /// allows it.
+    #[inline]
+    pub(crate) fn is_excusable_null(self) -> bool {
+        matches!(self.tape.mode.get(), Mode::Marking | Mode::Tolerant | Mode::Trial)
+            && self.is_null()
+    }
+
     #[inline]
     pub(crate) fn excuse_null(self) -> Option<Excuse<'t>> {
+        if self.is_excusable_null() { Some(self.excuse()) } else { None }
+    }
+
+    /// The same for an entry of a map. Its name is data, which a server must not lose.
+    #[inline]
+    pub(crate) fn excuse_null_entry(self) -> Option<Excuse<'t>> {
         if self.is_tolerant() && self.is_null() { Some(self.excuse()) } else { None }
     }
 
     /// Selects the variant of a union without tolerance, and with it only if there is no such
     /// variant.
     pub(crate) fn exact_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
-        if self.is_tolerant() {
-            let mode = self.tape.mode.replace(Mode::Response);
+        let mode = self.tape.mode.get();
+        if !mode.is_exact() {
+            self.tape.mode.set(mode.exact());
             let exact = select();
             self.tape.mode.set(mode);
             if exact.is_some() {

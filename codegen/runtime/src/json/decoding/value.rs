@@ -259,7 +259,7 @@ impl<'t> Value<'t> {
             b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("false") => {
                 Some(false)
             }
-            _ => self.shape(&error_text::BOOLEAN),
+            _ => self.respelled_boolean().or_else(|| self.shape(&error_text::BOOLEAN)),
         }
     }
 

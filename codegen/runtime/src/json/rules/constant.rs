@@ -84,6 +84,7 @@ impl Pin {
                 Decimal::parse(value.tape.scalar(value.node)).to_integer() == Some(integer.into())
             }
             (Self::Boolean(boolean), Kind::Boolean) => (value.byte() == b't') == boolean,
+            (Self::Boolean(boolean), _) if value.respelled_boolean() == Some(boolean) => true,
             (Self::Null, Kind::Null) => true,
             (Self::Json(text), _) => value.is_text(text),
             _ => {

@@ -41,7 +41,7 @@ fn read_item<T>(
 /// Returns true if reading ends with this error. Only a client may skip an item that violates the
 /// contract.
 fn is_final(error: &BodyError, mode: Mode) -> bool {
-    mode == Mode::Strict || !matches!(error, BodyError::Decode(_))
+    mode.is_for_requests() || !matches!(error, BodyError::Decode(_))
 }
 
 type Inner<T> = Pin<Box<dyn Stream<Item = Result<T, BodyError>> + Send>>;

@@ -5,7 +5,7 @@ use crate::json::decoding::meter::Meter;
 use crate::json::{DecodeError, ViolationKind};
 use crate::message::body::watch::{Paced, Watch};
 use crate::message::body::{Body, BodyError, Gathered, NoRoom};
-use crate::message::media::{choose, field_text};
+use crate::message::media::{choose, essence, field_text};
 use crate::message::received::Received;
 use crate::message::{Format, Media};
 use crate::server::budget::Reservation;
@@ -18,6 +18,7 @@ use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
 use http::{Extensions, HeaderMap, HeaderName, Method};
+use http_body::Frame;
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -41,7 +42,7 @@ pub(crate) fn is_absent(context: &Context, body: &axum::body::Body) -> bool {
     http_body::Body::is_end_stream(body) && !context.parts.headers.contains_key(CONTENT_TYPE)
 }
 
-/// Returns true if a body ends without a byte. The first chunk of any other is lost.
+/// Returns true if a body ends without a byte.
 pub(crate) async fn ends_empty(body: &mut axum::body::Body, timeout: Duration) -> bool {
     if let Some(length) = http_body::Body::size_hint(&*body).exact() {
         return length == 0;
@@ -55,11 +56,35 @@ pub(crate) async fn ends_empty(body: &mut axum::body::Body, timeout: Duration) -
             match frame {
                 None => return Poll::Ready(true),
                 Some(Ok(frame)) if frame.data_ref().is_none_or(Bytes::is_empty) => {}
-                Some(_) => return Poll::Ready(false),
+                first => {
+                    *body = axum::body::Body::new(Resumed { first, rest: std::mem::take(body) });
+                    return Poll::Ready(false);
+                }
             }
         }
     });
     ends.await
+}
+
+/// A body whose first frame has been read already.
+struct Resumed {
+    first: Option<Result<Frame<Bytes>, axum::Error>>,
+    rest: axum::body::Body,
+}
+
+impl http_body::Body for Resumed {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        task: &mut TaskContext<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        match self.first.take() {
+            None => Pin::new(&mut self.rest).poll_frame(task),
+            first => Poll::Ready(first),
+        }
+    }
 }
 
 /// Whether the body has a known length, and reading it does not ask the client to send it with
@@ -103,6 +128,29 @@ pub(crate) fn choose_media<'c>(
     choose(media_type, media)
         .map(|index| ChosenMedia { index, sent: media_type })
         .ok_or_else(reject)
+}
+
+/// The media type that a tolerant server assumes for a body without `Content-Type`. If the
+/// operation also takes JSON or a form, the body could be that, so none is assumed.
+pub(crate) fn assume_media(context: &Context, media: &[Media]) -> Option<ChosenMedia<'static>> {
+    let headers = &context.parts.headers;
+    let takes_only_bytes = media.iter().all(|media| matches!(media.format, Format::Bytes));
+    let is_described = headers.contains_key(CONTENT_TYPE) || is_encoded(headers);
+    if !context.mode.is_lenient() || !takes_only_bytes || is_described {
+        return None;
+    }
+    match media {
+        [only] => Some(ChosenMedia { index: 0, sent: only.written() }),
+        _ => choose(UNKNOWN, media).map(|index| ChosenMedia { index, sent: UNKNOWN }),
+    }
+}
+
+/// Returns true if `null` in the request means "erase".
+#[cold]
+pub(crate) fn is_patch(parts: &http::request::Parts) -> bool {
+    let media_type = parts.headers.get(CONTENT_TYPE).and_then(field_text).map(essence);
+    parts.method == Method::PATCH
+        || media_type.is_some_and(|own| own.eq_ignore_ascii_case("application/merge-patch+json"))
 }
 
 fn is_encoded(headers: &HeaderMap) -> bool {

@@ -5,8 +5,8 @@
 
 use super::receive;
 use super::spool::{BLOCK, Spool};
+use crate::json::error_text;
 use crate::json::violation::step;
-use crate::json::{Mode, error_text};
 use crate::message::InternalCause;
 use crate::message::body::Body;
 use crate::message::parts::{Raw, fields_of, part, rule_of};
@@ -136,7 +136,7 @@ impl Upload<'_> {
 
     /// A receiver of webhooks that reads as a client accepts what the sender has added.
     fn refuses_others(&self) -> bool {
-        self.context.mode == Mode::Strict
+        self.context.mode.is_for_requests()
             && self.rules.last().is_some_and(|rule| rule.refuses_others)
     }
 

@@ -128,7 +128,8 @@ impl<W> Call<W> {
         &self.context.parts.headers
     }
 
-    /// The target of the request.
+    /// The target of the request. It has the service's own
+    /// [base path](crate::server::Service::with_base_paths), but not the prefix of a nested router.
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
     }

@@ -28,6 +28,15 @@ impl Captures {
         self.text.get_or_insert_with(|| text.to_owned());
     }
 
+    /// For values that were found in the part of the path from `start` on.
+    pub(crate) fn shift(&mut self, start: usize) {
+        if self.text.is_none() {
+            for (_, range) in &mut self.values {
+                *range = start + range.start..start + range.end;
+            }
+        }
+    }
+
     /// Whether the values were found in another text than the path, as they are in each path with a
     /// percent sign.
     pub(crate) fn has_text(&self) -> bool {

@@ -1,9 +1,10 @@
 //! Finds the operation of a request.
 //!
 //! `route.rs` matches a path against the tables of generated code, and `spanning.rs` does so for
-//! parameters with slashes. `captures.rs` has the values that they find. `router.rs`, `layers.rs` and
-//! `shortcut.rs` connect the service to axum.
+//! parameters with slashes. `base_paths.rs` removes a prefix before that, and `captures.rs` has the
+//! values that they find. `router.rs`, `layers.rs` and `shortcut.rs` connect the service to axum.
 
+pub(super) mod base_paths;
 pub(super) mod captures;
 pub(super) mod layers;
 pub(super) mod route;

@@ -1,5 +1,6 @@
 //! Conversion of a service into an axum router.
 
+use super::base_paths::BasePaths;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
 use crate::server::service::{Entrance, Inner, ResponseFuture, Service};
@@ -59,14 +60,14 @@ impl From<Service> for axum::Router {
         let unknown = Mount { service: service.clone(), entrance: Entrance::Fallback };
         let mut router =
             Self::new().without_v07_checks().layer(from_fn_with_state(unknown, handle_instead));
-        let operations = service.surface().operations;
+        let routes = routes(service.surface().operations, &service.inner.base_paths);
         let known = Mount { service, entrance: Entrance::Route };
         // The response for other methods is part of a route and inside its layers, so it may run an
         // operation. It has to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and
         // not to that of `GET /pets/{id}`.
         let other_methods =
             MethodRouter::new().layer(from_fn_with_state(known.clone(), handle_instead));
-        for Route { template, methods, is_open } in routes(operations) {
+        for Route { template, methods, is_open } in routes {
             // Axum adds `Allow` to responses for other methods, and a passed response must stay as
             // it is.
             let others = if is_open { any_service(known.clone()) } else { other_methods.clone() };
@@ -171,7 +172,7 @@ struct Route {
 
 /// The paths of the operations with their methods. The service itself distinguishes paths that axum
 /// cannot, such as `/pets/{id}` and `/pets/{id}:archive`.
-fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
+fn routes(operations: &'static [Operation], bases: &BasePaths) -> Vec<Route> {
     let mut routes: BTreeMap<String, Route> = BTreeMap::new();
     for request in operations
         .iter()
@@ -180,8 +181,13 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     {
         let method =
             request.method.parse::<http::Method>().ok().and_then(|method| method.try_into().ok());
-        for path in spellings(request.path) {
-            let (shape, template) = shape_and_template(path.split('?').next().unwrap_or_default());
+        let places = spellings(request.path).flat_map(|path| {
+            let path = path.split('?').next().unwrap_or_default();
+            let below = bases.iter().map(move |base| shape_and_template(base, path));
+            let themselves = bases.iter().filter(move |base| path == "/" && !base.is_empty());
+            below.chain(themselves.map(shape_and_template_of_base))
+        });
+        for (shape, template) in places {
             let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
             if let Some(method) = method.filter(|method| !route.methods.contains(method)) {
                 route.methods.push(method);
@@ -189,7 +195,9 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
         }
     }
     let paths = operations.iter().filter_map(open_path).flat_map(spellings);
-    let prefixes: Vec<String> = paths.map(|path| add_wildcard(&mut routes, path)).collect();
+    let paths = paths.flat_map(|path| bases.iter().map(move |base| (base, path)));
+    let prefixes: Vec<String> =
+        paths.map(|(base, path)| add_wildcard(&mut routes, base, path)).collect();
     for prefix in prefixes {
         // Axum refuses a parameter next to a wildcard, which leads to the service just as well.
         routes.retain(|shape, _| {
@@ -197,7 +205,7 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
         });
         routes.iter_mut().for_each(|(shape, route)| route.is_open |= shape.starts_with(&prefix));
     }
-    routes.into_values()
+    routes.into_values().collect()
 }
 
 /// The path up to the first parameter that can have several segments, if there is one.
@@ -213,10 +221,13 @@ fn open_path(operation: &Operation) -> Option<&'static str> {
 }
 
 /// Adds the routes for an [`open_path`], and returns its shape before the last segment.
-fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> String {
+fn add_wildcard(routes: &mut BTreeMap<String, Route>, base: &str, path: &'static str) -> String {
     let prefix = path.rsplit_once('/').map_or("", |(prefix, _)| prefix);
-    let (shape, template) =
-        if prefix.is_empty() { Default::default() } else { shape_and_template(prefix) };
+    let (shape, template) = if prefix.is_empty() {
+        shape_and_template_of_base(base)
+    } else {
+        shape_and_template(base, prefix)
+    };
     // A wildcard needs at least one character.
     for (shape_end, template_end) in [("", ""), ("/", "/"), ("{*}", "/{*rest}")] {
         let template = format!("{template}{template_end}");
@@ -232,9 +243,8 @@ fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> Str
 
 /// The path without the names of its parameters, which identifies a route, and the path as axum
 /// writes it.
-fn shape_and_template(path: &'static str) -> (String, String) {
-    let mut shape = String::new();
-    let mut template = String::new();
+fn shape_and_template(base: &str, path: &'static str) -> (String, String) {
+    let (mut shape, mut template) = shape_and_template_of_base(base);
     for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
         let name = parameter(segment);
         if name.is_some() && shape.matches("{}").count() == MOST_PARAMETERS {
@@ -248,6 +258,10 @@ fn shape_and_template(path: &'static str) -> (String, String) {
         shape.push('/');
     }
     (shape, template)
+}
+
+fn shape_and_template_of_base(base: &str) -> (String, String) {
+    (format!("{base}/"), base.to_owned())
 }
 
 /// The name of the parameter that stands for a segment; `None` if the segment is literal text.

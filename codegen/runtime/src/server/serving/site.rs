@@ -44,9 +44,13 @@ impl Site {
     /// Lets an operation of the contract take precedence over a health page with the same path.
     pub(super) fn prefer_declared_health(&mut self) {
         let (Some(health), Some(contract)) = (&mut self.health, &self.contract) else { return };
+        let is_its_path = |path| {
+            let mut bases = contract.inner.base_paths.iter();
+            bases.any(|base| health.path.strip_prefix(base) == Some(path))
+        };
         let mut requests = contract.surface().operations.iter().map(|operation| operation.request);
         health.is_declared =
-            requests.any(|request| request.method == "GET" && request.path == health.path);
+            requests.any(|request| request.method == "GET" && is_its_path(request.path));
     }
 
     // An `async fn` would keep the request in its future, which is copied to the heap.

@@ -6,6 +6,7 @@
 #[cfg(unix)]
 mod balancer;
 mod bank;
+mod base_paths;
 mod calls;
 mod client;
 mod codes;

@@ -309,7 +309,7 @@ impl<'t> Members<'t> {
                 value.note_repeated();
                 continue;
             }
-            let _excuse = value.excuse_null();
+            let _excuse = value.excuse_null_entry();
             if let Some(value) = read(value)
                 && self.object.spend_on_entry(&rest).is_some()
             {

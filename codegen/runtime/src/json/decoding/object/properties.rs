@@ -20,7 +20,11 @@ macro_rules! property_methods {
         #[doc = concat!("An optional property: `", stringify!($plain), "`.")]
         pub fn $opt$(<$g: Decode>)?(&mut self, name: &'static str, $($arg: $argty),*) -> Option<$type> {
             let value = self.find(name)?;
-            if value.is_tolerant() && value.is_null() && value.tolerates() { None } else { value.$plain($($arg),*) }
+            if value.is_excusable_null() {
+                value.note_departure();
+                return None;
+            }
+            value.$plain($($arg),*)
         }
         #[doc = concat!("An optional property that may be null: `", stringify!($plain), "`.")]
         pub fn $opt_or_null$(<$g: Decode>)?(&mut self, name: &'static str, $($arg: $argty),*) -> Option<Option<$type>> {

@@ -61,7 +61,7 @@ impl Choice {
     /// Of two choices for a value, the one with the lower rank is better.
     fn rank(&self) -> (u32, u32) {
         let Undeclared { nodes, lost } = self.first.undeclared;
-        (if self.mode == Mode::Strict { lost } else { 0 }, nodes)
+        (if self.mode.is_for_requests() { lost } else { 0 }, nodes)
     }
 
     /// The memory of the first variant.
@@ -127,7 +127,7 @@ impl<'t> Value<'t> {
 
     /// Returns true if the choice needed unlisted values, or has dropped all properties.
     fn may_have_other_tag(self, chosen: &Choice, union: &dyn Union<'t>) -> bool {
-        if chosen.mode == Mode::Strict || self.byte() != b'{' {
+        if chosen.mode.is_for_requests() || self.byte() != b'{' {
             return false;
         }
         let Match { variant, undeclared: Undeclared { nodes: undeclared, .. }, .. } = chosen.first;
@@ -212,7 +212,7 @@ impl<'t> Value<'t> {
         let (best, keeper) = best.zip(keeper)?;
 
         // In a response, a known struct with a new property has to stay that struct.
-        if keeper.variant == best.variant || self.tape.mode.get() != Mode::Strict {
+        if keeper.variant == best.variant || !self.tape.mode.get().is_for_requests() {
             return Some(self.completed(best, partial));
         }
         let declaring = self.completed(best, partial.clone());

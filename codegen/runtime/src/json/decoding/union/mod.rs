@@ -175,7 +175,7 @@ impl<'t> Value<'t> {
         match self.choose(&slots) {
             Ok(choice) => {
                 self.count_choice(&choice);
-                if choice.has_several() {
+                if choice.has_several() || self.is_marking() {
                     self.rebuild(&choice, &slots)?;
                 }
             }
@@ -194,7 +194,9 @@ impl<'t> Value<'t> {
     pub fn tag_if(self, name: &'static str) -> Option<Option<Cow<'t, str>>> {
         match self.plain_tag(name) {
             Some(tag) => Some(Some(tag)),
-            None if self.byte() == b'{' && self.get(name).is_none() => Some(None),
+            None if self.byte() == b'{' && self.get(name).is_none_or(Self::marks_null) => {
+                Some(None)
+            }
             None => self.unusual_tag(name).map(Some),
         }
     }
@@ -209,6 +211,9 @@ impl<'t> Value<'t> {
         V: Variants<'t, T> + ?Sized,
     {
         let read = self.quietly(|value| value.untagged(schema, UnionRule::OneOf, variants));
+        if read.is_some() && self.is_marking() {
+            return self.untagged(schema, UnionRule::OneOf, variants);
+        }
         read.or_else(|| self.unusual_tag(name).and(None))
     }
 

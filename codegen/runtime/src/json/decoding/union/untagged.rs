@@ -80,8 +80,9 @@ impl<'t> Value<'t> {
         }
 
         // The value from the search is the result, unless it has a placeholder or is incomplete.
+        // The search leaves no marks, either.
         match self.trial(|| self.choose(union)) {
-            (Ok(choice), true) if !choice.has_several() => {
+            (Ok(choice), true) if !choice.has_several() && !self.is_marking() => {
                 self.count_choice(&choice);
                 Some(())
             }

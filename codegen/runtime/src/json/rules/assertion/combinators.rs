@@ -5,9 +5,7 @@ use crate::json::{Kind, Mode, Value, error_text};
 
 pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) -> bool {
     match rule {
-        Assertion::Not(rules) => {
-            strictly(value, || attempt(value, rules, false)).is_none() || excluded(value, rules)
-        }
+        Assertion::Not(rules) => !holds_strictly(value, rules) || excluded(value, rules),
         Assertion::All(schemas) => {
             let mut holds = true;
             for rules in *schemas {
@@ -16,7 +14,7 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
             }
             holds
         }
-        Assertion::One(schemas) if value.tape.mode.get() == Mode::Strict => {
+        Assertion::One(schemas) if value.tape.mode.get().is_for_requests() => {
             exactly_one(value, schemas, seen)
         }
         Assertion::Any(schemas) | Assertion::One(schemas) => any(value, schemas, seen),
@@ -32,6 +30,11 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
         }
         _ => true,
     }
+}
+
+/// Evaluates a schema without any tolerance, and records no violations.
+pub(super) fn holds_strictly(value: Value<'_>, rules: Rules) -> bool {
+    strictly(value, || attempt(value, rules, false)).is_some()
 }
 
 /// Evaluates the most common condition, a constant property, without starting an attempt.

@@ -124,8 +124,13 @@ pub enum Assertion {
 impl Value<'_> {
     /// Evaluates a schema and records its violations.
     pub fn assert(self, rules: Rules) -> bool {
-        if !self.is_tolerant() {
+        let mode = self.tape.mode.get();
+        if mode.is_exact() {
             return all(self, rules, None);
+        }
+        // More values match if a `oneOf` may overlap, which could break a rule that counts matches.
+        if mode.is_lenient() {
+            return combinators::holds_strictly(self, rules) || all(self, rules, None);
         }
         // The outcome only matters for the choice between the variants of a union.
         if self.tape.notes.is_quiet() {

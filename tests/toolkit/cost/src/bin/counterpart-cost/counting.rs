@@ -90,7 +90,7 @@ fn count(selection: &Selection, case: &str, program: &Program, load: Load) -> Ou
     let (input, output) = run.pipes()?;
     let mut server = Remote::new(input, output)?;
     let mut connection = Connection::open(server.address)?;
-    let request = load.request();
+    let request = load.request(program.base_path);
     for times in [warm_up(load.repetitions()), load.repetitions()] {
         connection.repeat(&request, times)?;
         server.checkpoint()?;

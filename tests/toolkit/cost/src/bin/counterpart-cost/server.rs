@@ -8,7 +8,7 @@ use std::process::{ChildStdin, ChildStdout};
 
 use counterpart::server::{ConnectionLimits, Service, serve};
 use counterpart_cost::listening::Server;
-use counterpart_cost::requests::Request;
+use counterpart_cost::requests::{BASE_PATH, Request};
 use counterpart_cost::{Outcome, by_hand, generated, v3};
 
 use crate::connection::Connection;
@@ -21,11 +21,12 @@ pub(crate) enum Load {
 }
 
 impl Load {
-    pub(crate) fn request(self) -> Vec<u8> {
-        match self {
-            Self::Small => Request::small().to_bytes(),
-            Self::Large => Request::large().to_bytes(),
-        }
+    pub(crate) fn request(self, base_path: &str) -> Vec<u8> {
+        let request = match self {
+            Self::Small => Request::small(),
+            Self::Large => Request::large(),
+        };
+        request.below(base_path).to_bytes()
     }
 
     /// The number of requests under callgrind.
@@ -48,6 +49,8 @@ pub(crate) enum Stack {
     OursWithFewerFields,
     /// Ours with health and metrics: the service of `counterpart init`, without its log.
     OursFromInit,
+    /// The same for a document with a base path.
+    OursWithBasePath,
     /// Ours in a router with a further route, and with metrics.
     OursInRouter,
     /// axum, serde_json and validation by hand.
@@ -68,7 +71,10 @@ impl Stack {
                 limits.header_fields = 100;
                 start_ours(generated::service(), limits)
             }
-            Self::OursFromInit => start_ours_from_init(),
+            Self::OursFromInit => start_ours_from_init(generated::service()),
+            Self::OursWithBasePath => {
+                start_ours_from_init(generated::service().with_base_paths([BASE_PATH]))
+            }
             Self::OursInRouter => start_ours_in_router(),
             Self::Baseline => Server::start(by_hand::router()),
             Self::BaselineWithMetrics => {
@@ -86,9 +92,9 @@ fn start_ours(service: Service, limits: ConnectionLimits) -> Outcome<Server> {
     })
 }
 
-fn start_ours_from_init() -> Outcome<Server> {
+fn start_ours_from_init(service: Service) -> Outcome<Server> {
     Server::start_with(|listener| {
-        let server = serve(listener, generated::service()).with_health("/healthz").with_metrics();
+        let server = serve(listener, service).with_health("/healthz").with_metrics();
         server.with_shutdown(pending()).into_future()
     })
 }
@@ -107,6 +113,7 @@ pub(crate) struct Program {
     pub(crate) name: &'static str,
     pub(crate) path: PathBuf,
     pub(crate) arguments: Vec<&'static str>,
+    pub(crate) base_path: &'static str,
 }
 
 impl Program {
@@ -120,12 +127,16 @@ impl Program {
 
     pub(crate) fn in_rust(arguments: &Arguments) -> Outcome<Vec<Self>> {
         let this = std::env::current_exe()?;
-        let own = |name, stack| Self { name, path: this.clone(), arguments: vec!["serve", stack] };
+        let own = |name, stack| Self {
+            arguments: vec!["serve", stack],
+            ..Self::external(name, this.clone())
+        };
         let mut programs = vec![
             own(Self::OURS, "ours"),
             own(Self::V3, "v3"),
             own("ours-100-fields", "ours-with-fewer-fields"),
             own(Self::FROM_INIT, "ours-from-init"),
+            Self { base_path: BASE_PATH, ..own("ours-base-path", "ours-with-base-path") },
             own(Self::IN_ROUTER, "ours-in-router"),
             own("hyper-alone", "hyper"),
             own(Self::BASELINE, "baseline"),
@@ -136,7 +147,7 @@ impl Program {
     }
 
     pub(crate) fn external(name: &'static str, path: PathBuf) -> Self {
-        Self { name, path, arguments: Vec::new() }
+        Self { name, path, arguments: Vec::new(), base_path: "" }
     }
 }
 
@@ -211,14 +222,14 @@ mod tests {
     #[test]
     fn hyper_alone_keeps_the_connection_after_a_large_body() {
         let server = Stack::Hyper.start().unwrap();
-        Connection::open(server.address).unwrap().repeat(&Load::Large.request(), 2).unwrap();
+        Connection::open(server.address).unwrap().repeat(&Load::Large.request(""), 2).unwrap();
     }
 
     #[test]
     fn the_handwritten_metrics_count_a_request() {
         let server = Stack::BaselineWithMetrics.start().unwrap();
         let mut connection = Connection::open(server.address).unwrap();
-        connection.repeat(&Load::Small.request(), 2).unwrap();
+        connection.repeat(&Load::Small.request(""), 2).unwrap();
 
         let page = connection.send(b"GET /metrics HTTP/1.1\r\nHost: orders\r\n\r\n").unwrap();
         assert!(page.body.contains(r#"status="200"} 2"#), "{page:?}");

@@ -84,6 +84,7 @@ struct Timed {
     process: Child,
     remote: Remote,
     connections: Vec<Connection>,
+    base_path: &'static str,
 }
 
 /// The results of all processes of one program.
@@ -107,11 +108,11 @@ impl Timed {
         let connections = (0..case.connections)
             .map(|_| Connection::open(remote.address))
             .collect::<Outcome<_>>()?;
-        Ok(Self { process, remote, connections })
+        Ok(Self { process, remote, connections, base_path: program.base_path })
     }
 
     fn round(&mut self, load: Load, samples: &mut Samples) -> Outcome {
-        let request = load.request();
+        let request = load.request(self.base_path);
         let times = load.repetitions();
         let before = self.remote.checkpoint()?;
         self.send(&request, times, &mut samples.latencies)?;

@@ -3,10 +3,13 @@
 //! Only tolerant clients look for one. It is used only if it can be decoded, so any other response
 //! stays undocumented.
 
-use super::decoding::{Decoding, Refusal, is_web_page};
+use super::decoding::{Decoding, Refusal, is_web_page, sentences};
+use super::error::UndocumentedResponse;
 use super::incoming::{Candidate, ExpectedResponses, Head, Side, message};
-use crate::json::Mode;
+use crate::json::{DecodeError, Mode};
 use crate::message::media::{choose_lenient, essence, is_json};
+use crate::message::reader::Faults;
+use crate::message::received::Received;
 use crate::message::{Format, Media, Place, Read, Reader, Response, Statuses};
 use bytes::Bytes;
 use http::StatusCode;
@@ -48,7 +51,32 @@ fn reads<T: Read>(reader: &mut Reader<'_>) -> Option<()> {
     T::read(reader).is_some().then_some(())
 }
 
+/// What keeps an undocumented response from being a documented one.
+pub(crate) enum Mismatch {
+    /// The operation has no response with this status.
+    Status,
+    /// Only the media type or the code differs.
+    Label,
+    /// A tolerant client would overlook the status or the label, but the content has these
+    /// violations.
+    Content(Vec<String>),
+}
+
 impl ExpectedResponses {
+    #[cold]
+    pub(super) fn mismatch(self, response: &UndocumentedResponse) -> Mismatch {
+        let head = &Head::new(response.status, response.headers.clone());
+        let violations = self.tolerated.and_then(|types| {
+            Unlisted { head, body: &response.body, expected: self, types, default: None }
+                .violations()
+        });
+        match violations {
+            Some(violations) => Mismatch::Content(violations),
+            None if self.covering(head.status.as_u16()).next().is_some() => Mismatch::Label,
+            None => Mismatch::Status,
+        }
+    }
+
     /// The success for an unlisted status, by the media type alone. A stream has to be matched
     /// before it has arrived.
     pub(super) fn closest_by_media_type(self, head: &Head) -> Option<Match> {
@@ -127,6 +155,20 @@ impl Unlisted<'_> {
             .or(self.default)
     }
 
+    /// The violations of the response that this one would be taken for. A body that does not even
+    /// have the syntax of that response is something else, such as the page of a proxy.
+    fn violations(&self) -> Option<Vec<String>> {
+        let mut candidates =
+            self.expected.substitutes(self.head.status).chain(self.most_specific());
+        let found = candidates
+            .find_map(|one| self.with_media_type(one).or_else(|| self.as_only_body(one)))?;
+        let (faults, received) = self.faults(found, Readings::All)?;
+
+        let is_foreign =
+            faults.is_empty() || matches!(faults.content, Some(DecodeError::Syntax(_)));
+        (!is_foreign).then(|| sentences(&faults, found.0.spec, &received))
+    }
+
     fn other_success(&self, readings: Readings) -> Option<Match> {
         let substitutes = || self.expected.substitutes(self.head.status);
         // If some success has a body, a body that it cannot hold must not be dropped.
@@ -153,11 +195,7 @@ impl Unlisted<'_> {
 
     /// The most specific response for the status, if the body is its own under another media type.
     fn mislabelled(&self, readings: Readings) -> Option<Match> {
-        let uncoded = self
-            .expected
-            .covering(self.head.status.as_u16())
-            .filter(|other| other.spec.code.is_none());
-        let candidate = uncoded.min_by_key(Candidate::rank)?;
+        let candidate = self.most_specific()?;
         if self.default.is_some_and(|(default, _)| default.fit == candidate.fit) {
             return None;
         }
@@ -165,6 +203,12 @@ impl Unlisted<'_> {
         self.with_media_type(candidate)
             .or_else(only)
             .filter(|found| self.can_decode(*found, readings))
+    }
+
+    /// The response without a code that fits the status best.
+    fn most_specific(&self) -> Option<Candidate> {
+        let covering = self.expected.covering(self.head.status.as_u16());
+        covering.filter(|other| other.spec.code.is_none()).min_by_key(Candidate::rank)
     }
 
     /// A JSON media type that the response does not accept names another version, so it is not
@@ -197,12 +241,21 @@ impl Unlisted<'_> {
     }
 
     /// A response beyond the limit counts too, so that its error names the limit.
-    fn can_decode(&self, found @ (candidate, media): Match, readings: Readings) -> bool {
+    fn can_decode(&self, found: Match, readings: Readings) -> bool {
+        self.faults(found, readings).is_none()
+    }
+
+    /// The reasons why the response cannot be decoded as a documented one, and its content.
+    fn faults(
+        &self,
+        found @ (candidate, media): Match,
+        readings: Readings,
+    ) -> Option<(Faults, Received)> {
         let Self { head, body, expected, .. } = *self;
         let mut message = match expected.receive(found, head, body) {
             Ok(Ok(received)) => message(candidate, head, media, received),
-            Ok(Err(_)) => return false,
-            Err(_) => return true,
+            Ok(Err(_)) => return Some((Faults::default(), Received::Absent)),
+            Err(_) => return None,
         };
 
         let reads = match candidate.side {
@@ -221,7 +274,8 @@ impl Unlisted<'_> {
             Readings::Literal => decoding.read_as_it_is(&message, visit),
             Readings::All => decoding.read(&mut message, visit),
         };
-        !matches!(outcome, Err(Refusal::Invalid(_)))
+        let Err(Refusal::Invalid(faults)) = outcome else { return None };
+        Some((faults, message.received))
     }
 }
 

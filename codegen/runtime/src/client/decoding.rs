@@ -8,7 +8,7 @@
 
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
 use super::incoming::Head;
-use crate::json::Mode;
+use crate::json::{DecodeError, Mode};
 use crate::message::fields::{Fields, Sources};
 use crate::message::media::{essence, is_json};
 use crate::message::reader::Faults;
@@ -154,6 +154,21 @@ impl Decoding<'_> {
         let fields = faults.fields.iter().filter_map(|fault| self.spec.fields.get(fault.index));
         fields.filter_map(|field| field.name.parse().ok()).collect()
     }
+}
+
+/// A sentence for each fault of a response, with the types that have arrived in place of others.
+pub(super) fn sentences(faults: &Faults, spec: &ResponseSpec, received: &Received) -> Vec<String> {
+    let mut shown = Faults { fields: faults.fields.clone(), content: faults.content.clone() };
+    if let Some(DecodeError::Invalid(invalid)) = &mut shown.content {
+        // Other formats have no types of their own.
+        if let Received::Json(json) = received {
+            invalid.name_arrived_types(json);
+        }
+        for whole in invalid.violations.iter_mut().filter(|one| one.pointer.is_empty()) {
+            whole.message.insert_str(0, "the body ");
+        }
+    }
+    shown.sentences(spec.fields)
 }
 
 /// Returns true if a body begins like a whole document of HTML.

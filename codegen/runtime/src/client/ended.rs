@@ -2,11 +2,12 @@
 
 use super::Client;
 use super::error::{Error, Report};
-use super::incoming::{Failure, Side};
+use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
 use super::reply::{RawResponse, Reply};
 use super::send::{Outcome, UnsentCall};
 use super::span::{self, CallName};
 use super::verdict::{Attempt, History, Idempotence};
+use crate::message::body::Body;
 use crate::message::{InternalCause, Read};
 use std::pin::{Pin, pin};
 use tracing::Instrument;
@@ -25,6 +26,7 @@ pub(super) struct EndedCall {
 struct Circumstances {
     client: Client,
     name: CallName,
+    expected: ExpectedResponses,
     history: History,
     idempotence: Idempotence,
     internal_cause: Option<InternalCause>,
@@ -57,6 +59,7 @@ impl UnsentCall<'static> {
             let circumstances = Circumstances {
                 client: self.client.into_owned(),
                 name: self.name,
+                expected: self.expected,
                 history,
                 idempotence,
                 internal_cause: self.internal_cause,
@@ -94,7 +97,7 @@ impl EndedCall {
             Err(failure) => failure,
         };
 
-        let report = circumstances.report(RawResponse::of_failure(&failure));
+        let report = circumstances.report_failure(&failure);
         Err(Error::from_failure(failure, report))
     }
 
@@ -107,9 +110,36 @@ impl EndedCall {
         let response = self.outcome.as_ref().ok().map(RawResponse::of_incoming);
         Ok(Reply::new(self.into_value()?, response))
     }
+
+    /// The response to a raw request, whatever its status.
+    pub(super) fn into_http(self) -> Result<http::Response<Body>, Error> {
+        let (status, headers, body) = match self.outcome {
+            Ok(Incoming { head, message, .. }) => {
+                (head.status, head.headers, message.received.stream().unwrap_or_default())
+            }
+            Err(Failure::Undocumented(other)) => (other.status, other.headers, other.body.into()),
+            Err(failure) => {
+                let report = self.circumstances.report_failure(&failure);
+                return Err(Error::from_failure(failure, report));
+            }
+        };
+
+        let mut response = http::Response::new(body);
+        (*response.status_mut(), *response.headers_mut()) = (status, headers);
+        Ok(response)
+    }
 }
 
 impl Circumstances {
+    fn report_failure(self, failure: &Failure) -> Report {
+        let expected = self.expected;
+        let mut report = self.report(RawResponse::of_failure(failure));
+        if let Failure::Undocumented(response) = failure {
+            report.mismatch = expected.mismatch(response);
+        }
+        report
+    }
+
     fn report(self, response: Option<RawResponse>) -> Report {
         Report::new(&self.client, self.name, response, self.history, self.idempotence)
             .with_hint(&self.client)

@@ -2,7 +2,7 @@
 
 use super::closest::{Match, ResponseTypes, Unlisted};
 use super::decoded_limit::{DecodedLimit, Exceeded, within};
-use super::decoding::{Decoding, Refusal, Visit};
+use super::decoding::{Decoding, Refusal, Visit, sentences};
 use super::error::{DecodeFailure, TransportError, UndocumentedResponse};
 use crate::json::{Mode, Value, error_text};
 use crate::message::body::{Body, BodyError};
@@ -49,7 +49,7 @@ pub(crate) struct Head {
 const JSON: &str = "application/json";
 
 impl Head {
-    fn new(status: StatusCode, headers: HeaderMap) -> Self {
+    pub(super) fn new(status: StatusCode, headers: HeaderMap) -> Self {
         let is_json = headers.get(CONTENT_TYPE).is_some_and(|media_type| media_type == JSON);
         Self { status, headers, is_json }
     }
@@ -385,7 +385,7 @@ impl Incoming {
     }
 
     fn failure(self, faults: Faults, advice: Option<&str>) -> Failure {
-        let mut sentences = faults.sentences(self.spec.fields);
+        let mut sentences = sentences(&faults, self.spec, &self.message.received);
         if sentences.is_empty() {
             sentences.push("the body is missing".to_owned());
         }

@@ -29,6 +29,7 @@
 //   `reply.rs` or an `error/`. `verdict.rs` says what a failure means for the caller.
 //
 // `paging/` makes one call for each page, and `wait.rs` polls until long-running work has ended.
+// `raw.rs` makes a call of a request that the contract does not describe.
 
 mod call;
 mod call_options;
@@ -53,6 +54,7 @@ mod outgoing;
 pub(crate) mod paging;
 #[cfg(feature = "plain-http")]
 mod plain_http;
+mod raw;
 mod renewal;
 mod repetition;
 pub(crate) mod reply;
@@ -92,6 +94,7 @@ pub use options::{ClientOptions, Tolerance};
 pub use paging::{ListItems, ListPages, Page, PageError, PageErrorKind};
 #[cfg(feature = "plain-http")]
 pub use plain_http::PlainHttpTransport;
+pub use raw::SendRaw;
 pub(crate) use repetition::TEMPORARY_STATUSES;
 pub use repetition::{IdempotencyKeys, Repetition};
 pub use reply::Reply;

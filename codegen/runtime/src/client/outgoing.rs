@@ -13,6 +13,8 @@ use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_LENGTH};
 use http::{HeaderName, HeaderValue, Method, Uri};
 use std::borrow::Cow;
 
+const INVALID_TARGET: &str = "the request target is not a valid URI";
+
 /// A complete request that has not been sent.
 pub(crate) struct Outgoing {
     method: Method,
@@ -43,7 +45,7 @@ impl Outgoing {
         let with_encoded_text =
             |_| Uri::try_from(encoded(&self::target(spec, &mut draft), Digits::Upper));
         let uri = Uri::from_maybe_shared(target).or_else(with_encoded_text);
-        let uri = uri.map_err(|_| "the request target is not a valid URI".to_owned());
+        let uri = uri.map_err(|_| INVALID_TARGET.to_owned());
         let method = spec.method.parse::<Method>().map_err(|_| "the method is invalid".to_owned());
         let (method, uri) = match (method, uri) {
             (Ok(method), Ok(uri)) if faults.is_empty() => (method, uri),
@@ -70,6 +72,19 @@ impl Outgoing {
             headers.insert(CONTENT_LENGTH, HeaderValue::from_static("0"));
         }
         Ok(Self { method, uri, headers, payload, tokens })
+    }
+
+    /// Takes the method, the path and the header fields of a raw request. The query stays, since it
+    /// can have credentials.
+    pub(super) fn with_head(mut self, head: http::request::Parts) -> Result<Self, Vec<String>> {
+        let query = self.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+        let uri = Uri::try_from(format!("{}{query}", head.uri.path()));
+        self.uri = uri.map_err(|_| vec![INVALID_TARGET.to_owned()])?;
+        self.method = head.method;
+
+        self.tokens.retain(|token| !head.headers.contains_key(&token.name));
+        self.headers.extend(head.headers);
+        Ok(self)
     }
 
     pub(crate) fn into_request(self) -> http::Request<Body> {

@@ -126,6 +126,15 @@ pub(crate) fn no_alternative(count: usize) -> impl Display {
     from_fn(move |f| write!(f, "matches none of {count} alternatives"))
 }
 
+/// Adds the type of a value to the text of a violation, if that is about its type.
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) fn with_type(text: &str, noun: &str) -> Option<String> {
+    if text.starts_with("matches none ") {
+        return Some(format!("is {noun}, which {text}"));
+    }
+    text.starts_with("must be ").then(|| format!("{text}, but is {noun}"))
+}
+
 /// Limits in words: "from 1 to 64 items", "at least 1 item", "at most 64 items", "exactly 2 items".
 fn amount(min: usize, max: usize, [one, many]: [&str; 2]) -> impl Display {
     let noun = move |count| if count == 1 { one } else { many };

@@ -21,6 +21,8 @@
 //! | the text of a violation | `error_text.rs`; `violation.rs` has the error types |
 //! | values without a schema | `untyped.rs` |
 
+#[cfg(any(feature = "client", feature = "server"))]
+mod arrived;
 pub(crate) mod decoding;
 pub(crate) mod encoding;
 pub(crate) mod error_text;

@@ -1,7 +1,10 @@
 //! The causes of a failed call that are no problem of the contract.
 
+use super::report::LONGEST_VIOLATIONS;
+use crate::client::closest::Mismatch;
 #[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
 use crate::client::misconfiguration::misconfiguration;
+use crate::client::server_message::one_line;
 use crate::json::{DecodeError, Tape, Value};
 use crate::message::body::BodyError;
 use crate::message::media::essence;
@@ -168,9 +171,27 @@ impl fmt::Debug for UndocumentedResponse {
 
 impl fmt::Display for UndocumentedResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the contract does not document the response {}", self.status)?;
         // The status itself can be documented, with another code or media type.
-        let media_type = self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
+        self.write(&Mismatch::Label, f)
+    }
+}
+
+impl UndocumentedResponse {
+    pub(super) fn write(&self, mismatch: &Mismatch, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let media_type = match mismatch {
+            Mismatch::Status => None,
+            Mismatch::Label => self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()),
+            Mismatch::Content(violations) => {
+                let violations = one_line(&violations.join("; "), LONGEST_VIOLATIONS);
+                return write!(
+                    f,
+                    "the response {} violates the contract: {violations}",
+                    self.status
+                );
+            }
+        };
+
+        write!(f, "the contract does not document the response {}", self.status)?;
         match (problem_code(&self.body), media_type) {
             (Some(code), _) if !self.status.is_success() => {
                 write!(f, " with the code `{}`", printable(&code))

@@ -10,6 +10,7 @@ mod report;
 pub use causes::{DecodeFailure, TransportError, UndocumentedResponse};
 pub(crate) use report::{Reason, Report};
 
+use super::closest::Mismatch;
 use super::incoming::Failure;
 use super::paging::PageError;
 use super::retry::retry_after;
@@ -209,6 +210,7 @@ impl<E> Error<E> {
         match &*self.details {
             Details::Failure(Failure::InvalidRequest(sentences), _) => sentences,
             Details::Failure(Failure::Decode(failure), _) => &failure.sentences,
+            Details::Failure(_, Report { mismatch: Mismatch::Content(sentences), .. }) => sentences,
             _ => &[],
         }
     }

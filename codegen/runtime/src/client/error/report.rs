@@ -2,6 +2,7 @@
 
 use super::hint::hint;
 use super::{DecodeFailure, TransportError, UNSENDABLE, UndocumentedResponse};
+use crate::client::closest::Mismatch;
 use crate::client::reply::RawResponse;
 use crate::client::server_message::{one_line, server_message};
 use crate::client::span::CallName;
@@ -15,7 +16,7 @@ use std::fmt;
 
 /// The maximum number of characters in a list of violations, which can quote names from the
 /// response.
-const LONGEST_VIOLATIONS: usize = 2000;
+pub(super) const LONGEST_VIOLATIONS: usize = 2000;
 
 /// The circumstances of a failed call.
 pub(crate) struct Report {
@@ -27,6 +28,8 @@ pub(crate) struct Report {
     origin: Option<String>,
     internal_cause: Option<InternalCause>,
     hint: Option<String>,
+    /// Only used if the response is undocumented.
+    pub(in crate::client) mismatch: Mismatch,
     history: History,
     pub(crate) verdict: Verdict,
 }
@@ -64,6 +67,7 @@ impl Report {
             origin,
             internal_cause: None,
             hint: None,
+            mismatch: Mismatch::Label,
             history,
             verdict,
         }
@@ -132,7 +136,9 @@ impl Report {
         if let Reason::Undocumented(response) = reason
             && response.status.as_u16() >= 400
         {
-            write!(f, " ({response})")?;
+            f.write_str(" (")?;
+            response.write(&self.mismatch, f)?;
+            f.write_str(")")?;
         }
         self.hint.iter().try_for_each(|hint| write!(f, "; {hint}"))?;
         self.internal_cause.iter().try_for_each(|cause| write!(f, "; the server logged: {cause}"))
@@ -148,7 +154,7 @@ impl Report {
             Reason::Undocumented(response) if response.status.as_u16() >= 400 => {
                 write!(f, "the server responded with {}", response.status)
             }
-            Reason::Undocumented(response) => write!(f, "{response}"),
+            Reason::Undocumented(response) => response.write(&self.mismatch, f),
             Reason::Transport(error) => match error.misconfiguration() {
                 Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
                 None => write!(f, "{error}"),

@@ -31,8 +31,11 @@ fn read_item<T>(
     meter: AnyMeter<'_>,
 ) -> Result<T, BodyError> {
     mode.read_metered(json, read, meter).map_err(|mut error| {
-        if let (Mode::Response, DecodeError::Invalid(invalid)) = (mode, &mut error) {
-            invalid.is_tolerable = Mode::Trial.read_metered(json, read, meter).is_ok();
+        if let (Mode::Response | Mode::Tolerant, DecodeError::Invalid(invalid)) = (mode, &mut error)
+        {
+            invalid.name_arrived_types(json);
+            invalid.is_tolerable =
+                mode == Mode::Response && Mode::Trial.read_metered(json, read, meter).is_ok();
         }
         BodyError::Decode(error)
     })

@@ -14,6 +14,11 @@ macro_rules! generated_client {
         $(#[$meta])*
         #[derive(Debug, Clone)]
         pub struct $name($crate::client::Client);
+        impl $crate::client::SendRaw for $name {
+            fn runtime_client(client: &Self) -> &$crate::client::Client {
+                &client.0
+            }
+        }
         impl $name {
             /// Makes the call of an operation from its whole request.
             pub fn call<Q: $crate::client::Operation<Client = Self>>(&self, request: Q) -> Q::Call {

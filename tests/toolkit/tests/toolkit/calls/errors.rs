@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::http::{Request, Response, Uri};
 use counterpart::Body;
-use counterpart::client::{ErrorKind, Transport, TransportFuture, Verdict};
+use counterpart::client::{ErrorKind, Tolerance, Transport, TransportFuture, Verdict};
 
 use super::kennel::prelude::*;
 use super::{Dog, client, json};
@@ -50,6 +50,58 @@ async fn other_failures_have_a_kind_and_their_response() {
     let busy = client.get_dog("ada", 7, "north").await.unwrap_err().into_problem().unwrap_err();
     assert_eq!((busy.kind(), busy.verdict()), (ErrorKind::Undocumented, Verdict::Repeat));
     assert_eq!(busy.retry_after(), Some(Duration::from_millis(120_500)));
+}
+
+/// The error of `list_dogs` for a response.
+async fn error_for(
+    tolerance: Tolerance,
+    status: u16,
+    label: &str,
+    body: &'static str,
+) -> client::Error {
+    let (client, double) = client();
+    let response = Response::builder().status(status).header("content-type", label);
+    double.respond_with_http::<ListDogsRequest>(response.body(body).unwrap());
+    client.with_tolerance(tolerance).list_dogs().await.unwrap_err().erase()
+}
+
+#[tokio::test]
+async fn an_invalid_response_names_the_type_that_arrived() {
+    for (body, expected) in [
+        ("[]", "the body must be an object, but is an array"),
+        (r#"{"dogs":{}}"#, "/dogs must be an array, but is an object"),
+        (
+            r#"{"dogs":[{"name":"Rex"},{"name":null}]}"#,
+            "/dogs/1/name must be a string, but is null",
+        ),
+        (r#"{"dogs":[true]}"#, "/dogs/0 must be an object, but is a boolean"),
+        (r#"{"dogs":[],"next":7}"#, "/next must be a string, but is a number"),
+        (r#"{"dogs":[{}]}"#, "/dogs/0/name is required"),
+    ] {
+        let error = error_for(Tolerance::Strict, 200, "application/json", body).await;
+        assert_eq!(error.violations()[0], expected);
+    }
+}
+
+#[tokio::test]
+async fn an_undocumented_response_is_blamed_on_what_the_client_cannot_accept() {
+    use Tolerance::{Strict, Tolerant};
+    const INVALID: &str = r#"{"dogs":"none"}"#;
+    const VIOLATION: &str = "violates the contract: /dogs must be an array, but is a string";
+
+    for (tolerance, status, label, body, end) in [
+        (Tolerant, 200, "*", INVALID, VIOLATION),
+        (Tolerant, 201, "application/json", INVALID, VIOLATION),
+        (Tolerant, 200, "text/html", "<html>", "response 200 OK with the media type `text/html`"),
+        (Strict, 200, "*", INVALID, "response 200 OK with the media type `*`"),
+        (Strict, 201, "application/json", INVALID, "does not document the response 201 Created"),
+        (Tolerant, 409, "application/json", "{}", "does not document the response 409 Conflict)"),
+    ] {
+        let error = error_for(tolerance, status, label, body).await;
+        assert_eq!(error.kind(), ErrorKind::Undocumented, "{error}");
+        assert!(error.to_string().ends_with(end), "{error}");
+        assert_eq!(error.violations().len(), usize::from(end == VIOLATION));
+    }
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@
 mod errors;
 mod legacy;
 mod lists;
+mod raw;
 mod repetition;
 mod streams;
 mod tokens;

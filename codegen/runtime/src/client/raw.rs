@@ -1,0 +1,95 @@
+//! Requests that no operation of the contract describes.
+//!
+//! Such a request is sent as a call of an operation without `security` whose success is a download.
+//! So it takes the same way as any other, through tokens, attempts and timeouts.
+
+use super::incoming::ExpectedResponses;
+use super::send::UnsentCall;
+use super::{Client, Error};
+use crate::message::body::Body;
+use crate::message::draft::Payload;
+use crate::message::{Draft, Format, Media, Parameter, RequestSpec, ResponseSpec, Statuses};
+use http::Uri;
+use std::borrow::Cow;
+use std::pin::Pin;
+
+/// Sends a request that the contract lacks, or describes wrongly. Every generated client of the
+/// interface `v4` implements it.
+///
+/// ```
+/// use counterpart::client::{Error, SendRaw};
+///
+/// async fn is_healthy(client: &impl SendRaw) -> Result<bool, Error> {
+///     let request = http::Request::get("/health?deep=true").body("").expect("the path is valid");
+///     Ok(client.send_raw(request).await?.status().is_success())
+/// }
+/// ```
+///
+/// If the client has an operation of this name, write `SendRaw::send_raw(&client, request)`.
+pub trait SendRaw {
+    /// Sends a request with the base URL, header fields, timeouts and repetition of the client, and
+    /// with all its credentials. A header field of the request replaces any other with its name.
+    ///
+    /// The URI is a path with an optional query, which follows the base URL. A URI with a host is
+    /// refused with [`InvalidRequest`](super::ErrorKind::InvalidRequest), so that credentials never
+    /// go to another server.
+    ///
+    /// A response with any status is `Ok`, and is not checked. The body of a success arrives like a
+    /// download, and any other body within the client's limit for bodies.
+    fn send_raw(
+        &self,
+        request: http::Request<impl Into<Body>>,
+    ) -> Pin<Box<dyn Future<Output = Result<http::Response<Body>, Error>> + Send>> {
+        let sending = prepare(Self::runtime_client(self), request.map(Into::into)).into_sending();
+        Box::pin(async { sending.await.into_http() })
+    }
+
+    /// It is no method, so that it cannot be confused with one of the client.
+    #[doc(hidden)]
+    fn runtime_client(client: &Self) -> &Client;
+}
+
+const DOWNLOAD: &[Parameter] = &[Parameter::body(&[Media::new("*/*", Format::Bytes)])];
+const SUCCESS: &[ResponseSpec] =
+    &[ResponseSpec { statuses: Statuses::Range(2), ..ResponseSpec::plain("", DOWNLOAD) }];
+
+/// These name a call in errors and spans. The path of the request can contain a key, so it is not
+/// shown.
+const SPECS: &[RequestSpec] =
+    &[spec("GET"), spec("POST"), spec("PUT"), spec("PATCH"), spec("DELETE"), spec("HEAD")];
+/// OpenTelemetry has this name for any further method.
+const OTHER: &RequestSpec = &spec("_OTHER");
+
+const fn spec(method: &'static str) -> RequestSpec {
+    RequestSpec { name: "send_raw", method, path: "/*", rivals: &[], security: &[], fields: &[] }
+}
+
+fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall<'static> {
+    let (parts, body) = request.into_parts();
+    let mut draft = Draft::request(&[]);
+    if !is_path(&parts.uri) {
+        let fault = "the URI must be a path such as `/pets?limit=1`, without a scheme and a host";
+        draft.faults.push(fault.to_owned());
+    }
+    parts.uri.query().unwrap_or_default().clone_into(&mut draft.query);
+    draft.media_type = body.media_type().map(|media_type| media_type.to_owned().into());
+    draft.payload = match body.whole() {
+        Some(bytes) if bytes.is_empty() => Payload::None,
+        Some(bytes) => Payload::Whole(bytes),
+        None => Payload::Stream(body),
+    };
+
+    let spec = SPECS.iter().find(|spec| parts.method == spec.method).unwrap_or(OTHER);
+    let expected =
+        ExpectedResponses { responses: SUCCESS, problems: &[], tolerated: None, limit: None };
+    let mut call = UnsentCall::new(Cow::Owned(client.clone()), spec, draft, expected);
+    call.outgoing = call.take_outgoing().and_then(|outgoing| outgoing.with_head(parts));
+    call
+}
+
+/// A transport that resolves the target against its base URL would take `//host` and `/\host` for
+/// another server.
+fn is_path(uri: &Uri) -> bool {
+    let rest = uri.path().strip_prefix('/');
+    uri.authority().is_none() && rest.is_some_and(|rest| !rest.starts_with(['/', '\\']))
+}

@@ -117,3 +117,41 @@ fn options_are_refused_in_any_order() {
     );
     assert!(error(build().package_key("license", "MIT")).contains("must be a string, not `MIT`"));
 }
+
+#[test]
+fn the_example_can_succeed_with_the_credential_that_most_operations_need() {
+    let get = |path: &str, id: &str, rest: &str| {
+        format!("  {path}: {{ get: {{ operationId: {id}, {rest} }} }}")
+    };
+    let key = format!("security: [{{ apiKey: [] }}], {DONE}");
+    let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";
+    let lines: [&str; 8] = [
+        "info: { title: '', version: '' }",
+        SCHEMES,
+        "paths:",
+        &get(
+            "/error",
+            "fail",
+            "security: [{ apiKey: [] }], responses: { '500': { description: No. } }",
+        ),
+        &get("/files/{id}", "getFile", &format!("{id}, {key}")),
+        &get("/me", "getMe", &format!("security: [{{ login: [] }}], {DONE}")),
+        &get(
+            "/files",
+            "listFiles",
+            &format!("security: [{{ login: [] }}, {{ apiKey: [] }}], {DONE}"),
+        ),
+        &get("/tags", "listTags", &key),
+    ];
+    let build = build("first", &lines).interface(Interface::V4).sdk();
+    let readme = file(&build, "README.md");
+    for part in [
+        "Rust client of first.\n",
+        "client.list_files().await?",
+        ".with_api_key(std::env::var(",
+        "| `with_login` | 2 |\n| `with_api_key` | 4 |\n",
+    ] {
+        assert!(readme.contains(part), "{part}\n{readme}");
+    }
+    assert!(!readme.contains(".items()"), "{readme}");
+}

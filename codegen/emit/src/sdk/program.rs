@@ -1,5 +1,6 @@
 //! The example in the README of an SDK: a program that calls one operation.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use counterpart_model::interface::Difference;
@@ -31,8 +32,9 @@ pub(super) fn example_program(
         .evolution
         .as_ref()
         .map(|_| format!(", {library}::version::{}", contract.version.rust));
-    let schemes = schemes_of(contract, operation).into_iter();
+    let schemes = schemes_of(contract, operation, &scheme_counts(contract)).into_iter();
     let credentials: String = schemes
+        .filter_map(|index| contract.schemes.get(index))
         .map(|scheme| {
             credential_call(scheme, &credential_setter_name(scheme, contract, interface), &library)
         })
@@ -51,7 +53,18 @@ pub(super) fn example_program(
 
 /// The operation that suits an example best.
 pub(crate) fn example_operation(contract: &Contract) -> Option<&Operation> {
-    contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation))
+    let counts = scheme_counts(contract);
+    contract.operations.iter().min_by_key(|operation| Drawbacks::of(contract, operation, &counts))
+}
+
+/// For each security scheme, the number of operations that name it.
+pub(super) fn scheme_counts(contract: &Contract) -> Vec<usize> {
+    let names = |operation: &Operation, index: usize| {
+        let mut all = operation.security.alternatives.iter().flat_map(|one| &one.schemes);
+        all.any(|(id, _)| id.0 as usize == index)
+    };
+    let count = |index| contract.operations.iter().filter(|one| names(one, index)).count();
+    (0..contract.schemes.len()).map(count).collect()
 }
 
 /// The call of an operation, with `todo!()` in place of inputs that need knowledge of the API.
@@ -138,26 +151,33 @@ impl Example<'_> {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent keys of an order")]
 struct Drawbacks {
+    always_fails: bool,
     /// Readers run the example with their real credentials.
     may_change_data: bool,
     is_deprecated: bool,
     lacks_request: bool,
-    shows_no_credentials: bool,
+    /// The server is unlikely to know a value that the example makes up.
+    needs_values: bool,
+    /// The reader's next call should work with the credentials of the example.
+    rarity_of_credentials: Reverse<Option<usize>>,
     required_parameters: usize,
 }
 
 impl Drawbacks {
-    fn of(contract: &Contract, operation: &Operation) -> Self {
+    fn of(contract: &Contract, operation: &Operation, counts: &[usize]) -> Self {
         let required = operation
             .parameters
             .iter()
-            .filter(|parameter| parameter.presence == Presence::Required);
+            .filter(|parameter| parameter.presence == Presence::Required)
+            .count();
         Self {
+            always_fails: operation.responses.is_empty(),
             may_change_data: operation.method != Method::Get,
             is_deprecated: operation.deprecated,
             lacks_request: example_request(contract, operation).is_none(),
-            shows_no_credentials: schemes_of(contract, operation).is_empty(),
-            required_parameters: required.count(),
+            needs_values: required > 0,
+            rarity_of_credentials: rarity(&schemes_of(contract, operation, counts), counts),
+            required_parameters: required,
         }
     }
 }
@@ -188,19 +208,25 @@ fn base_url(contract: &Contract, library: &str) -> String {
     }
 }
 
-/// The schemes of the first alternative that has any. Many documents declare a scheme without
-/// requiring it anywhere.
-fn schemes_of<'c>(contract: &'c Contract, operation: &Operation) -> Vec<&'c Scheme> {
+/// The indexes of the schemes in the alternative that most operations can use. Many documents
+/// declare a scheme without requiring it anywhere.
+fn schemes_of(contract: &Contract, operation: &Operation, counts: &[usize]) -> Vec<usize> {
     let security = &operation.security;
-    match security.alternatives.iter().find(|alternative| !alternative.schemes.is_empty()) {
-        Some(alternative) => alternative
-            .schemes
-            .iter()
-            .filter_map(|(id, _)| contract.schemes.get(id.0 as usize))
-            .collect(),
-        None if security.ignores_credentials => Vec::new(),
-        None => contract.schemes.iter().take(1).collect(),
+    let mut choices: Vec<Vec<usize>> = security
+        .alternatives
+        .iter()
+        .filter(|alternative| !alternative.schemes.is_empty())
+        .map(|alternative| alternative.schemes.iter().map(|(id, _)| id.0 as usize).collect())
+        .collect();
+    if choices.is_empty() && !security.ignores_credentials {
+        choices.extend((0..contract.schemes.len()).map(|index| vec![index]));
     }
+    choices.into_iter().min_by_key(|schemes| rarity(schemes, counts)).unwrap_or_default()
+}
+
+/// Sorts the schemes that most operations name first, and no schemes last.
+fn rarity(schemes: &[usize], counts: &[usize]) -> Reverse<Option<usize>> {
+    Reverse(schemes.iter().filter_map(|index| counts.get(*index).copied()).min())
 }
 
 /// A call such as `.with_token(std::env::var("PETS_TOKEN")?)`.

@@ -3,8 +3,10 @@
 use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
 
-use super::program::{example_operation, example_program};
+use super::program::{example_operation, example_program, scheme_counts};
+use crate::client::credential_setter_name;
 use crate::features::{FULL, Features, OTHER_TYPES, WEBHOOKS};
+use crate::interface::Interface;
 use crate::layout::Modules;
 use crate::options::{File, Options, Package};
 use crate::print::docs::one_line;
@@ -14,10 +16,12 @@ const CALLS: &str = "\
 It returns a call with a setter for each optional input, and `types` has the schemas.
 
 - Awaiting the call gives the body of the response, and `.reply()` also its status and header fields.
-- The call of a list in pages has `.items()`, a stream over the items of all pages.
 - An error has the server's message, and `error.problem()` is the error that the operation documents.
 - A call has up to three attempts after a temporary failure, if that cannot do the work twice.
 ";
+
+const LISTS: &str =
+    "- The call of a list in pages has `.items()`, a stream over the items of all pages.\n";
 
 const LEGACY_CALLS: &str = "\
 `client::Client` has a method for each operation.
@@ -42,14 +46,14 @@ pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Op
     let Modules { contract, interface, features, .. } = *modules;
     // The name of the document must not end the comment.
     let header = options.header().replace('>', "&gt;");
+    let version = match literal_text(&contract.version.text) {
+        text if text.is_empty() => text,
+        text => format!(", version {text}"),
+    };
     let mut sections = vec![
         format!("<!-- {header} To take this file over, delete this line. -->\n"),
         format!("# {}\n", literal_text(&package.name)),
-        format!(
-            "Rust client of {}, version {}.\n",
-            literal_text(&contract.title),
-            literal_text(&contract.version.text)
-        ),
+        format!("Rust client of {}{version}.\n", literal_text(&contract.title)),
     ];
     if let Some(program) = example_program(contract, package, options, interface) {
         let name = one_line(&package.name);
@@ -59,12 +63,33 @@ pub(crate) fn readme_file(modules: &Modules<'_>, package: &Package, options: &Op
                 "```sh\ncargo add {name}\ncargo add tokio --features macros,rt-multi-thread\n```\n"
             ),
             format!("```rust,no_run\n{program}```\n"),
-            if interface.has(Difference::OwnedCalls) { CALLS } else { LEGACY_CALLS }.to_owned(),
+            about_calls(contract, interface),
         ]);
+    }
+    if !contract.schemes.is_empty() {
+        sections.push(credentials_section(contract, interface));
     }
     sections.push(FEATURES.to_owned());
     sections.extend(features.map(|features| parts_section(features, contract, &package.name)));
     File { path: "README.md".to_owned(), text: sections.join("\n") }
+}
+
+fn about_calls(contract: &Contract, interface: Interface) -> String {
+    if !interface.has(Difference::OwnedCalls) {
+        return LEGACY_CALLS.to_owned();
+    }
+    let mut policies = contract.operations.iter().map(|operation| &operation.policy);
+    let has_lists = policies.any(|policy| policy.page.is_some() || policy.paging.is_some());
+    format!("{CALLS}{}", if has_lists { LISTS } else { "" })
+}
+
+fn credentials_section(contract: &Contract, interface: Interface) -> String {
+    let head =
+        "## Credentials\n\n| method of the client | operations that name its scheme |\n|---|---|\n";
+    let rows = contract.schemes.iter().zip(scheme_counts(contract)).map(|(scheme, count)| {
+        format!("| `{}` | {count} |\n", credential_setter_name(scheme, contract, interface))
+    });
+    std::iter::once(head.to_owned()).chain(rows).collect()
 }
 
 /// The section about the features that select operations.

@@ -7,7 +7,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
 use counterpart_model::Contract;
-use counterpart_openapi::{PageOptions, Selection};
+use counterpart_openapi::{Naming, PageOptions, Selection};
 use counterpart_proto::Include;
 
 use crate::language::Language;
@@ -42,6 +42,7 @@ pub struct Build {
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
     pub(crate) own: OwnTypes,
+    pub(crate) naming: Naming,
     pub(crate) pages: PageOptions,
     pub(crate) selection: Selection,
     pub(crate) overlays: Vec<PathBuf>,
@@ -100,6 +101,7 @@ impl Build {
             only_types: false,
             dependencies: BTreeMap::new(),
             own: OwnTypes::default(),
+            naming: Naming::default(),
             pages: PageOptions::default(),
             selection: Selection::default(),
             overlays: Vec::new(),
@@ -332,6 +334,7 @@ impl Build {
         crate::package::check_keys(self)?;
         crate::shared_types::check_options(self, language)?;
         usage::check_options(self, language)?;
+        crate::naming::check_words(self)?;
         crate::pages::check_options(self, language)?;
         crate::prost::check_options(self, language)?;
         #[cfg(feature = "progenitor")]

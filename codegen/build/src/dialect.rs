@@ -3,6 +3,8 @@
 //! The crate of the file and the crates of its contracts are generated separately, and have to
 //! agree. So only the file decides.
 
+use std::fmt;
+
 use counterpart_document::load::{Document, Node, Version, Workspace};
 use counterpart_emit::Interface;
 use counterpart_model::interface::Difference;
@@ -25,6 +27,32 @@ const LATER_KEYWORDS: [&str; 12] = [
     "propertyNames",
     "unevaluatedProperties",
 ];
+
+/// The language in which schemas are read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Dialect {
+    Swagger,
+    OpenApi(Version),
+}
+
+impl Dialect {
+    /// The line with which a file selects it.
+    pub(crate) fn declaration(self) -> String {
+        match self {
+            Self::Swagger => "swagger: '2.0'".to_owned(),
+            Self::OpenApi(version) => format!("openapi: {}", version.written()),
+        }
+    }
+}
+
+impl fmt::Display for Dialect {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Swagger => f.write_str("Swagger 2.0"),
+            Self::OpenApi(version) => write!(f, "OpenAPI {}", version.written()),
+        }
+    }
+}
 
 /// OpenAPI 3.0 if the files have a keyword in a form that only it allows, and none that only 3.1
 /// allows. Otherwise 3.1.

@@ -203,6 +203,7 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     let mut options = Options::default();
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
+    options.naming = build.naming.clone();
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
     // The clients of progenitor have its shapes and names, whichever interface is set.
     let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };

@@ -69,6 +69,7 @@ mod kubernetes;
 mod language;
 mod legacy;
 mod manifest_text;
+mod naming;
 mod own_types;
 mod ownership;
 mod package;

@@ -23,7 +23,7 @@ pub struct Generation {
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
     /// The version of OpenAPI in which the document was read.
-    pub(crate) dialect: Option<counterpart_document::load::Version>,
+    pub(crate) dialect: Option<crate::dialect::Dialect>,
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
     pub(crate) published_versions: Vec<PathBuf>,

@@ -5,11 +5,12 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{SourceId, Sources};
-use counterpart_document::load::{Version, Workspace};
+use counterpart_document::load::Workspace;
 use counterpart_emit::{Enums, File, Layout, SchemaCrate, SharedTypes, Sides};
 use counterpart_model::{Contract, Definition, TypeId};
 
 use crate::build::Build;
+use crate::dialect::Dialect;
 use crate::language::Language;
 use crate::manifest_text::ManifestText;
 use crate::product::Product;
@@ -65,6 +66,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("--operation", !build.selection.operations.is_empty()),
         ("--tolerant", build.is_tolerant),
         ("idempotent", !build.idempotent.is_empty()),
+        ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
         ("[[pages]]", !build.pages.rules.is_empty()),
     ];
     if let Some((flag, _)) = for_operations.iter().find(|(_, is_set)| build.only_types && *is_set) {
@@ -125,7 +127,7 @@ pub(crate) fn schema_files(build: &Build, workspace: &Workspace) -> Vec<SourceId
 /// contract.
 pub(crate) fn find(
     build: &Build,
-    (contract, dialect): (&Contract, Version),
+    (contract, dialect): (&Contract, Dialect),
     product: &Product,
     enums: Enums,
 ) -> Result<SharedTypes, String> {
@@ -176,7 +178,7 @@ struct SchemaFile<'b> {
     path: PathBuf,
     module: &'b str,
     contract: Contract,
-    dialect: Option<Version>,
+    dialect: Option<Dialect>,
     schemas: BTreeMap<Place, TypeId>,
 }
 
@@ -184,6 +186,7 @@ impl<'b> SchemaFile<'b> {
     fn read(build: &Build, path: &Path, module: &'b str, user: &Product) -> Result<Self, String> {
         let mut of_file = Build::new(path).only_types().interface(build.interface);
         of_file.own.formats.clone_from(&build.own.formats);
+        of_file.naming.words.clone_from(&build.naming.words);
         let generation = Language::OpenApi.run(&of_file, &mut |_| ());
         let dialect = generation.dialect;
         let product = generation.into_product();
@@ -211,15 +214,14 @@ impl<'b> SchemaFile<'b> {
     }
 
     /// A contract reads the schemas that it refers to in its own version of OpenAPI.
-    fn advice_on_dialect(&self, of_contract: Version) -> Option<String> {
+    fn advice_on_dialect(&self, of_contract: Dialect) -> Option<String> {
         let own = self.dialect.filter(|own| *own != of_contract)?;
         Some(format!(
-            "`{}` reads `{}` as OpenAPI {}, and this contract reads it as {wanted}; write \
-             `openapi: {wanted}` at the top of that file, and generate its crate again",
+            "`{}` reads `{}` as {own}, and this contract reads it as {of_contract}; write `{}` at \
+             the top of that file, and generate its crate again",
             self.module,
             self.path.file_name().unwrap_or_default().display(),
-            own.written(),
-            wanted = of_contract.written()
+            of_contract.declaration()
         ))
     }
 

@@ -64,7 +64,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or in `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 13] = [
+    let options: [(&str, bool, &[Language]); 15] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -77,6 +77,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("--enums", build.enums == Some(Enums::Open), &[OpenApi]),
         ("--tolerant", build.is_tolerant, &[OpenApi]),
         ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
+        ("words", !build.naming.words.is_empty(), &[OpenApi]),
+        ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) =
@@ -119,6 +121,8 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
         ("--enums", build.enums == Some(Enums::Open)),
         ("--tolerant", build.is_tolerant),
         ("idempotent", !build.idempotent.is_empty()),
+        ("words", !build.naming.words.is_empty()),
+        ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some()),
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {

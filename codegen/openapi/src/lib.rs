@@ -37,6 +37,7 @@ pub mod lower;
 mod remainder;
 
 pub use expand::expand;
+pub use lower::names::Naming;
 pub use lower::names::keep::keep_names;
 pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;

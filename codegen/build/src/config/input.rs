@@ -72,7 +72,7 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
     let contract = Contract::new(arguments, &saved, &folder).ok_or_else(|| {
         format!("name a document, or run this in a folder with a `{}`", config::FILE)
     })?;
-    let build = own_types::apply(contract.build(), &saved)?;
+    let build = own_types::apply(saved.with_names(contract.build()), &saved)?;
     let interface = if is_saved {
         saved.interface()
     } else {
@@ -103,6 +103,7 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = if options.tolerant { build.tolerant() } else { build };
     let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
     let build = options.idempotent.0.iter().fold(build, Build::idempotent);
+    let build = options.with_names(build);
     let build = options.accept.0.iter().fold(build, Build::accept);
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);

@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
 pub use self::input::{Contract, Inputs, for_inspection, with_options};
 use self::own_types::Choice;
-pub use self::owner::{interface_for_tools, is_of_present_crate};
+pub use self::owner::{interface_for_tools, is_of_present_crate, with_names_of_crate};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub(crate) use self::pairing::source_of_this_library;
@@ -33,7 +33,7 @@ pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
 pub use self::search::{Workspace, is_boundary, saved_crates};
-use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
+use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
@@ -62,6 +62,9 @@ pub struct Config {
     pub tolerant: bool,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) idempotent: Paths,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) words: Paths,
+    pub(crate) keep_repeated_ids: Option<String>,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
@@ -201,6 +204,12 @@ impl Config {
     fn interface(&self) -> Interface {
         let default = if self.sdk { Interface::V3 } else { Interface::default() };
         self.interface.map_or(default, Interface::from)
+    }
+
+    /// Applies the keys that choose names.
+    fn with_names(&self, build: Build) -> Build {
+        let build = self.words.0.iter().fold(build, Build::word);
+        self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
     }
 
     /// Returns true if the crate has the interface of `counterpart init`.

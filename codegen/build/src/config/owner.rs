@@ -6,8 +6,8 @@
 use std::path::{Path, PathBuf};
 
 use super::{Config, InterfaceName, saved_crates};
-use crate::Interface;
 use crate::document::FOR_TOOLS;
+use crate::{Build, Interface};
 
 /// Returns true if a crate with the present interface is generated from this document.
 pub fn is_of_present_crate(document: &Path) -> bool {
@@ -17,6 +17,12 @@ pub fn is_of_present_crate(document: &Path) -> bool {
 /// The interface with which `mock` and `conform` read a document.
 pub fn interface_for_tools(document: &Path) -> Interface {
     if is_of_present_crate(document) { InterfaceName::PRESENT.into() } else { FOR_TOOLS }
+}
+
+/// Gives a build the choices about names of the crate that is generated from this document, if
+/// there is one.
+pub fn with_names_of_crate(build: Build, document: &Path) -> Build {
+    of_document(document).unwrap_or_default().1.with_names(build)
 }
 
 /// The folder and the options of a crate that names this document, or has it as its copy. It is

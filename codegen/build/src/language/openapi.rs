@@ -15,6 +15,7 @@ use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::PageReport;
 
 use crate::build::Build;
+use crate::dialect::Dialect;
 use crate::pipeline::Stages;
 use crate::product::{Generation, Product, Stage};
 use crate::publish::Publisher;
@@ -27,8 +28,7 @@ pub(super) struct OpenApi {
     /// The document as one JSON text. It takes a while for large contracts, and is only made if it
     /// is needed.
     expanded: Option<String>,
-    is_swagger: bool,
-    dialect: Version,
+    dialect: Dialect,
     /// The number of operations in the code. progenitor can skip some that the model has.
     generated: usize,
     /// The words of the summary that follow this number, unless the crate has only types.
@@ -139,7 +139,7 @@ impl Stages for OpenApi {
             return;
         }
         let mut settings = build.settings();
-        settings.is_swagger = self.is_swagger;
+        settings.is_swagger = self.dialect == Dialect::Swagger;
         match shared_types::find(
             build,
             (&self.model.contract, self.dialect),
@@ -275,8 +275,11 @@ fn lower(
         summary_end: None,
         model,
         expanded,
-        is_swagger: workspace.is_converted(),
-        dialect: resolver.version(),
+        dialect: if workspace.is_converted() {
+            Dialect::Swagger
+        } else {
+            Dialect::OpenApi(resolver.version())
+        },
         unselected,
         selected_webhooks,
         unknown_selections,

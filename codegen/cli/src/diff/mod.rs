@@ -16,7 +16,7 @@ mod version;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::config::{InterfaceName, is_of_present_crate};
+use counterpart_build::config::{InterfaceName, is_of_present_crate, with_names_of_crate};
 use counterpart_build::verdict::{Breaks, Report};
 use counterpart_build::{Build, Sources};
 use counterpart_diagnostic::Diagnostics;
@@ -212,10 +212,13 @@ fn compare(
     new: &Version,
     overlays: &[PathBuf],
 ) -> Result<counterpart_build::Diff, String> {
-    let is_present = [new, old].iter().any(|version| is_of_present_crate(&version.typed));
-    let [old, new] = [old.build(new), new.build(old)];
+    let of_crate = [new, old].into_iter().find(|version| is_of_present_crate(&version.typed));
+    let [old, new] = [old.build(new), new.build(old)].map(|build| match of_crate {
+        Some(version) => with_names_of_crate(build, &version.typed),
+        None => build,
+    });
     let released = InterfaceName::for_new_crate(new.language()?);
-    let interface = if is_present { InterfaceName::PRESENT } else { released }.into();
+    let interface = if of_crate.is_some() { InterfaceName::PRESENT } else { released }.into();
     let [old, new] =
         [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
     Ok(new.diff(&old)?)

@@ -1,5 +1,6 @@
 //! Tests that run the command `counterpart`.
 
+mod advice;
 mod check;
 mod command;
 mod conform;
@@ -11,6 +12,7 @@ mod handlers;
 mod hostile;
 mod init;
 mod mock;
+mod names;
 mod own_types;
 mod pages;
 mod progenitor;

@@ -207,3 +207,29 @@ fn a_file_without_schemas_is_a_warning() {
         "{printed}"
     );
 }
+
+#[test]
+fn a_contract_in_swagger_advises_its_own_version() {
+    let common = "definitions: { Jar: { type: object, required: [lid], properties: { lid: { type: string, x-nullable: true } } } }";
+    let api = project("shared-swagger", "", &format!("interface = 'v4'\n{SHARING}"));
+    let root = api.parent().unwrap();
+    let contract = "swagger: '2.0'\ninfo: { title: Shop, version: 1.0.0 }\npaths: {}\n\
+                    definitions: { A: { $ref: 'common.yaml#/definitions/Jar' } }";
+    write_if_changed(&root.join("openapi.yaml"), contract);
+    write_if_changed(&root.join("common.yaml"), common);
+    let printed = run(&api, "generate", 2);
+    assert!(printed.contains("write `swagger: '2.0'` at the top"), "{printed}");
+
+    write_if_changed(&root.join("common.yaml"), &format!("swagger: '2.0'\n{common}"));
+    run(&api, "generate", 0);
+}
+
+#[test]
+fn shared_types_are_read_with_the_words_of_the_contract() {
+    let options = format!("interface = 'v4'\nwords = 'IDs'\n{SHARING}");
+    let api = project("shared-words", "A: { $ref: 'common.yaml#/JarIDs' }", &options);
+    let common = "JarIDs: { type: object, properties: { IDs: { type: string } } }";
+    write_if_changed(&api.join("../common.yaml"), common);
+    run(&api, "generate", 0);
+    assert!(read(&api, "src/types.rs").contains("::common::types::JarIds"));
+}

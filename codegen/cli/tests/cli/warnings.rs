@@ -162,6 +162,11 @@ fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
     for (schema, reason) in [
         ("{ type: string }", "its body is not a JSON object"),
         (
+            "{ anyOf: [{ required: [a], properties: { a: { type: integer } }, type: object }, \
+             { required: [b], properties: { b: { type: integer } }, type: object }] }",
+            "its body is a union",
+        ),
+        (
             "{ required: [shelf], properties: { shelf: { type: integer } } }",
             "the server has no value for its required property `shelf`",
         ),

@@ -251,6 +251,22 @@ crate::code::codes! {
     /// '202': { $ref: '#/components/responses/Started' }
     /// ```
     SCHEMA_HOLDER = "CP1115" "reference to another component in place of a schema";
+    /// In OpenAPI 3.0 and Swagger 2.0, `exclusiveMinimum` and `exclusiveMaximum` only exclude the
+    /// number in `minimum` or `maximum` of the same schema. Without it, there is no limit.
+    ///
+    /// ```yaml
+    /// type: number
+    /// exclusiveMinimum: true
+    /// ```
+    ///
+    /// Add the number:
+    ///
+    /// ```yaml
+    /// type: number
+    /// minimum: 0
+    /// exclusiveMinimum: true
+    /// ```
+    FLAG_WITHOUT_LIMIT = "CP1116" "exclusive limit without a number";
     /// A minimum is greater than the maximum, so no value is valid.
     ///
     /// ```yaml

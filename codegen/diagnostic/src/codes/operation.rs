@@ -192,6 +192,13 @@ crate::code::codes! {
     /// /pets: { get: { operationId: listPets, … } }
     /// /orders: { get: { operationId: listOrders, … } }
     /// ```
+    ///
+    /// If they are one method under several paths, let one of them keep the name, with a line in
+    /// `counterpart.toml`. It is the one with the shortest path, preferably below this one:
+    ///
+    /// ```toml
+    /// keep-repeated-ids = "/api/v1"
+    /// ```
     OPERATION_ID = "CP1520" "duplicate `operationId`";
     /// An operation has no successful response, so every call fails. The generated response type
     /// has no variants.

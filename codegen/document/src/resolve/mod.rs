@@ -151,8 +151,8 @@ impl<'w> Resolver<'w> {
         if let Some(known) = self.targets.borrow().get(&identity) {
             return *known;
         }
-        siblings::report(node, position, self.version, diagnostics);
         let target = self.target(node, reference, diagnostics);
+        siblings::report(node, target, position, self.version, diagnostics);
         self.targets.borrow_mut().insert(identity, target);
         target
     }

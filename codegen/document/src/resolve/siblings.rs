@@ -29,6 +29,7 @@ impl Position {
 /// Reports properties next to `$ref` that are ignored.
 pub(super) fn report(
     node: Node<'_>,
+    target: Option<Node<'_>>,
     position: Position,
     version: Version,
     diagnostics: &mut Diagnostics,
@@ -48,7 +49,11 @@ pub(super) fn report(
         Diagnostic::unsupported(codes::resolve::IGNORED_SIBLINGS, message),
         |diagnostic, member| diagnostic.at(member.name_span, "has no effect here"),
     );
+    let is_in_target = |member: &Member<'_>| target.and_then(|it| it.get(member.name)).is_some();
     diagnostics.push(match position {
+        Position::Object if ignored.iter().all(is_in_target) => {
+            diagnostic.help("remove them, since the target of the reference has its own")
+        }
         Position::Schema => diagnostic.help("move the `$ref` into `allOf`, or use OpenAPI 3.1"),
         Position::PathItem | Position::Object => {
             diagnostic.help("move them to the target of the reference")

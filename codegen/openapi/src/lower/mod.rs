@@ -69,6 +69,8 @@ pub struct Options {
     pub differences: std::collections::BTreeSet<Difference>,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
+    /// The choices about names in Rust.
+    pub naming: names::Naming,
     /// The rules that give operations a pager.
     pub pages: PageOptions,
     /// True if only the schemas of the root document are lowered. It need not be an OpenAPI
@@ -105,7 +107,7 @@ impl Options {
 pub struct Lowered<'w> {
     /// The model.
     pub contract: Contract,
-    /// A message for each part of the selection that the document does not have.
+    /// A message for each tag, name or path in the options that the document does not have.
     pub unknown_selections: Vec<String>,
     /// The paths and methods of the operations outside the selection.
     pub unselected: Vec<(&'w str, Method)>,
@@ -126,6 +128,7 @@ pub fn lower_with_options<'w>(
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
     let options = crate::legacy::with_differences(options);
+    let _whole_words = names::WholeWords::keep(&options.naming.words);
     lower_document(Lowering::new(resolver, Patterns::new(&options), options), settings)
 }
 
@@ -161,7 +164,8 @@ fn lower_document<'w>(
     lowering.schemes = security::schemes(&mut lowering);
     problem::compact::register(&mut lowering);
     let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
-    let unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
+    let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
+    unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);
     let unselected = others.iter().map(|site| (site.path, site.method)).collect();
     let mut drafts: Vec<_> =
@@ -242,7 +246,8 @@ fn contract<'a>(
     let resolver = lowering.resolver;
     let info = root.get("info").unwrap_or(root);
     let name = document::name(&settings.name);
-    let title = lowering.text(info, "title").unwrap_or(&settings.name).to_owned();
+    let title = lowering.text(info, "title").filter(|title| !title.trim().is_empty());
+    let title = title.unwrap_or(&settings.name).to_owned();
     let written = lowering.text(info, "version").unwrap_or_default();
     let version = document::version(settings.version.as_deref().unwrap_or(written));
     let servers = document::servers(&mut lowering, root);

@@ -178,7 +178,7 @@ fn candidates(given: &Client, contract: &Contract) -> Vec<Client> {
 fn check(operation: &Operation, paging: &Paging, verdict: Verdict) -> Check {
     Check {
         id: title(operation),
-        rule: format!("Rule {} for pages delivers each item once.", paging.rule),
+        rule: format!("Rule {} for pages must deliver each item once.", paging.rule),
         level: Level::Must,
         outcome: verdict.outcome,
         message: verdict.message,

@@ -173,7 +173,10 @@ fn fill(
         }
         Found::Open(_, ErrorKind::Coded(_)) => None,
     };
-    let filled = filled.ok_or("its body is not a JSON object")?;
+    let filled = filled.ok_or_else(|| match found {
+        Found::Open(_, kind) => prepare::why_no_object(known.types, kind),
+        Found::Coded(_) => "its problem is not valid",
+    })?;
     // The implementation of the authorization check creates these problems itself.
     let by_hand =
         matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;

@@ -58,15 +58,13 @@ pub(super) fn why_unusable(
         None => (default_status(fault), Some(covering(operation, default_status(fault))?)),
     };
 
-    let reason = match case.map(|case| fill(known, source, status, case)) {
+    let reason = match case.map(|case| fill(known, source, status, case).ok_or(case)) {
         None => "none of its codes is a general one, such as `invalid_request`".to_owned(),
-        Some(None) => "its body is not a JSON object".to_owned(),
-        Some(Some(Filled { unfilled, .. })) if !unfilled.is_empty() => {
+        Some(Err(case)) => prepare::why_no_object(known.types, &case.kind).to_owned(),
+        Some(Ok(Filled { unfilled, .. })) if !unfilled.is_empty() => {
             format!("the server has no value for its required {}", unfilled.join(", "))
         }
-        Some(Some(_)) => {
-            "the server's text could break the limits of a required property".to_owned()
-        }
+        Some(Ok(_)) => "the server's text could break the limits of a required property".to_owned(),
     };
     Some(format!("the documented response for the status {status} cannot be used: {reason}"))
 }

@@ -4,8 +4,8 @@
 use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
 use counterpart_model::{
-    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object,
-    PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
+    Content, ErrorKind, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource,
+    Name, Object, PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
 };
 
 /// A prepared response, and its required parts without a known value.
@@ -95,6 +95,21 @@ pub(super) fn codeless(
         members,
         headers,
     }))
+}
+
+/// The reason why [`codeless`] has no result for an error.
+pub(super) fn why_no_object(types: &Types, kind: &ErrorKind) -> &'static str {
+    let is_union = |media: &Media| {
+        let Content::Json(ty) = &media.content else { return false };
+        let (Type::Named(id) | Type::Boxed(id)) = types.target(ty) else { return false };
+        matches!(types.get(*id).shape, Shape::Tagged(_) | Shape::Untagged(_))
+    };
+    match kind {
+        ErrorKind::Codeless { media, .. } if media.iter().any(is_union) => {
+            "its body is a union, and the server cannot choose a variant"
+        }
+        _ => "its body is not a JSON object",
+    }
 }
 
 /// Fills a response, and notes what is missing in it.

@@ -20,6 +20,9 @@
 //! | `type`, `self` | `Type`, `Self_` | `r#type`, `self_` | keywords |
 //! | `Option` | `OptionSchema` | `option` | generated code uses the type `Option` itself |
 //!
+//! No name is split within one of the [`Naming::words`] of the user: with `IDs`, `messageIDs` is
+//! `message_ids` and not `message_i_ds`.
+//!
 //! # Several names in one place
 //!
 //! All names of a place (the properties of a type, the variants of an enum, the types of a
@@ -62,8 +65,20 @@ mod words;
 pub(crate) use claim::Claim;
 pub(crate) use reserved::{METHODS, MODULES, PROBLEMS, TRAITS, TYPES};
 pub(crate) use scope::Scope;
+pub(crate) use words::WholeWords;
 
 use words::words;
+
+/// The user's choices about names in Rust.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Naming {
+    /// Words such as `IDs`, which are not split.
+    pub words: Vec<String>,
+    /// If it is set, one of the operations that share an `operationId` keeps it, preferably one
+    /// below this path.
+    pub keep_repeated_ids: Option<String>,
+}
 
 /// The fields of a struct, one for each name and in the same order.
 pub(crate) fn fields<'n>(names: impl IntoIterator<Item = &'n str>) -> Vec<String> {
@@ -197,6 +212,28 @@ mod tests {
         ] {
             assert_eq!(snake(name), expected, "{name:?}");
         }
+    }
+
+    #[test]
+    fn listed_words_are_not_split() {
+        let whole = WholeWords::keep(&["IDs", "IPv6", "OAuth", "iOS"].map(str::to_owned));
+        for (name, field, ty) in [
+            ("IDs", "ids", "Ids"),
+            ("PreserveMessageIDs", "preserve_message_ids", "PreserveMessageIds"),
+            ("IDsOfIDs", "ids_of_ids", "IdsOfIds"),
+            ("UUIDs", "uuids", "Uuids"),
+            ("IPv6Address", "ipv6_address", "Ipv6Address"),
+            ("OAuth2Token", "oauth2_token", "Oauth2Token"),
+            ("min_iOSVersion", "min_ios_version", "MinIosVersion"),
+            ("APIDsl", "api_dsl", "ApiDsl"),
+            ("apiOS", "api_os", "ApiOs"),
+            ("podIPs", "pod_i_ps", "PodIPs"),
+        ] {
+            assert_eq!((snake(name).as_str(), pascal(name).as_str()), (field, ty));
+        }
+
+        drop(whole);
+        assert_eq!(snake("IDs"), "i_ds");
     }
 
     #[test]

@@ -1,5 +1,29 @@
 //! Splits a name into words.
 
+use std::cell::RefCell;
+
+thread_local! {
+    /// The words that the user has listed. Nearly every part of lowering makes identifiers, and all
+    /// of them have to agree, so the list is not an argument that one of them could omit.
+    static WHOLE_WORDS: RefCell<Vec<Vec<char>>> = const { RefCell::new(Vec::new()) };
+}
+
+/// While it exists, no name is split within one of these words.
+pub(crate) struct WholeWords;
+
+impl WholeWords {
+    pub(crate) fn keep(words: &[String]) -> Self {
+        WHOLE_WORDS.set(words.iter().map(|word| word.chars().collect()).collect());
+        Self
+    }
+}
+
+impl Drop for WholeWords {
+    fn drop(&mut self) {
+        WHOLE_WORDS.take();
+    }
+}
+
 /// The words of a name, each spelled as in the name.
 pub(super) fn words(name: &str) -> Vec<String> {
     if name == "ETag" {
@@ -14,7 +38,9 @@ pub(super) fn words(name: &str) -> Vec<String> {
             continue;
         }
         let before = at.checked_sub(1).and_then(|before| characters.get(before));
-        if begins(before.copied(), character, characters.get(at + 1).copied()) {
+        if begins(before.copied(), character, characters.get(at + 1).copied())
+            && !is_within_whole_word(&characters, at)
+        {
             take(&mut word, &mut words);
         }
         word.push(character);
@@ -36,6 +62,21 @@ fn begins(before: Option<char>, character: char, after: Option<char>) -> bool {
     }
     let acronym_ends = before.is_uppercase() && after.is_some_and(char::is_lowercase);
     before.is_lowercase() || before.is_numeric() || acronym_ends
+}
+
+/// Returns true if a listed word begins before this position and includes it. Small letters next to
+/// it can make it a part of other words: `APIDsl` has no `IDs`, and `apiOS` no `iOS`.
+fn is_within_whole_word(name: &[char], at: usize) -> bool {
+    let is_small = |at: usize| name.get(at).is_some_and(|letter| letter.is_lowercase());
+    let is_at = |word: &[char], start: usize| {
+        let end = start + word.len();
+        let continues_word = is_small(start) && start.checked_sub(1).is_some_and(is_small);
+        name.get(start..end) == Some(word) && !continues_word && !is_small(end)
+    };
+    let covers = |word: &Vec<char>| {
+        (1..word.len()).filter_map(|offset| at.checked_sub(offset)).any(|start| is_at(word, start))
+    };
+    WHOLE_WORDS.with_borrow(|words| words.iter().any(covers))
 }
 
 /// Returns whether a character is a letter or digit that an identifier can hold.

@@ -7,6 +7,7 @@ pub(super) mod response;
 pub(super) mod site;
 mod webhook;
 
+pub(super) use naming::unknown_preferred_path;
 pub(super) use site::{Site, sites};
 pub(super) use webhook::webhooks;
 

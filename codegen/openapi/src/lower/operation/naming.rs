@@ -3,12 +3,12 @@
 use super::super::Options;
 use super::super::context::Lowering;
 use super::super::names::{Claim, METHODS, Scope, pascal};
-use super::site::Found;
+use super::site::{Found, Site};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Method, OperationNames};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The names of all operations, in the same order.
 pub(super) fn names<'a>(
@@ -90,23 +90,63 @@ fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> 
 }
 
 /// A name for each operation that no other one has. Operations with the same `operationId` are
-/// named by method and path.
+/// named by method and path, except for the one that keeps it.
 fn wires<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<String> {
     let ids: Vec<Option<&'a str>> = operations
         .iter()
         .map(|found| lowering.text(found.operation, "operationId").filter(|id| !id.is_empty()))
         .collect();
-    let claim = |(found, id): (&&Found<'a>, Option<&str>)| {
+    let preferred = lowering.options.naming.keep_repeated_ids.as_deref();
+    let keepers = preferred.map(|path| keepers(operations, &ids, path));
+    let claim = |(index, (found, id)): (usize, (&&Found<'a>, Option<&str>))| {
         let place = by_place(found.method, &found.template.text);
         // The text of a path can have a fragment, which its template has not.
         let full = by_place(found.method, found.path.key().unwrap_or_default());
         let claim = Claim::identifier(id.unwrap_or(&place)).or(place).or(full);
+        let claim = claim.exact(keepers.as_ref().is_some_and(|keepers| keepers.contains(&index)));
         claim.ordered_by(&format!("{} {}", found.template.text, found.method.as_str()))
     };
-    let wires = Scope::new()
-        .assign(&operations.iter().zip(ids.iter().copied()).map(claim).collect::<Vec<_>>());
-    report_duplicates(lowering, operations, &ids, &wires);
+    let claims = operations.iter().zip(ids.iter().copied()).enumerate().map(claim);
+    let wires = Scope::new().assign(&claims.collect::<Vec<_>>());
+    if keepers.is_none() {
+        report_duplicates(lowering, operations, &ids, &wires);
+    }
     wires
+}
+
+/// For each `operationId`, the index of the operation that keeps it: the one with the shortest
+/// path, preferably below `preferred`. The order of the document makes no difference.
+fn keepers(operations: &[&Found<'_>], ids: &[Option<&str>], preferred: &str) -> BTreeSet<usize> {
+    let mut ranked: Vec<_> = operations.iter().zip(ids).enumerate().collect();
+    ranked.sort_by_key(|(_, (found, _))| {
+        let path = found.path.key().unwrap_or_default();
+        (!is_below(path, preferred), path.len(), path, found.method.as_str())
+    });
+    let mut seen = BTreeSet::new();
+    ranked.retain(|(_, (_, id))| id.is_some_and(|id| seen.insert(id)));
+    ranked.into_iter().map(|(index, _)| index).collect()
+}
+
+/// A message if no operation is below the preferred path. After a misspelling, other copies would
+/// silently keep the names.
+pub(in super::super) fn unknown_preferred_path(
+    options: &Options,
+    sites: &[Site<'_>],
+) -> Option<String> {
+    let preferred = options.naming.keep_repeated_ids.as_deref()?;
+    let is_known = sites.iter().any(|site| is_below(site.path, preferred));
+    (!is_known).then(|| {
+        format!(
+            "no operation is below the path `{preferred}` of `keep-repeated-ids`; write the first \
+             segments of a path, or `/` for any"
+        )
+    })
+}
+
+/// `/v1/pets` and `/v1:search` are below `/v1`, but `/v1beta` and `/v1.2` are not.
+fn is_below(path: &str, prefix: &str) -> bool {
+    let rest = path.strip_prefix(prefix.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', ':', '?', '#']))
 }
 
 fn report_duplicates<'a>(
@@ -127,9 +167,10 @@ fn report_duplicates<'a>(
         let diagnostic = operations.into_iter().fold(diagnostic, |diagnostic, (node, wire)| {
             diagnostic.at(node.span(), format!("named `{wire}` instead"))
         });
-        lowering
-            .diagnostics
-            .push(diagnostic.help("give each operation an `operationId` of its own"));
+        lowering.diagnostics.push(diagnostic.help(
+            "give each operation an `operationId` of its own, or write `keep-repeated-ids = \"/\"` \
+             in `counterpart.toml`, so that the one with the shortest path keeps it",
+        ));
     }
 }
 

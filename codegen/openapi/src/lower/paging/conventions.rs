@@ -145,7 +145,12 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
         input(PAGE_PARAMETERS)
             .map(|page| PageRule { page_count, ..PageRule::page_number(&page.written) }),
     );
-    rules.extend(input(OFFSET_PARAMETERS).map(|offset| PageRule::offset(&offset.written)));
+    // These names are as often those of a time, so the description has to tell.
+    let described = input(&["start", "from"]).filter(|start| {
+        mentions(start.docs.description.as_deref().unwrap_or_default(), &["offset"])
+    });
+    let offset = input(OFFSET_PARAMETERS).or(described);
+    rules.extend(offset.map(|offset| PageRule::offset(&offset.written)));
 
     let with_items = |rule: PageRule| {
         let rule = PageRule { more: more.clone(), done: done.clone(), ..rule };

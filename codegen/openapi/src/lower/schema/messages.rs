@@ -60,11 +60,20 @@ impl<'a> SchemaReader<'a> {
     pub(super) fn report_mistyped(&mut self, value: Node<'a>, keyword: Keyword, wanted: &str) {
         let name = keyword.name();
         let message = format!("`{name}` expects {wanted}, found {}", value.described());
-        // Earlier drafts of JSON Schema wrote tuples this way.
-        let help = if keyword == Keyword::Items && value.is_array() {
-            "for a tuple, use `prefixItems` of OpenAPI 3.1; otherwise write one schema".to_owned()
-        } else {
-            format!("write {wanted}, or remove `{name}`")
+        let help = match (limit_of(keyword), value.as_number()) {
+            // Earlier drafts of JSON Schema wrote tuples this way.
+            _ if keyword == Keyword::Items && value.is_array() => {
+                "for a tuple, use `prefixItems` of OpenAPI 3.1; otherwise write one schema"
+                    .to_owned()
+            }
+            // These two are the forms of the other version of OpenAPI.
+            (Some(limit), Some(number)) if self.version == Version::V3_0 => {
+                format!("write `{limit}: {number}` with `{name}: true`")
+            }
+            (Some(limit), None) if value.as_bool() == Some(true) => {
+                format!("write the number of `{limit}` here, and remove `{limit}`")
+            }
+            _ => format!("write {wanted}, or remove `{name}`"),
         };
         self.report.push_once(
             value,
@@ -72,6 +81,26 @@ impl<'a> SchemaReader<'a> {
                 .at(value.place(), "ignored")
                 .help(help),
         );
+    }
+
+    /// Reports `exclusiveMinimum: true` in a schema without `minimum`, and the same for `maximum`.
+    pub(super) fn report_flag_without_limit(
+        &mut self,
+        schema: Node<'a>,
+        keyword: Keyword,
+        flag: Node<'a>,
+    ) {
+        let Some(limit) = limit_of(keyword) else { return };
+        if flag.as_bool() != Some(true) || schema.get(limit).is_some() {
+            return;
+        }
+
+        let name = keyword.name();
+        self.report.push_grouped(flag, name, codes::FLAG_WITHOUT_LIMIT, || {
+            let message = format!("`{name}` has no effect without `{limit}`");
+            let help = format!("add `{limit}` with the number that is excluded");
+            (Diagnostic::warning(codes::FLAG_WITHOUT_LIMIT, message).help(help), "sets no limit")
+        });
     }
 
     pub(super) fn report_unknown_keyword(&mut self, name: &str, value: Node<'a>) {
@@ -276,5 +305,14 @@ impl<'a> SchemaReader<'a> {
             .at(variants.place(), "no schemas")
             .help("add schemas, or remove the keyword"),
         );
+    }
+}
+
+/// The keyword that this one makes exclusive in OpenAPI 3.0.
+fn limit_of(keyword: Keyword) -> Option<&'static str> {
+    match keyword {
+        Keyword::ExclusiveMinimum => Some("minimum"),
+        Keyword::ExclusiveMaximum => Some("maximum"),
+        _ => None,
     }
 }

@@ -25,18 +25,21 @@ impl<'a> SchemaReader<'a> {
 
         let is_followed = self.has(Difference::SchemasOfComponents);
         let name = target.key().unwrap_or_default();
+        let is_swagger = self.resolver.workspace().is_converted();
         let code = codes::lower::SCHEMA_HOLDER;
         self.report.push_grouped(reference, &target.pointer(), code, || {
-            let list = target.parent().and_then(Node::key).unwrap_or_default();
+            let list = written_list(target, is_swagger);
             let message = format!("expected a schema, found a reference to `{name}` of `{list}`");
-            let right = inner.get("$ref").and_then(Node::as_str);
-            let right = right.map_or_else(|| format!("#{}", inner.pointer()), str::to_owned);
+            let fix = right_reference(reference, target, inner, is_swagger).map_or_else(
+                || "write the type of the parameter here".to_owned(),
+                |right| format!("refer to `{right}`"),
+            );
             let (other_fix, label) = if is_followed {
                 ("", "the schema in it is used")
             } else {
                 (", or select the interface `v4`, which uses that schema", "any value is accepted")
             };
-            let help = format!("refer to `{right}`{other_fix}");
+            let help = format!("{fix}{other_fix}");
             (Diagnostic::warning(code, message).help(help), label)
         });
         if is_followed { inner } else { target }
@@ -132,6 +135,35 @@ fn held_schema(holder: Node<'_>) -> Option<Node<'_>> {
     let Some(content) = holder.get("content") else { return holder.get("schema") };
     let json = content.members().find(|media| media.name.contains("json"));
     json.or_else(|| content.members().next())?.value.get("schema")
+}
+
+/// The name of the list around a holder, before a conversion from Swagger 2.0.
+fn written_list(holder: Node<'_>, is_swagger: bool) -> &str {
+    match holder.parent().and_then(Node::key).unwrap_or_default() {
+        "requestBodies" if is_swagger => "parameters",
+        list => list,
+    }
+}
+
+/// The reference to the schema `inner` of a holder, for the place and the language of the wrong
+/// one. In Swagger 2.0, only the parameter for the body has a schema.
+fn right_reference(
+    wrong: Node<'_>,
+    holder: Node<'_>,
+    inner: Node<'_>,
+    is_swagger: bool,
+) -> Option<String> {
+    let file = wrong.get("$ref").and_then(Node::as_str).and_then(|text| text.split('#').next());
+    let file = file.unwrap_or_default();
+    if is_swagger {
+        let pointer = holder.pointer();
+        let name = pointer.rsplit('/').next()?;
+        let has_schema = holder.get("content").is_some();
+        return has_schema.then(|| format!("{file}#/{}/{name}/schema", written_list(holder, true)));
+    }
+
+    let own = inner.get("$ref").and_then(Node::as_str).filter(|_| file.is_empty());
+    Some(own.map_or_else(|| format!("{file}#{}", inner.pointer()), str::to_owned))
 }
 
 fn is_bare_object(facts: &Facts<'_>) -> bool {

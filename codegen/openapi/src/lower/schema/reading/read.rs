@@ -155,6 +155,7 @@ impl<'a> SchemaReader<'a> {
             // In OpenAPI 3.0, `true` makes `minimum` or `maximum` exclusive. It is read together
             // with the limit.
             self.expect(value, keyword, value.as_bool().is_some(), "`true` or `false`");
+            self.report_flag_without_limit(node, keyword, value);
             return;
         }
         let Some(value) = self.expect(value, keyword, value.as_f64().is_some(), "a number") else {

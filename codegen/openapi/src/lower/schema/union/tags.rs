@@ -9,6 +9,8 @@ use counterpart_document::load::Node;
 use counterpart_model::Literal;
 use std::collections::{HashMap, HashSet};
 
+const SAME_VALUE: &str = "two schemas have the same value for the property";
+
 /// A discriminator. `variants` contains the values of each variant, and whether its schema has the
 /// property.
 pub(super) struct Tags {
@@ -37,10 +39,13 @@ impl<'a> SchemaReader<'a> {
         for (variant, pinned) in variants.iter().zip(pins) {
             let Some(values) = self.tags_of_variant(variant, pinned, &mapping, discriminator)
             else {
-                self.report_no_tag(
-                    discriminator,
-                    "an inline schema has no constant value for the property",
-                );
+                let constants = self.tag_values(&variant.facts, name).unwrap_or_default();
+                let reason = if constants.is_empty() {
+                    "an inline schema has no constant value for the property"
+                } else {
+                    SAME_VALUE
+                };
+                self.report_no_tag(discriminator, reason);
                 return None;
             };
             let carries = self.carries(&variant.facts, name);
@@ -56,7 +61,7 @@ impl<'a> SchemaReader<'a> {
         self.report_unknown_mapping(&mapping, variants);
         let mut seen = HashSet::new();
         if !tags.iter().flat_map(|(values, _)| values).all(|value| seen.insert(value.as_str())) {
-            self.report_no_tag(discriminator, "two schemas have the same value for the property");
+            self.report_no_tag(discriminator, SAME_VALUE);
             return None;
         }
         Some(Tags { name: name.to_owned(), variants: tags })

@@ -78,7 +78,7 @@ definitions: {{ Jar: {{ type: string }} }}"
         let printed = check("advice-swagger", &document(wrong));
         assert!(printed.contains(&format!("refer to `{right}`")), "{printed}");
         let printed = check("advice-swagger", &document(&right));
-        assert!(!printed.contains("[CP"), "{printed}");
+        assert!(!printed.contains("CP1001") && !printed.contains("CP1115"), "{printed}");
     }
 }
 

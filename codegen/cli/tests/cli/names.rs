@@ -96,7 +96,7 @@ fn a_comparison_has_the_names_of_the_crate() {
 
     let output = crate::command::counterpart(&root, &["diff", "old.yaml", "openapi.yaml"]);
     let printed = crate::command::text(&output);
-    assert!(printed.contains("SendSignal") || printed.contains("send_signal"), "{printed}");
+    assert!(printed.contains("operation id changed from `SendSignal`"), "{printed}");
 }
 
 #[test]

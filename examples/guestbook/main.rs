@@ -36,7 +36,7 @@ async fn main() {
             Ok(entry) => println!("{} signed", entry.name),
             Err(error) => match error.problem() {
                 Some(SignError::AlreadySigned(why)) => println!("rejected: {}", why.message),
-                None => println!("{error}"),
+                Some(SignError::BadRequest) | None => println!("{error}"),
             },
         }
     }

@@ -19,6 +19,7 @@ paths:
         '201':
           description: The new entry.
           content: { application/json: { schema: { $ref: '#/components/schemas/Entry' } } }
+        '400': { description: The entry is invalid. }
         '409':
           description: The guest cannot sign.
           content: { application/json: { schema: { $ref: '#/components/schemas/Conflict' } } }

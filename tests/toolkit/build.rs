@@ -25,6 +25,7 @@ fn openapi() {
     construct("desk", "desk").compile();
     let by_cursor = PageRule::cursor("cursor", "/next").items("/log/entries");
     construct("entries", "entries").sides(Sides::Client).pages(by_cursor).compile();
+    construct("errors", "grocery").compile();
     construct("forms", "forms").sides(Sides::Server).compile();
     construct("foundry", "foundry").tolerant().compile();
     construct("gateway", "gateway").compile();

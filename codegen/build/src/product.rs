@@ -42,6 +42,7 @@ pub struct Generation {
     pub(crate) pages: PageReport,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
     pub(crate) publishing_notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
 }
 
 /// A file in a copy of a contract.
@@ -76,6 +77,7 @@ impl Generation {
             pages: PageReport::default(),
             grpc: None,
             publishing_notes: Vec::new(),
+            notes: Vec::new(),
         }
     }
 
@@ -98,6 +100,12 @@ impl Generation {
     /// if it cannot be read.
     pub fn summary(&self) -> Option<&str> {
         self.summary.as_deref()
+    }
+
+    /// Advice about the error enums that is no diagnostic, since nothing is wrong. Only a
+    /// [`judged`](crate::Build::judged) build proposes changes of the document.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
     }
 
     /// The present version. `None` if the contract cannot be read.

@@ -2,7 +2,7 @@
 //!
 //! [`evolution`] finds the changes between two versions and the implementations that they affect.
 //! [`verdict`] judges whom they break, and [`constraints`] whether a keyword became narrower.
-//! [`lint`] has the warnings about a single version.
+//! [`lint`] has the warnings about a single version, and [`discriminator`] a suggestion.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -32,6 +32,7 @@
 //! `counterpart` or the library `counterpart-build`.
 
 pub mod constraints;
+pub mod discriminator;
 pub mod evolution;
 pub mod lint;
 pub mod verdict;

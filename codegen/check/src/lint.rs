@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::{
     Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Type, raised,
 };
@@ -106,6 +106,20 @@ const CHECKS: &[Check] = &[
     },
 ];
 
+/// Many documents have no response for these, so only one that cannot be filled is reported.
+const FURTHER_CHECKS: &[Check] = &[
+    Check { faults: &[Fault::CursorInvalid], requests: "invalid cursors", status: 400 },
+    Check { faults: &[Fault::Unauthenticated], requests: "invalid credentials", status: 401 },
+    Check {
+        faults: &[Fault::Denied, Fault::CursorForeign],
+        requests: "requests without permission",
+        status: 403,
+    },
+    Check { faults: &[Fault::TooLarge], requests: "bodies that are too large", status: 413 },
+    Check { faults: &[Fault::MediaType], requests: "bodies of another media type", status: 415 },
+    Check { faults: &[Fault::Panic], requests: "requests whose handler fails", status: 500 },
+];
+
 /// Reports responses to rejected requests with which a server would violate its contract, once for
 /// each check.
 #[must_use]
@@ -114,33 +128,59 @@ pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
     let served = contract.operations.iter().filter(|operation| operation.is_served());
     let unanswered: Vec<(&Operation, Vec<Fault>)> =
         served.map(|operation| (operation, unanswered_faults(contract, operation))).collect();
-    for Check { faults, requests, status } in CHECKS {
-        let silent =
-            unanswered.iter().filter(|(_, own)| own.iter().any(|fault| faults.contains(fault)));
-        let mut silent = silent.map(|(operation, _)| *operation);
-        let Some(first) = silent.next() else { continue };
+    let mut report = |check: &Check, code, applies: &dyn Fn(&Operation, &[Fault]) -> bool| {
+        let operations = unanswered.iter().filter(|(operation, own)| applies(operation, own));
+        let operations: Vec<&Operation> = operations.map(|(operation, _)| *operation).collect();
+        check
+            .warning(contract, code, &operations)
+            .into_iter()
+            .for_each(|one| diagnostics.push(one));
+    };
+
+    for check in CHECKS {
+        let is_unanswered = |own: &[Fault]| own.iter().any(|fault| check.faults.contains(fault));
+        report(check, codes::policy::FAULT_UNANSWERED, &|_, own| is_unanswered(own));
+    }
+    for check in FURTHER_CHECKS {
+        report(check, codes::policy::FAULT_UNUSABLE, &|operation, own| {
+            let is_reported = check.status == 401 && own.contains(&Fault::Unauthenticated);
+            !is_reported && check.remedy(contract, operation).is_some()
+        });
+    }
+    diagnostics
+}
+
+impl Check {
+    fn warning(
+        &self,
+        contract: &Contract,
+        code: &'static Code,
+        operations: &[&Operation],
+    ) -> Option<Diagnostic> {
+        let Self { requests, status, .. } = self;
+        let (first, others) = operations.split_first()?;
         let message = format!(
             "`{}` documents no response that the server can send to {requests}",
             first.names.wire
         );
-        let mut diagnostic = Diagnostic::warning(codes::policy::FAULT_UNANSWERED, message)
+        let help = self.remedy(contract, first).cloned().unwrap_or_else(|| {
+            format!("add a response for `{status}` or `default`, which needs only a `description`")
+        });
+        let diagnostic = Diagnostic::warning(code, message)
             .at(
                 first.origin.span,
                 format!("callers receive an undocumented response with status {status}"),
             )
-            .help(format!(
-                "add a response for `{status}` or `default` whose properties the server can fill, \
-                 or name one in `x-counterpart.faults`"
-            ));
-        let why =
-            |fault: &Fault| contract.unusable_responses.get(&(first.names.wire.clone(), *fault));
-        diagnostic.notes.extend(faults.iter().find_map(why).cloned());
-        diagnostics.push(also(
-            diagnostic,
-            &silent.map(|other| other.names.wire.as_str()).collect::<Vec<_>>(),
-        ));
+            .help(format!("{help}; or write the response yourself with `on_refusal`"));
+        let others: Vec<&str> = others.iter().map(|other| other.names.wire.as_str()).collect();
+        Some(also(diagnostic, &others))
     }
-    diagnostics
+
+    /// What to change, if the operation documents a response that the server cannot fill.
+    fn remedy<'c>(&self, contract: &'c Contract, operation: &Operation) -> Option<&'c String> {
+        let key = |fault: &Fault| (operation.names.wire.clone(), *fault);
+        self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)))
+    }
 }
 
 /// Names the other operations or types with the same problem.

@@ -14,6 +14,7 @@ pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
 
     report::print(&generation, check.format);
     if matches!(check.format, Format::Text) {
+        report::print_notes(&generation);
         pages::print_suggestions(generation.page_suggestions());
     }
     report::print_losses(product);

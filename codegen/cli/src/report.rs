@@ -23,6 +23,13 @@ pub(crate) fn print(generation: &Generation, format: Format) {
     anstream::eprintln!("{}", summary(generation));
 }
 
+pub(crate) fn print_notes(generation: &Generation) {
+    generation
+        .notes()
+        .iter()
+        .for_each(|note| anstream::eprintln!("note: {}", render::escape(note)));
+}
+
 /// Prints the last line of a command: how much of the contract the generated code lacks. Nothing if
 /// it lacks nothing.
 pub(crate) fn print_losses(product: &Product) {

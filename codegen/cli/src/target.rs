@@ -105,6 +105,7 @@ impl Target {
     /// Prints what the user should know about the generated crate.
     pub(crate) fn print_notes(&self, generation: &Generation) {
         generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
+        report::print_notes(generation);
 
         let generator = installation::known_source().unwrap_or_else(RuntimeSource::of_this_version);
         if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {

@@ -131,12 +131,13 @@ impl FaultProblem<'_> {
     fn expression(&self, scope: &mut Scope<'_>) -> Option<String> {
         let path = format!("problem::{}", self.problem.rust);
         let is_list = |source: &FaultSource| matches!(source, FaultSource::Violations(form) if *form != ViolationForm::Joined);
-        if detail_member(self.problem).is_some()
-            && !self.response.members.iter().any(|(_, source)| is_list(source))
-        {
+        let has_list = self.response.members.iter().any(|(_, source)| is_list(source));
+        let has_headers =
+            self.problem.headers.iter().any(|one| !matches!(one.ty, Type::Literal(_)));
+        if detail_member(self.problem).is_some() && (has_headers || !has_list) {
             return Some(format!("{path}::new({})", self.detail()));
         }
-        if self.problem.headers.iter().any(|header| !matches!(header.ty, Type::Literal(_))) {
+        if has_headers {
             return None;
         }
         let field =

@@ -70,6 +70,7 @@ pub use example::{example_call, example_request};
 pub use interface::Interface;
 pub use losses::lost_data;
 pub use manifest::Manifest;
+pub use operations::missing_conversions;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
     Runtime, Settings, Sides, header,

@@ -148,7 +148,8 @@ pub struct Contract {
     /// Whether the document lists its error codes below `x-counterpart`, rather than in the schemas
     /// of responses.
     pub compact: bool,
-    /// For each operation and fault without a response, why a documented one is not used.
+    /// For each operation and fault without a response, why a documented one is not used, and how
+    /// to change that.
     pub unusable_responses: std::collections::BTreeMap<(String, crate::Fault), String>,
 }
 

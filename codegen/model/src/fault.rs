@@ -66,7 +66,8 @@ pub struct PreparedAnswer {
     pub code: Option<String>,
     /// `None` means that there is no response body.
     pub media_type: Option<String>,
-    /// The properties of the response body, in order.
+    /// The properties of the response body, in order. A single one without a name is the whole
+    /// body, such as a string.
     pub members: Vec<(String, FaultSource)>,
     /// Header fields with a fixed value.
     pub headers: Vec<(String, String)>,
@@ -79,6 +80,8 @@ pub enum FaultSource {
     Literal(Literal),
     /// A sentence about this occurrence.
     Detail,
+    /// That sentence, cut after this many characters.
+    DetailUpTo(u64),
     /// The path of the request.
     Instance,
     /// A list of everything that is wrong with the request.

@@ -1,7 +1,7 @@
 //! Problems: errors with a code. Each becomes one Rust type, which all operations with this error
 //! share.
 
-use crate::{Docs, HeaderField, Literal, Member, Origin};
+use crate::{Docs, FaultSource, HeaderField, Literal, Member, Origin};
 
 /// An index into [`Contract::problems`](crate::Contract::problems).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -40,6 +40,8 @@ pub struct Problem {
     /// Advice to clients about another attempt.
     pub retry: Option<Retry>,
     pub effect: Option<Effect>,
+    /// The properties that a server knows if it sends the problem by itself, such as `title`.
+    pub refusal_values: Vec<(String, FaultSource)>,
 }
 
 /// A property of a problem's response body.

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::judge::{self, Document};
 use counterpart_check::evolution::{Change, Versioned};
-use counterpart_check::lint;
 use counterpart_check::verdict::{Report, Rule};
+use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
@@ -39,6 +39,7 @@ pub(super) struct OpenApi {
     unknown_selections: Vec<String>,
     pages: PageReport,
     refusal: Option<UsageError>,
+    notes: Vec<String>,
 }
 
 pub(super) struct Model {
@@ -160,6 +161,14 @@ impl Stages for OpenApi {
             self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }),
         );
         product.page = Some(counterpart_emit::page(&self.model.contract));
+
+        let contract = &self.model.contract;
+        if build.sides != Sides::Client {
+            self.notes.extend(counterpart_emit::missing_conversions(contract, build.interface));
+        }
+        if build.is_judged {
+            self.notes.extend(discriminator::suggestion(contract));
+        }
     }
 
     fn finish(self, generation: &mut Generation) {
@@ -169,6 +178,7 @@ impl Stages for OpenApi {
         generation.product.contract = Some(self.model.contract);
         generation.pages = self.pages;
         generation.refusal = self.refusal;
+        generation.notes = self.notes;
     }
 }
 
@@ -285,6 +295,7 @@ fn lower(
         unknown_selections,
         pages: lowered.pages,
         refusal: None,
+        notes: Vec::new(),
     })
 }
 

@@ -160,7 +160,7 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
 fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
     let root = package("warnings-unusable");
     for (schema, reason) in [
-        ("{ type: string }", "its body is not a JSON object"),
+        ("{ type: integer }", "the server cannot write the body of the response for 400"),
         (
             "{ anyOf: [{ required: [a], properties: { a: { type: integer } }, type: object }, \
              { required: [b], properties: { b: { type: integer } }, type: object }] }",
@@ -168,7 +168,11 @@ fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
         ),
         (
             "{ required: [shelf], properties: { shelf: { type: integer } } }",
-            "the server has no value for its required property `shelf`",
+            "the server has no value for property `shelf` of the response for 400",
+        ),
+        (
+            "{ required: [code], properties: { code: { const: out_of_stock } } }",
+            "only specific codes; add `invalid_request`",
         ),
     ] {
         let document = format!(
@@ -185,6 +189,37 @@ paths:
         );
         write_if_changed(&root.join("openapi.yaml"), &document);
         let printed = run(&root, "check openapi.yaml", 0);
-        assert!(printed.contains(&format!("status 400 cannot be used: {reason}")), "{printed}");
+        assert!(printed.contains(reason) && printed.contains("`on_refusal`"), "{printed}");
     }
+}
+
+#[test]
+fn check_suggests_the_property_with_the_codes() {
+    let root = package("warnings-discriminator");
+    let check = |extension: &str, status| {
+        let document = format!(
+            "openapi: 3.1.0
+info: {{ title: Jars, version: 1.0.0 }}
+{extension}
+paths:
+  /jars:
+    post:
+      responses:
+        '204': {{ description: Done. }}
+        '409':
+          description: Conflict.
+          content:
+            application/json:
+              schema: {{ required: [errorCode], properties: {{ errorCode: {{ enum: [FULL, SEALED] }} }} }}
+"
+        );
+        write_if_changed(&root.join("openapi.yaml"), &document);
+        run(&root, "check openapi.yaml --fail-on-warnings", status)
+    };
+
+    let suggested = "x-counterpart: { notation: 1, problems: { discriminator: errorCode } }";
+    assert!(check("", 0).contains(suggested));
+    assert!(!check(suggested, 0).contains("discriminator"));
+    let printed = check(&suggested.replace("errorCode", "errorcode"), 1);
+    assert!(printed.contains("no error response has codes in `errorcode`"), "{printed}");
 }

@@ -178,6 +178,8 @@ crate::code::codes! {
     /// ```yaml
     /// faults: { parameter: { id: invalid_id } }
     /// ```
+    ///
+    /// To write such responses yourself, call `on_refusal` on the service, and accept this warning.
     FAULT_UNANSWERED = "CP2021" "no response for a fault";
     /// Generated code responds to faults by itself. It cannot do so here because the response has a
     /// required property or header without a known value.
@@ -229,6 +231,26 @@ crate::code::codes! {
     /// order: [parameter, unreadable, shape]
     /// ```
     ORDER = "CP2025" "invalid order of phases";
+    /// The server sends some errors by itself, such as the 403 for a missing scope, or the 500 for
+    /// a handler that fails. The operation documents a response for that status, but the server
+    /// cannot fill it. Callers receive a problem document instead, which breaks the contract.
+    ///
+    /// ```yaml
+    /// '403':
+    ///   content:
+    ///     application/json:
+    ///       schema: { required: [code], properties: { code: { enum: [not_a_member, suspended] } } }
+    /// ```
+    ///
+    /// Here, neither code is true of every caller without a scope. Add a general one:
+    ///
+    /// ```yaml
+    /// code: { enum: [forbidden, not_a_member, suspended] }
+    /// ```
+    ///
+    /// If the server has no value for a required property, make it optional. To write such
+    /// responses yourself, call `on_refusal` on the service, and accept this warning.
+    FAULT_UNUSABLE = "CP2026" "the server cannot fill a documented response";
 
     /// A policy names a parameter that the operation does not have, or that has an unsuitable
     /// location or type.

@@ -7,6 +7,7 @@ use counterpart_model::{
 };
 
 use super::parameter;
+use super::problem_methods::{print_because, print_setters};
 use crate::features::{Grouping, print_groups};
 use crate::options::File;
 use crate::print::Sheet;
@@ -61,7 +62,11 @@ fn file_text(contract: &Contract, problems: &[&Problem], root: &str, around: Aro
     for problem in problems {
         scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
-        print_constructor(problem, &mut scope, &mut sheet);
+        if scope.interface.has(Difference::Setters) {
+            print_constructor(problem, &mut scope, &mut sheet);
+            print_because(problem, &mut scope, &mut sheet);
+            print_setters(problem, &mut scope, &mut sheet);
+        }
     }
     if around.serde == Serde::Feature {
         print_serde(problems, &mut sheet);
@@ -146,7 +151,7 @@ fn message_member(problem: &Problem) -> Option<&Member> {
 /// Gives the other problems a `new` with their required fields. In an SDK, nothing else can create
 /// them.
 fn print_constructor(problem: &Problem, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    if !scope.interface.has(Difference::Setters) || message_member(problem).is_some() {
+    if message_member(problem).is_some() {
         return;
     }
     let members = fields_of(problem).map(|one| (&one.name, &one.ty, &one.presence));
@@ -174,7 +179,7 @@ fn print_constructor(problem: &Problem, scope: &mut Scope<'_>, sheet: &mut Sheet
 }
 
 /// Returns true for a header field with a constant value, which the struct lacks.
-fn is_pinned(header: &HeaderField) -> bool {
+pub(super) fn is_pinned(header: &HeaderField) -> bool {
     matches!((&header.ty, &header.presence), (Type::Literal(_), Presence::Required))
 }
 
@@ -237,7 +242,7 @@ pub(crate) fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
 }
 
 /// The field for a sentence about the error, if it is a `String` that may be missing or null.
-fn explanation(problem: &Problem) -> Option<&Member> {
+pub(super) fn explanation(problem: &Problem) -> Option<&Member> {
     // The model names no property that may be null.
     let detail = problem.detail.as_deref().unwrap_or("detail");
     let member = fields_of(problem).find(|member| member.name.wire == detail)?;

@@ -13,25 +13,17 @@ use crate::print::literal::string;
 use crate::scope::Scope;
 use crate::{legacy, status};
 
-/// Declares the enum of everything that an operation can answer besides success. The errors of the
-/// operations in `smaller` convert into it.
-pub(super) fn declare_errors(
-    operation: &Operation,
-    smaller: &[&Operation],
-    scope: &mut Scope<'_>,
-) -> Vec<Declaration> {
+/// Declares the enum of everything that an operation can answer besides success.
+pub(super) fn declare_errors(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Declaration> {
     let names = &operation.names;
     let entries: Vec<Entry> =
         operation.errors.iter().map(|case| error_entry(&names.stem, case, scope)).collect();
     let by = discriminator(operation, scope)
         .map(|name| format!(" by {}", string(&name)))
         .unwrap_or_default();
+    let bodies = problem_bodies(operation, scope).into_iter();
     let mut clauses: Vec<String> =
-        smaller.iter().map(|smaller| from_clause(smaller, scope)).collect();
-    clauses.extend(problem_bodies(operation, scope).iter().map(|(rust, id)| {
-        let ty = scope.named(*id);
-        format!("body {rust}({ty});")
-    }));
+        bodies.map(|(rust, id)| format!("body {rust}({});", scope.named(id))).collect();
     clauses.extend(status_clause(operation, scope));
     clauses.extend(legacy::errors_clause(operation, scope));
     let media = operation.errors.iter().flat_map(|case| match &case.kind {
@@ -149,34 +141,6 @@ fn status_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String>
     (!variants.is_empty()).then(|| format!("status {};", variants.join(", ")))
 }
 
-/// `from GetProviderBundleError { InvalidProviderBundleId(problem), Gone };`
-fn from_clause(smaller: &Operation, scope: &mut Scope<'_>) -> String {
-    let variants: Vec<String> =
-        smaller.errors.iter().map(|case| variant_pattern(case, scope)).collect();
-    format!("from {} {{ {} }};", smaller.names.error, variants.join(", "))
-}
-
-/// A variant with names for its content, which is both a pattern and an expression.
-fn variant_pattern(case: &ErrorCase, scope: &mut Scope<'_>) -> String {
-    let (headers, media, choice) = match &case.kind {
-        ErrorKind::Coded(_) => return format!("{}(problem)", case.rust),
-        ErrorKind::Codeless { headers, media, choice } => {
-            (headers.as_slice(), media.as_slice(), choice.as_ref())
-        }
-        ErrorKind::Bare { headers } => (headers.as_slice(), [].as_slice(), None),
-    };
-    let answer =
-        Answer { status: case.status, rust: &case.rust, docs: &case.docs, headers, media, choice };
-    let entry = answer.entry("", scope);
-    let fields: Vec<&str> =
-        entry.inner.iter().filter_map(|field| field.left.split(':').next()).collect();
-    match (fields.is_empty(), media.is_empty()) {
-        (true, true) => case.rust.clone(),
-        (true, false) => format!("{}(body)", case.rust),
-        (false, _) => format!("{} {{ {} }}", case.rust, fields.join(", ")),
-    }
-}
-
 /// The types that are the body of a single variant, and its name. They convert into the enum.
 pub(crate) fn problem_bodies<'o>(
     operation: &'o Operation,
@@ -213,32 +177,4 @@ fn problem_body(case: &ErrorCase, scope: &Scope<'_>) -> Option<TypeId> {
     };
     let Type::Named(id) = scope.resolved(ty) else { return None };
     (!matches!(scope.contract.types.get(*id).shape, Shape::Alias(_))).then_some(*id)
-}
-
-/// Operations whose errors are all errors of `operation` too.
-pub(super) fn with_fewer_errors<'a>(
-    operation: &Operation,
-    others: &[&'a Operation],
-) -> Vec<&'a Operation> {
-    let is_within = |other: &&Operation| {
-        other.names != operation.names && other.errors.iter().all(|case| has(operation, case))
-    };
-    others.iter().copied().filter(is_within).collect()
-}
-
-fn has(operation: &Operation, case: &ErrorCase) -> bool {
-    operation.errors.iter().any(|own| {
-        let alike = match (&own.kind, &case.kind) {
-            (ErrorKind::Coded(own), ErrorKind::Coded(other)) => own == other,
-            // Enums over media types differ from operation to operation.
-            (ErrorKind::Codeless { choice: Some(_), .. }, _) => false,
-            (own, other) => own == other && !multipart(own),
-        };
-        alike && own.rust == case.rust && own.status == case.status
-    })
-}
-
-fn multipart(kind: &ErrorKind) -> bool {
-    let ErrorKind::Codeless { media, .. } = kind else { return false };
-    media.iter().any(|media| matches!(media.content, Content::Multipart(_)))
 }

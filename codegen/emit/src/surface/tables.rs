@@ -15,7 +15,7 @@ use crate::print::Sheet;
 use crate::print::constant::constant_name;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::first_free;
-use crate::print::literal::{list, string};
+use crate::print::literal::{integer, list, string};
 use crate::scope::Scope;
 use crate::status;
 
@@ -200,6 +200,7 @@ fn fault_source(source: &FaultSource) -> String {
     let source = match source {
         FaultSource::Literal(value) => format!("Literal({})", string(&value.to_json())),
         FaultSource::Detail => "Detail".to_owned(),
+        FaultSource::DetailUpTo(most) => format!("DetailUpTo({})", integer((*most).into())),
         FaultSource::Instance => "Instance".to_owned(),
         FaultSource::RequestId => "RequestId".to_owned(),
         FaultSource::Pointer => "Pointer".to_owned(),

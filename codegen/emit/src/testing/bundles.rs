@@ -111,6 +111,7 @@ fn problem(rust: &str, code: &str, status: u16) -> Problem {
         headers: Vec::new(),
         retry: None,
         effect: None,
+        refusal_values: Vec::new(),
     }
 }
 

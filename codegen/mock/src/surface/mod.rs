@@ -190,6 +190,7 @@ fn source(source: &model::FaultSource) -> Source {
     match source {
         model::FaultSource::Literal(value) => Source::Literal(text(&value.to_json())),
         model::FaultSource::Detail => Source::Detail,
+        model::FaultSource::DetailUpTo(most) => Source::DetailUpTo(*most),
         model::FaultSource::Instance => Source::Instance,
         model::FaultSource::RequestId => Source::RequestId,
         model::FaultSource::Pointer => Source::Pointer,

@@ -9,6 +9,7 @@ mod implied;
 mod location;
 mod preferences;
 mod protos;
+mod refusals;
 mod routes;
 mod server;
 mod settings;

@@ -370,6 +370,7 @@ fn finish<'a>(
     // several.
     problems.iter_mut().for_each(|problem| references::in_problem(problem, use_main));
     problem::naming::problems(&mut problems, lowering.problems.before_webhooks);
+    faults::add_refusal_values(&mut problems, &types);
     let listed: Vec<&str> =
         lowering.notation.registry.iter().flat_map(x_counterpart::Registry::listed).collect();
     let broken = |code: &str| listed.contains(&code) && registered(code).is_none();
@@ -403,6 +404,9 @@ fn finish<'a>(
     // Operations outside a selection may use these.
     if lowering.options.selection.is_empty() {
         problem::compact::unused(&lowering.notation, &operations, &registered, &mut diagnostics);
+        if lowering.problems.found_no_codes() {
+            x_counterpart::unknown_discriminator(lowering.root, &mut diagnostics);
+        }
         faults::parameters_known(&lowering.notation, &operations, &mut diagnostics);
         faults::violations_used(&prepared, &mut diagnostics);
     }

@@ -6,26 +6,13 @@
 use crate::json::{Kind, Mode, Value};
 use crate::message::media::essence;
 use crate::message::plain_text;
-use http::HeaderMap;
 use http::header::CONTENT_TYPE;
+use http::{HeaderMap, HeaderValue};
 
-/// The properties that hold a message, or an object or array with one. The more specific ones come
-/// first.
-const NAMES: [&str; 10] = [
-    "message",
-    "Message",
-    "detail",
-    "error_description",
-    "error_message",
-    "errorMessage",
-    "msg",
-    "error",
-    "errors",
-    "title",
-];
-
-/// The ends of further names, such as `exception_message` and `statusMessage`.
-const SUFFIXES: [&str; 2] = ["_message", "Message"];
+/// The properties that hold a message, or an object or array with one, in lower case and without
+/// separators. The more specific ones come first.
+const NAMES: [&str; 8] =
+    ["message", "detail", "errordescription", "errormessage", "msg", "error", "errors", "title"];
 
 /// The maximum number of characters that are taken from a message.
 const LONGEST: usize = 200;
@@ -69,8 +56,11 @@ pub(super) fn one_line(text: &str, longest: usize) -> String {
 fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
     match value.kind() {
         Kind::Object => {
-            let mut names = NAMES.into_iter().filter(|name| !secret_properties.contains(name));
-            names.find_map(|name| in_json(value.get(name)?, secret_properties))
+            let properties = properties(value, secret_properties);
+            NAMES.into_iter().find_map(|wanted| {
+                let mut named = properties.iter().filter(|(name, _)| name == wanted);
+                named.find_map(|(_, value)| in_json(*value, secret_properties))
+            })
         }
         Kind::Array => value
             .tape
@@ -80,28 +70,38 @@ fn in_json(value: Value<'_>, secret_properties: &[&str]) -> Option<String> {
     }
 }
 
-/// The first text in the outermost object whose name has one of the [`SUFFIXES`].
+/// The first text in the outermost object with a name such as `exception_message`.
 fn by_suffix(root: Value<'_>, secret_properties: &[&str]) -> Option<String> {
-    let keys = (root.kind() == Kind::Object).then(|| root.tape.keys(root.node));
-    keys.into_iter().flatten().find_map(|key| {
-        let name = root.tape.str(key);
-        let is_message = SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
-        if !is_message || secret_properties.contains(&name.as_ref()) {
-            return None;
-        }
-        plain_text(root.at(key + 1)).filter(|text| !text.trim().is_empty())
-    })
+    let properties = properties(root, secret_properties).into_iter();
+    let mut named = properties.filter(|(name, _)| name.ends_with("message"));
+    named.find_map(|(_, value)| plain_text(value).filter(|text| !text.trim().is_empty()))
 }
 
-/// The first line, unless it is markup or broken JSON under a wrong media type.
+/// The properties of an object that are not secret, with names that are spelled like [`NAMES`].
+fn properties<'t>(value: Value<'t>, secret_properties: &[&str]) -> Vec<(String, Value<'t>)> {
+    let keys = (value.kind() == Kind::Object).then(|| value.tape.keys(value.node));
+    let public = keys.into_iter().flatten().filter_map(|key| {
+        let name = value.tape.str(key);
+        let is_secret = secret_properties.iter().any(|secret| secret.eq_ignore_ascii_case(&name));
+        (!is_secret).then(|| (name.to_ascii_lowercase().replace(['_', '-'], ""), value.at(key + 1)))
+    });
+    public.collect()
+}
+
+/// The first line of a body that is no JSON, unless it is markup, broken JSON or binary. Servers
+/// also send such a line as JSON, or without a media type.
 fn in_plain_text(headers: &HeaderMap, body: &[u8]) -> Option<String> {
-    let media_type = headers.get(CONTENT_TYPE)?.to_str().ok()?;
-    if !essence(media_type).eq_ignore_ascii_case("text/plain") {
-        return None;
-    }
+    let media_type = headers.get(CONTENT_TYPE).map_or(Ok(""), HeaderValue::to_str).ok()?;
+    let media_type = essence(media_type).to_ascii_lowercase();
     let text = String::from_utf8_lossy(body);
+    let is_text = match media_type.as_str() {
+        "text/plain" => true,
+        other if other.is_empty() || other.ends_with("json") => !text.contains(['\0', '\u{fffd}']),
+        _ => false,
+    };
+
     let line = text.trim_start().lines().next()?;
-    (!line.starts_with(['{', '[', '<'])).then(|| line.to_owned())
+    (is_text && !line.starts_with(['{', '[', '<'])).then(|| line.to_owned())
 }
 
 #[cfg(test)]
@@ -110,8 +110,7 @@ mod tests {
 
     #[track_caller]
     fn check(media_type: &'static str, body: &str, expected: Option<&str>) {
-        let headers =
-            HeaderMap::from_iter([(CONTENT_TYPE, http::HeaderValue::from_static(media_type))]);
+        let headers = HeaderMap::from_iter([(CONTENT_TYPE, HeaderValue::from_static(media_type))]);
         assert_eq!(
             server_message(&headers, body.as_bytes(), &["errorMessage"]).as_deref(),
             expected
@@ -122,6 +121,10 @@ mod tests {
     fn messages_are_found_where_servers_put_them() {
         for body in [
             r#"{"message": "It's taken.", "url": "https://a.example"}"#,
+            r#"{"Error": "It's taken."}"#,
+            r#"{"ERRORS": [{"Code": 7, "ErrorDescription": "It's taken."}]}"#,
+            r#"{"ErrorMessage": "s3cret", "StatusMessage": "It's taken."}"#,
+            "It's taken.\n",
             r#"{"title": "Conflict", "detail": "It's taken."}"#,
             r#"{"error": "invalid_grant", "error_description": "It's taken."}"#,
             r#"{"error": {"code": 7, "message": "It's taken."}}"#,
@@ -133,6 +136,9 @@ mod tests {
             check("application/json", body, Some("It's taken."));
         }
         check("text/plain; charset=utf-8", "\nIt's taken.\n  at line 7", Some("It's taken."));
+
+        let without_media_type = server_message(&HeaderMap::new(), b"404 page not found\n", &[]);
+        assert_eq!(without_media_type.as_deref(), Some("404 page not found"));
     }
 
     #[test]
@@ -142,6 +148,8 @@ mod tests {
         check("text/plain", r#"{"token": "s3cret", "#, None);
         check("text/html", "Bad gateway", None);
         check("text/plain", "", None);
+        check("application/json", "<html>Bad gateway", None);
+        assert_eq!(server_message(&HeaderMap::new(), b"\x1f\x8b\x08\0", &[]), None);
     }
 
     #[test]

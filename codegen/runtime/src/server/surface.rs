@@ -126,6 +126,8 @@ pub enum Source {
     Pointer,
     /// The place of a violation: `["body", "user", "email"]`.
     Place,
+    /// The explanation, cut after this many characters.
+    DetailUpTo(u64),
 }
 
 /// The properties of an object in a prepared response, in order.
@@ -140,7 +142,7 @@ pub struct PreparedResponse {
     pub code: Option<&'static str>,
     /// The media type of the body; `None` if there is no body.
     pub media_type: Option<&'static str>,
-    /// The properties of the body, in order.
+    /// The properties of the body, in order. A single one without a name is the whole body.
     pub members: Members,
     /// Additional header fields.
     pub headers: &'static [(&'static str, &'static str)],

@@ -16,7 +16,7 @@ use counterpart_interop_tests::spector::documents::Document;
 use counterpart_interop_tests::spector::tools::{reached, start};
 use counterpart_interop_tests::spector::workspace::build;
 use counterpart_interop_tests::stripe::{Body, SampleRequest, sample_requests};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_within;
@@ -50,7 +50,7 @@ fn the_operations_and_the_official_client_work() {
     let requests = sample_within(requests, SAMPLED_OPERATIONS, |_| 1);
     let operations =
         requests.iter().map(|request| request.operation.as_str()).chain(OF_THE_OFFICIAL_CLIENT);
-    let relay = Relay::start(&mock, operations.fold(Build::new(&path), Build::operation));
+    let relay = Relay::start("stripe", &mock, operations.fold(Build::new(&path), Build::operation));
     let failures: Vec<String> =
         requests.iter().filter_map(|request| relay.send(request).err()).collect();
     assert!(
@@ -61,9 +61,16 @@ fn the_operations_and_the_official_client_work() {
         failures.join("\n")
     );
 
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../stripe/official_client.py");
-    let output = Command::new(python).arg(script).arg(relay.url("")).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    relay.run_script(&python, "official_client.py");
+}
+
+#[test]
+fn the_official_client_understands_the_refusals() {
+    let mock = soak_component("COUNTERPART_STRIPE_MOCK");
+    let python = soak_component("COUNTERPART_STRIPE_PYTHON");
+    let (Some(mock), Some(python)) = (mock, python) else { return };
+    let document = Build::new(mock.join("spec3.json")).operation("GetCustomers");
+    Relay::start("stripe-refusals", &mock, document).run_script(&python, "refusals.py");
 }
 
 /// A generated server in front of the mock server.
@@ -74,12 +81,13 @@ struct Relay {
 }
 
 impl Relay {
-    fn start(mock: &Path, document: Build) -> Self {
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stripe");
+    /// Tests run at once, so each needs a name of its own.
+    fn start(name: &str, mock: &Path, document: Build) -> Self {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let program = build(
             &folder.join("relay"),
-            "stripe-relay",
-            &[Document::generate("stripe", "stripe", Interface::V4, document)],
+            &format!("{name}-relay"),
+            &[Document::generate("stripe", name, Interface::V4, document)],
         );
         let [address, behind] = [reserve_address(), reserve_address()];
         let mut command = Command::new(mock.join("stripe-mock"));
@@ -91,6 +99,12 @@ impl Relay {
         let relay = start(&mut command, &folder.join("relay.log"));
         reached(address);
         Self { address, client: Client::new(), _processes: [relay, mock] }
+    }
+
+    fn run_script(&self, python: &Path, script: &str) {
+        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../stripe").join(script);
+        let output = Command::new(python).arg(script).arg(self.url("")).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
 
     fn url(&self, target: &str) -> String {

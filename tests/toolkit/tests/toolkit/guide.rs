@@ -65,6 +65,7 @@ fn the_code_of_all_pages_works() {
         let text = String::from_utf8(run.output().unwrap().stdout).unwrap();
         assert!(matches(&text, expected), "{name}.md prints:\n{text}");
     }
+    pages.iter().for_each(|page| page.check_change(&workspace));
 }
 
 /// The name of a file in the opening fence is invisible on a rendered page.
@@ -104,6 +105,9 @@ struct Page {
     options: Vec<String>,
     /// The output of the program.
     output: Option<String>,
+    /// The call of `sed` that changes the document, so that the code no longer compiles.
+    change: Option<String>,
+    compiler_error: Option<String>,
 }
 
 impl Page {
@@ -115,6 +119,7 @@ impl Page {
         for block in blocks(&std::fs::read_to_string(file).unwrap()) {
             match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
                 ["sh", ..] => block.text.lines().for_each(|command| page.run(command)),
+                ["text"] if page.change.is_some() => page.compiler_error = Some(block.text),
                 ["text"] => page.output = Some(block.text),
                 [_, file] => {
                     let text = page.files.entry((*file).to_owned()).or_default();
@@ -127,7 +132,26 @@ impl Page {
         page
     }
 
+    fn check_change(&self, workspace: &Path) {
+        let Some((change, expected)) = self.change.as_ref().zip(self.compiler_error.as_ref())
+        else {
+            return;
+        };
+        let folder = workspace.join(&self.name);
+        let changed = Command::new("sh").args(["-c", change]).current_dir(&folder).status();
+        assert!(changed.unwrap().success());
+        self.generate(&folder);
+
+        let arguments = ["build", "--workspace", "--all-targets", "--quiet"];
+        let output = reusing_cargo(workspace).args(arguments).output().unwrap();
+        let text = String::from_utf8(output.stderr).unwrap();
+        assert!(text.contains(expected), "{}.md after its change:\n{text}", self.name);
+    }
+
     fn run(&mut self, command: &str) {
+        if command.starts_with("sed ") {
+            self.change = Some(command.to_owned());
+        }
         if let Some(arguments) = command.strip_prefix("counterpart init ") {
             self.options = arguments.split_whitespace().skip(1).map(str::to_owned).collect();
         }

@@ -18,6 +18,7 @@ mod crds;
 #[cfg(feature = "full")]
 mod demo;
 mod drift;
+mod errors;
 mod features;
 #[cfg(feature = "full")]
 mod forms;

@@ -31,6 +31,7 @@ impl<'c> Builder<'c, '_> {
             origin,
             title: _,
             detail: _,
+            refusal_values: _,
             docs: _,
         } = problem;
         let name = Some(Component::Problem(code.clone()));

@@ -2,6 +2,7 @@
 //! the responses.
 
 mod oracle;
+mod refusals;
 mod request;
 
 use std::path::Path;

@@ -84,6 +84,22 @@ impl Oracle {
         operations
     }
 
+    /// Whether the response for a status has a body. `None` if the operation declares none.
+    pub(super) fn has_content(
+        &mut self,
+        operation: &DeclaredOperation,
+        status: u16,
+    ) -> Option<bool> {
+        Some(!self.response(operation, status)?.get("content").names().is_empty())
+    }
+
+    fn response(&mut self, operation: &DeclaredOperation, status: u16) -> Option<Place> {
+        let responses = operation.place.get("responses");
+        let keys = [status.to_string(), format!("{}XX", status / 100), "default".to_owned()];
+        let key = keys.iter().find(|key| responses.value().get(key).is_some())?;
+        Some(self.follow(responses.get(key)))
+    }
+
     /// Checks status, required header fields and media type, and returns the body if a schema
     /// applies to it.
     pub(super) fn check_head(
@@ -91,13 +107,8 @@ impl Oracle {
         operation: &DeclaredOperation,
         reply: &Reply,
     ) -> Result<Option<Claim>, String> {
-        let responses = operation.place.get("responses");
-        let keys =
-            [reply.status.to_string(), format!("{}XX", reply.status / 100), "default".to_owned()];
-        let key = keys.iter().find(|key| responses.value().get(key).is_some());
-        let response = self.follow(
-            responses.get(key.ok_or(format!("the status {} is not declared", reply.status))?),
-        );
+        let response = self.response(operation, reply.status);
+        let response = response.ok_or(format!("the status {} is not declared", reply.status))?;
         for name in response.get("headers").names() {
             let is_required =
                 self.follow(response.get("headers").get(&name)).value()["required"] == true;
@@ -118,6 +129,7 @@ impl Oracle {
         let schema = response.get("content").get(media_type).get("schema");
         let is_string = self.follow(schema.clone()).value()["type"] == "string";
         let body = match essence(sent) {
+            _ if self.follow(schema.clone()).value()["format"] == "binary" => return Ok(None),
             json if json.ends_with("json") && !json.ends_with("ndjson") => {
                 serde_json::from_slice(&reply.body).map_err(|error| error.to_string())?
             }

@@ -37,17 +37,7 @@ pub(in super::super) fn answers<'a>(
     let mut answers = Vec::new();
     for raised in raised(&draft.operation, known.types) {
         let Some(entry) = entry(own, root, &raised) else {
-            let source = Source { types: known.types, violations: prepared.violations };
-            match infer(known, source, &draft.operation, raised.fault) {
-                Some(filled) => answers.push(raised.answer(prepared.take(filled))),
-                None if raised.optional => {}
-                None => {
-                    let key = (draft.operation.names.wire.clone(), raised.fault);
-                    let why = why_unusable(known, source, &draft.operation, raised.fault);
-                    prepared.unusable.extend(why.map(|why| (key, why)));
-                    prepared.gaps.push(Gap::new(&draft.operation, &raised, Reason::Unanswered));
-                }
-            }
+            answers.extend(inferred(known, &draft.operation, raised, prepared));
             continue;
         };
         if matches!(entry.answer.kind, AnswerKind::Code(code) if (known.broken)(code)) {
@@ -62,9 +52,11 @@ pub(in super::super) fn answers<'a>(
         };
         match outcome {
             Ok(answer) => answers.push(raised.answer(answer)),
-            // The entry is meant for operations with a `gate`. A missing scope then gets a
-            // plain 403.
-            Err(_) if raised.fault == Fault::Denied && raised.optional => {}
+            // The entry is meant for operations with a `gate`. A missing scope then gets the
+            // response that fits.
+            Err(_) if raised.fault == Fault::Denied && raised.optional => {
+                answers.extend(inferred(known, &draft.operation, raised, prepared));
+            }
             Err(reason) => prepared.gaps.push(Gap::new(&draft.operation, &raised, reason)),
         }
     }
@@ -76,6 +68,27 @@ pub(in super::super) fn answers<'a>(
     answers
 }
 
+/// The response that fits a fault. If there is none, the reason is kept for the diagnostics.
+fn inferred(
+    known: &Known<'_>,
+    operation: &Operation,
+    raised: Raised,
+    prepared: &mut Prepared<'_>,
+) -> Option<FaultAnswer> {
+    let source = Source::for_fault(known.types, prepared.violations);
+    if let Some(filled) = infer(known, source, operation, raised.fault) {
+        return Some(raised.answer(prepared.take(filled)));
+    }
+
+    let key = (operation.names.wire.clone(), raised.fault);
+    let why = why_unusable(known, source, operation, raised.fault);
+    prepared.unusable.extend(why.map(|why| (key, why)));
+    if !raised.optional {
+        prepared.gaps.push(Gap::new(operation, &raised, Reason::Unanswered));
+    }
+    None
+}
+
 /// The 401 or else the 403 of a webhook. Documents describe signatures in prose, so it needs no
 /// `security` for that.
 fn wrong_signature(
@@ -83,10 +96,11 @@ fn wrong_signature(
     webhook: &Operation,
     prepared: &mut Prepared<'_>,
 ) -> Option<FaultAnswer> {
-    let source = Source { types: known.types, violations: prepared.violations };
+    let source = Source::for_fault(known.types, prepared.violations);
     let filled = [Fault::Unauthenticated, Fault::Denied]
         .into_iter()
-        .find_map(|fault| infer(known, source, webhook, fault))?;
+        .filter_map(|fault| infer(known, source, webhook, fault))
+        .min_by_key(|filled| filled.is_last_resort)?;
     Some(FaultAnswer {
         fault: Fault::Unauthenticated,
         parameter: None,
@@ -160,7 +174,7 @@ fn fill(
     raised: &Raised,
     prepared: &mut Prepared<'_>,
 ) -> Result<PreparedId, String> {
-    let source = Source { types: known.types, violations: prepared.violations };
+    let source = Source::for_fault(known.types, prepared.violations);
     let filled = match found {
         Found::Coded(id) => {
             known.problems.get(id.0 as usize).map(|problem| prepare::coded(source, *id, problem))
@@ -173,10 +187,7 @@ fn fill(
         }
         Found::Open(_, ErrorKind::Coded(_)) => None,
     };
-    let filled = filled.ok_or_else(|| match found {
-        Found::Open(_, kind) => prepare::why_no_object(known.types, kind),
-        Found::Coded(_) => "its problem is not valid",
-    })?;
+    let filled = filled.ok_or("the server cannot write its body")?;
     // The implementation of the authorization check creates these problems itself.
     let by_hand =
         matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;
@@ -196,7 +207,7 @@ pub(in super::super) fn rejects<'a>(
     let mut rejects = Vec::new();
     for RejectDraft { rule, problem: id, node } in &draft.pending.rejects {
         let Some(problem) = known.problems.get(id.0 as usize) else { continue };
-        let source = Source { types: known.types, violations: None };
+        let source = Source::without_violations(known.types);
         let Filled { answer, unfilled, .. } = prepare::coded(source, *id, problem);
         if !unfilled.is_empty() {
             let message = format!("the response `{}` cannot be generated", problem.code);

@@ -4,14 +4,15 @@
 //! `{ "code": 422, "message": "name is required" }`.
 
 use super::super::status::reason;
-use super::prepare::{Fill, constant, constants, form, object};
+use super::general::letters;
+use super::prepare::{Fill, Members, constant, constants, detail_within, form, object};
 use counterpart_model::{
     Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types,
     ViolationForm,
 };
 
 /// Names of the property that explains an error, best first.
-const SENTENCE: &[&str] = &[
+pub(super) const SENTENCE: &[&str] = &[
     "detail",
     "message",
     "error_description",
@@ -42,8 +43,21 @@ const POINTER: &[&str] = &[
     "attribute",
 ];
 
+/// Parts of the names of lists of violations.
+const VIOLATIONS: &[&str] = &[
+    "error",
+    "violation",
+    "invalid",
+    "validation",
+    "detail",
+    "issue",
+    "message",
+    "problem",
+    "cause",
+];
+
 /// Deeper objects are not filled.
-const MAX_DEPTH: usize = 4;
+pub(super) const MAX_DEPTH: usize = 4;
 
 /// The property of an object that takes a sentence.
 pub(super) fn sentence<'t>(types: &Types, object: &'t Object) -> Option<&'t str> {
@@ -76,16 +90,30 @@ pub(super) fn value(
         }
         Type::Text(_) if PATH.contains(&wire) => Some(FaultSource::Instance),
         Type::Text(text) => self::text(wire, text, status, presence).map(FaultSource::Literal),
-        Type::Array(array) if is_unlimited(array) => form(types, ty).map(FaultSource::Violations),
+        Type::Array(array) if is_unlimited(array) => {
+            form(types, ty, &|_| None).map(FaultSource::Violations)
+        }
         Type::Map(map) => {
             is_by_property(types, map).then_some(FaultSource::Violations(ViolationForm::ByProperty))
         }
         ty if fill.depth < MAX_DEPTH => {
             let object = object(types, ty)?;
-            fill.nested(object, presence)
+            fill.nested(wire, object, presence)
         }
         _ => None,
     }
+}
+
+/// Whether a list or a map is meant for violations, by its name or by the place in its items.
+pub(super) fn lists_violations(types: &Types, member: &Member) -> bool {
+    let name = letters(&member.name.wire);
+    let is_place = |value: &FaultSource| matches!(value, FaultSource::Pointer | FaultSource::Place);
+    let locates = matches!(
+        form(types, &member.ty, &|_| None),
+        Some(ViolationForm::Objects(members)) if members.iter().any(|(_, value)| is_place(value))
+    );
+    matches!(types.target(&member.ty), Type::Array(_) | Type::Map(_))
+        && (locates || VIOLATIONS.iter().any(|word| name.contains(word)))
 }
 
 /// The value of a string, which follows from the status.
@@ -112,7 +140,7 @@ fn text(wire: &str, text: &Text, status: u16, presence: &Presence) -> Option<Lit
     is_valid.then_some(Literal::String(value))
 }
 
-fn is_unlimited(array: &Array) -> bool {
+pub(super) fn is_unlimited(array: &Array) -> bool {
     array.min_items.is_none_or(|min| min <= 1) && array.max_items.is_none() && !array.unique
 }
 
@@ -123,7 +151,11 @@ fn is_by_property(types: &Types, map: &Map) -> bool {
 }
 
 /// The properties of an object about one violation.
-pub(super) fn violation(types: &Types, object: &Object) -> Option<Vec<(String, FaultSource)>> {
+pub(super) fn violation(
+    types: &Types,
+    object: &Object,
+    other: &dyn Fn(&Member) -> Option<FaultSource>,
+) -> Option<Members> {
     let detail = sentence(types, object)?;
     let mut members = constants(object);
     for member in &object.members {
@@ -131,7 +163,7 @@ pub(super) fn violation(types: &Types, object: &Object) -> Option<Vec<(String, F
         let constant = constant(types, &member.ty);
         let value = match types.target(&member.ty) {
             _ if constant.is_some() => constant.cloned().map(FaultSource::Literal),
-            _ if wire == detail => Some(FaultSource::Detail),
+            ty if wire == detail => Some(detail_within(ty)),
             Type::Text(_) if POINTER.contains(&wire) => Some(FaultSource::Pointer),
             Type::Array(array) if POINTER.contains(&wire) && holds_text(types, &array.items) => {
                 Some(FaultSource::Place)
@@ -139,7 +171,7 @@ pub(super) fn violation(types: &Types, object: &Object) -> Option<Vec<(String, F
             Type::Text(text) if KIND.contains(&wire) && text.is_plain() => {
                 Some(FaultSource::Literal(Literal::String("invalid".to_owned())))
             }
-            _ if member.presence == Presence::Required => return None,
+            _ if member.presence == Presence::Required => Some(other(member)?),
             _ => None,
         };
         members.extend(value.map(|value| (wire.to_owned(), value)));

@@ -3,26 +3,11 @@
 //! An operation that documents `422` with an error schema wants invalid bodies to be answered with
 //! it.
 
+use super::super::x_counterpart::fault_name;
 use super::answers::Known;
-use super::prepare::{self, Filled, Source};
-use counterpart_model::{
-    ErrorCase, ErrorKind, Fault, FaultSource, Literal, Operation, PreparedAnswer, Status,
-};
-
-/// Error codes that only mean that a request is invalid, in lower case and without separators.
-const INVALID: &[&str] = &[
-    "invalidrequest",
-    "badrequest",
-    "invalidargument",
-    "invalidinput",
-    "validationerror",
-    "validationfailed",
-    "unprocessableentity",
-    "unprocessablecontent",
-];
-/// The same for missing or invalid credentials.
-const UNAUTHENTICATED: &[&str] =
-    &["unauthenticated", "unauthorized", "notauthenticated", "authenticationrequired"];
+use super::general::{example, most_general};
+use super::prepare::{self, Filled, PROBLEM_JSON, Source, is_general};
+use counterpart_model::{ErrorCase, ErrorKind, Fault, Operation, PreparedAnswer, Status};
 
 /// The response that fits best, if generated code can send one of them.
 pub(super) fn infer(
@@ -31,19 +16,44 @@ pub(super) fn infer(
     operation: &Operation,
     fault: Fault,
 ) -> Option<Filled> {
-    let exact = |status: &u16| fitting(known, operation, *status).map(|case| (*status, case));
+    let exact = |status: &u16| fitting(known, source, operation, *status)?.ok();
     let (usual, others) = statuses(fault);
-    let specific = usual.iter().filter_map(exact);
     // without a response for it, the operation ignores `Accept`
     let open = std::iter::once(default_status(fault)).chain(usual.iter().copied());
     let open = open.filter(|_| fault != Fault::NotAcceptable);
-    let open = open.filter_map(|status| covering(operation, status).map(|case| (status, case)));
-    let mut candidates = specific.chain(open).chain(others.iter().filter_map(exact));
-    let is_usable = |filled: &Filled| filled.unfilled.is_empty() && !filled.is_doubtful;
-    candidates.find_map(|(status, case)| fill(known, source, status, case).filter(is_usable))
+    let open =
+        open.filter_map(|status| fill(known, source, status, covering(operation, status)?).ok());
+    let candidates =
+        usual.iter().filter_map(exact).chain(open).chain(others.iter().filter_map(exact));
+
+    // A response for `Accept` makes the server refuse further requests, and the responses of a
+    // `gate` are a type that its implementation returns.
+    let allows_last_resort = match fault {
+        Fault::NotAcceptable | Fault::GateUnavailable => false,
+        Fault::Denied => operation.policy.gate.is_none(),
+        _ => true,
+    };
+    let mut last_resort = None;
+    for filled in candidates {
+        if !filled.is_last_resort {
+            return Some(filled);
+        }
+        last_resort.get_or_insert(filled);
+    }
+    last_resort.filter(|_| allows_last_resort)
 }
 
-/// A sentence about the response that a reader would expect [`infer`] to choose, if there is one.
+/// Why a documented response cannot be sent.
+enum Obstacle {
+    SpecificCodes,
+    Body,
+    /// The required properties and header fields without a value.
+    Unfilled(Vec<String>),
+    Limits,
+}
+
+/// Says why [`infer`] does not choose the response that a reader would expect, if there is one, and
+/// how to change that.
 pub(super) fn why_unusable(
     known: &Known<'_>,
     source: Source<'_>,
@@ -51,46 +61,61 @@ pub(super) fn why_unusable(
     fault: Fault,
 ) -> Option<String> {
     let (usual, _) = statuses(fault);
-    let is_listed =
-        |status: &u16| operation.errors.iter().any(|case| case.status == Status::Exact(*status));
-    let (status, case) = match usual.iter().copied().find(is_listed) {
-        Some(status) => (status, fitting(known, operation, status)),
-        None => (default_status(fault), Some(covering(operation, default_status(fault))?)),
-    };
+    let exact = |status: &u16| Some((*status, fitting(known, source, operation, *status)?));
+    let (status, outcome) = usual.iter().find_map(exact).or_else(|| {
+        let status = default_status(fault);
+        Some((status, fill(known, source, status, covering(operation, status)?)))
+    })?;
 
-    let reason = match case.map(|case| fill(known, source, status, case).ok_or(case)) {
-        None => "none of its codes is a general one, such as `invalid_request`".to_owned(),
-        Some(Err(case)) => prepare::why_no_object(known.types, &case.kind).to_owned(),
-        Some(Ok(Filled { unfilled, .. })) if !unfilled.is_empty() => {
-            format!("the server has no value for its required {}", unfilled.join(", "))
-        }
-        Some(Ok(_)) => "the server's text could break the limits of a required property".to_owned(),
-    };
-    Some(format!("the documented response for the status {status} cannot be used: {reason}"))
+    let general = example(status);
+    let response = format!("the response for {status}");
+    Some(match outcome.err()? {
+        Obstacle::SpecificCodes => format!(
+            "{response} has only specific codes; add `{general}`, or name one of them in \
+             `x-counterpart.faults.{}`",
+            fault_name(fault)
+        ),
+        Obstacle::Body => format!(
+            "the server cannot write the body of {response}; give it a JSON object with a `message`"
+        ),
+        Obstacle::Unfilled(parts) => format!(
+            "the server has no value for {} of {response}; make that optional, or give it a \
+             `const`, or an `enum` with `{general}`",
+            parts.join(" and ")
+        ),
+        Obstacle::Limits => format!(
+            "the server's text could break the `pattern`, `format` or length of a required \
+             property of {response}; remove that limit"
+        ),
+    })
 }
 
-/// The response with this status. Problems with a code have a meaning of their own, so one of them
-/// only fits if the status or the code leaves no doubt.
-fn fitting<'o>(known: &Known<'_>, operation: &'o Operation, status: u16) -> Option<&'o ErrorCase> {
+/// The response with exactly this status, if there is one. Problems with a code have a meaning of
+/// their own, so one of them only fits if the status or the code leaves no doubt.
+fn fitting(
+    known: &Known<'_>,
+    source: Source<'_>,
+    operation: &Operation,
+    status: u16,
+) -> Option<Result<Filled, Obstacle>> {
     let cases: Vec<&ErrorCase> =
         operation.errors.iter().filter(|case| case.status == Status::Exact(status)).collect();
     let first = *cases.first()?;
     if !matches!(first.kind, ErrorKind::Coded(_)) || cases.len() == 1 && !is_general(status) {
-        return Some(first);
+        return Some(fill(known, source, status, first));
     }
-    let words = match status {
-        400 | 422 => INVALID,
-        401 => UNAUTHENTICATED,
-        _ => return None,
+
+    let codes = cases.iter().filter_map(|case| match case.kind {
+        ErrorKind::Coded(id) => Some((&known.problems.get(id.0 as usize)?.code, *case)),
+        _ => None,
+    });
+    let Some((rank, case)) = most_general(status, codes) else {
+        return Some(Err(Obstacle::SpecificCodes));
     };
-    let word = |case: &ErrorCase| -> Option<String> {
-        let ErrorKind::Coded(id) = case.kind else { return None };
-        let code = known.problems.get(id.0 as usize)?.code.to_lowercase();
-        Some(code.replace(|character: char| !character.is_alphanumeric(), ""))
-    };
-    words.iter().find_map(|wanted| {
-        cases.iter().copied().find(|case| word(case).as_deref() == Some(*wanted))
-    })
+    Some(fill(known, source, status, case).map(|filled| Filled {
+        is_last_resort: filled.is_last_resort || rank.is_last_resort,
+        ..filled
+    }))
 }
 
 /// The range or `default` that documents a status. A more specific response hides it.
@@ -102,39 +127,36 @@ fn covering(operation: &Operation, status: u16) -> Option<&ErrorCase> {
         .then_some(case)
 }
 
-/// Whether a status says nothing about the reason.
-fn is_general(status: u16) -> bool {
-    matches!(status, 400 | 422)
-}
-
-fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) -> Option<Filled> {
-    Some(match &case.kind {
-        ErrorKind::Coded(id) => prepare::coded(source, *id, known.problems.get(id.0 as usize)?),
+fn fill(
+    known: &Known<'_>,
+    source: Source<'_>,
+    status: u16,
+    case: &ErrorCase,
+) -> Result<Filled, Obstacle> {
+    let filled = match &case.kind {
+        ErrorKind::Coded(id) => {
+            known.problems.get(id.0 as usize).map(|problem| prepare::coded(source, *id, problem))
+        }
         ErrorKind::Codeless { headers, media, .. } => {
-            prepare::codeless(source, status, headers, media)?
+            prepare::codeless(source, status, headers, media)
         }
         ErrorKind::Bare { headers } => {
             let bare = prepare::bare(source, status, headers);
-            if is_general(status) { explained(bare) } else { bare }
+            Some(if is_general(status) { explained(bare) } else { bare })
         }
-    })
+    };
+    match filled.ok_or(Obstacle::Body)? {
+        Filled { unfilled, .. } if !unfilled.is_empty() => Err(Obstacle::Unfilled(unfilled)),
+        Filled { is_doubtful: true, .. } => Err(Obstacle::Limits),
+        filled => Ok(filled),
+    }
 }
 
 /// Adds a problem as RFC 9457 defines it to a response without a documented body, so that callers
 /// learn what to fix.
 fn explained(bare: Filled) -> Filled {
-    let status = bare.answer.status;
-    let text = |text: &str| FaultSource::Literal(Literal::String(text.to_owned()));
-    let title = super::super::status::reason(status).unwrap_or("Error");
-    let members = [
-        ("type", text("about:blank")),
-        ("title", text(title)),
-        ("status", FaultSource::Literal(Literal::Integer(status.into()))),
-        ("detail", FaultSource::Detail),
-        ("instance", FaultSource::Instance),
-    ];
-    let members = members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-    let media_type = Some("application/problem+json".to_owned());
+    let members = prepare::standard_problem(bare.answer.status);
+    let media_type = Some(PROBLEM_JSON.to_owned());
     Filled { answer: PreparedAnswer { media_type, members, ..bare.answer }, ..bare }
 }
 

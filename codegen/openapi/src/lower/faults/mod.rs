@@ -3,7 +3,9 @@
 mod answers;
 mod by_name;
 mod gaps;
+mod general;
 mod infer;
+mod last_resort;
 mod outside;
 mod prepare;
 
@@ -13,7 +15,7 @@ pub(super) use outside::outside;
 
 use super::x_counterpart::{Notation, Violations};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::{Operation, PreparedAnswer, PreparedId};
+use counterpart_model::{Operation, PreparedAnswer, PreparedId, Problem, ProblemId, Types};
 
 /// The prepared responses, without duplicates.
 #[derive(Debug, Default)]
@@ -42,6 +44,14 @@ impl Prepared<'_> {
             self.all.len() - 1
         });
         PreparedId(u32::try_from(at).unwrap_or(u32::MAX))
+    }
+}
+
+/// Sets [`Problem::refusal_values`].
+pub(super) fn add_refusal_values(problems: &mut [Problem], types: &Types) {
+    let source = prepare::Source::without_violations(types);
+    for (id, problem) in (0..).map(ProblemId).zip(problems) {
+        problem.refusal_values = prepare::coded(source, id, problem).answer.members;
     }
 }
 

@@ -16,7 +16,7 @@ pub(in super::super) fn outside<'a>(
 ) -> Vec<OutsideAnswer> {
     let mut answers = Vec::new();
     for (outside, answer) in written {
-        let source = Source { types: known.types, violations: None };
+        let source = Source::without_violations(known.types);
         let filled = match answer.kind {
             AnswerKind::Status(status) => prepare::bare(source, status, &[]),
             AnswerKind::Code(code) => {

@@ -1,12 +1,20 @@
 //! Prepares responses that generated code sends itself. Everything except for the reason is known
 //! in advance.
 
+use super::super::media_type::{Family, essence, family};
+use super::super::status::reason;
 use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
+use super::last_resort;
 use counterpart_model::{
-    Content, ErrorKind, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource,
+    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource,
     Name, Object, PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
 };
+
+pub(super) const PROBLEM_JSON: &str = "application/problem+json";
+
+/// Sentences and paths are rarely longer.
+const USUAL_LENGTH: u64 = 200;
 
 /// A prepared response, and its required parts without a known value.
 #[derive(Debug)]
@@ -16,12 +24,29 @@ pub(super) struct Filled {
     pub(super) takes_violations: bool,
     /// True if a value may violate the limits of its property.
     pub(super) is_doubtful: bool,
+    /// True if the response needs a value that is valid but says little, or a code that is general
+    /// only in a wider sense. Any other response that fits is preferred, also since its callers
+    /// may rely on its status.
+    pub(super) is_last_resort: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Source<'s> {
     pub(super) types: &'s Types,
     pub(super) violations: Option<Violations<'s>>,
+    /// Whether a problem lists violations in an optional property that looks like such a list.
+    pub(super) guesses_list: bool,
+}
+
+impl<'s> Source<'s> {
+    /// For the response to a fault, where `x-counterpart` may name the list of violations.
+    pub(super) fn for_fault(types: &'s Types, violations: Option<Violations<'s>>) -> Self {
+        Self { types, violations, guesses_list: violations.is_none() }
+    }
+
+    pub(super) fn without_violations(types: &'s Types) -> Self {
+        Self { types, violations: None, guesses_list: false }
+    }
 }
 
 /// The response for a problem code.
@@ -40,8 +65,13 @@ pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Fil
             MemberSource::Pinned(value) => Some(FaultSource::Literal(value.clone())),
             MemberSource::Instance => Some(FaultSource::Instance),
             MemberSource::Field(field) => {
-                // The code identifies the error, so nothing optional is guessed.
-                fill.status = (field.presence == Presence::Required).then_some(problem.status);
+                // The code identifies the error, so an optional property stays absent, except for
+                // the list of what is wrong with an invalid request.
+                let is_list = source.guesses_list
+                    && is_general(problem.status)
+                    && by_name::lists_violations(source.types, field);
+                let is_filled = is_list || field.presence == Presence::Required;
+                fill.status = is_filled.then_some(problem.status);
                 fill.member(field, detail)
             }
         };
@@ -73,44 +103,90 @@ pub(super) fn bare(source: Source<'_>, status: u16, headers: &[HeaderField]) -> 
     })
 }
 
-/// A response with a body but without a problem code. `None` if the body is not a JSON object.
+/// A response with a body but without a problem code. `None` if the server cannot write such a
+/// body.
 pub(super) fn codeless(
     source: Source<'_>,
     status: u16,
     headers: &[HeaderField],
     media: &[Media],
 ) -> Option<Filled> {
-    let (media, object) = media.iter().find_map(|media| match &media.content {
+    let object = media.iter().find_map(|media| match &media.content {
         Content::Json(ty) => object(source.types, ty).map(|object| (media, object)),
         _ => None,
-    })?;
+    });
     let mut fill = Fill::new(source, Some(status));
-    let members = fill.object(object);
+    let (media_type, members) = if let Some((media, object)) = object {
+        (media.media_type.as_str(), fill.object(object))
+    } else {
+        fill.is_last_resort = true;
+        media.iter().find_map(|media| other_body(&fill, status, media))?
+    };
+
     let headers = fill.headers(headers, status, None);
     Some(fill.finish(PreparedAnswer {
         problem: None,
         status,
         code: None,
-        media_type: Some(media.media_type.clone()),
+        media_type: Some(media_type.to_owned()),
         members,
         headers,
     }))
 }
 
-/// The reason why [`codeless`] has no result for an error.
-pub(super) fn why_no_object(types: &Types, kind: &ErrorKind) -> &'static str {
-    let is_union = |media: &Media| {
-        let Content::Json(ty) = &media.content else { return false };
-        let (Type::Named(id) | Type::Boxed(id)) = types.target(ty) else { return false };
-        matches!(types.get(*id).shape, Shape::Tagged(_) | Shape::Untagged(_))
-    };
-    match kind {
-        ErrorKind::Codeless { media, .. } if media.iter().any(is_union) => {
-            "its body is a union, and the server cannot choose a variant"
+/// The media type and the properties of a body that is no object with named properties.
+fn other_body<'m>(fill: &Fill<'_>, status: u16, media: &'m Media) -> Option<(&'m str, Members)> {
+    let types = fill.source.types;
+    let essence = essence(&media.media_type)?;
+    let is_free = |ty: &Type| match types.behind(ty) {
+        Type::Map(map) => {
+            map.values == Type::Json && map.keys.is_none() && map.max_members.is_none()
         }
-        _ => "its body is not a JSON object",
-    }
+        other => *other == Type::Json,
+    };
+
+    let whole = match (&media.content, family(&essence)) {
+        (Content::Json(ty), _) if !is_free(ty) => last_resort::value(fill, "message", ty)?,
+        (Content::Json(_) | Content::Bytes | Content::Empty, Family::Any) => {
+            return Some((PROBLEM_JSON, standard_problem(status)));
+        }
+        (Content::Json(_) | Content::Empty, Family::Json) => {
+            FaultSource::Object(standard_problem(status))
+        }
+        // The sentence quotes the request, so it must not be sent as markup.
+        _ if essence != "text/plain" => return None,
+        (Content::Text(ty), _) if matches!(types.target(ty), Type::Text(_)) => {
+            last_resort::value(fill, "message", ty)?
+        }
+        (Content::Empty, _) => FaultSource::Detail,
+        _ => return None,
+    };
+    let members = match whole {
+        FaultSource::Object(members) => members,
+        whole => vec![(String::new(), whole)],
+    };
+    Some((&media.media_type, members))
 }
+
+/// The properties of a problem as RFC 9457 defines it.
+pub(super) fn standard_problem(status: u16) -> Members {
+    let text = |text: &str| FaultSource::Literal(Literal::String(text.to_owned()));
+    let members = [
+        ("type", text("about:blank")),
+        ("title", text(reason(status).unwrap_or("Error"))),
+        ("status", FaultSource::Literal(Literal::Integer(status.into()))),
+        ("detail", FaultSource::Detail),
+        ("instance", FaultSource::Instance),
+    ];
+    members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+/// Whether a status says nothing about the reason.
+pub(super) fn is_general(status: u16) -> bool {
+    matches!(status, 400 | 422)
+}
+
+pub(super) type Members = Vec<(String, FaultSource)>;
 
 /// Fills a response, and notes what is missing in it.
 pub(super) struct Fill<'s> {
@@ -119,9 +195,12 @@ pub(super) struct Fill<'s> {
     pub(super) status: Option<u16>,
     /// The number of objects around the current one.
     pub(super) depth: usize,
+    /// The names of those objects, each with a dot.
+    path: String,
     unfilled: Vec<String>,
     takes_violations: bool,
     is_doubtful: bool,
+    is_last_resort: bool,
 }
 
 impl<'s> Fill<'s> {
@@ -130,13 +209,27 @@ impl<'s> Fill<'s> {
             source,
             status,
             depth: 0,
+            path: String::new(),
             unfilled: Vec::new(),
             takes_violations: false,
             is_doubtful: false,
+            is_last_resort: false,
         }
     }
 
-    fn object(&mut self, object: &Object) -> Vec<(String, FaultSource)> {
+    /// Begins to fill the value of a property.
+    pub(super) fn within(&self, wire: &str) -> Self {
+        let path = format!("{}{wire}.", self.path);
+        Self { depth: self.depth + 1, path, ..Self::new(self.source, self.status) }
+    }
+
+    /// The properties of an object, if all that are required have a valid value.
+    pub(super) fn complete(mut self, object: &Object) -> Option<Members> {
+        let members = self.object(object);
+        (self.unfilled.is_empty() && !self.is_doubtful).then_some(members)
+    }
+
+    fn object(&mut self, object: &Object) -> Members {
         let detail = sentence(self.source.types, object);
         let mut members = constants(object);
         for member in &object.members {
@@ -146,16 +239,27 @@ impl<'s> Fill<'s> {
         members
     }
 
-    /// Fills an object within the response. `None` if that is not possible, or if it would say
-    /// nothing.
-    pub(super) fn nested(&mut self, object: &Object, presence: &Presence) -> Option<FaultSource> {
-        let mut inner = Self { depth: self.depth + 1, ..Self::new(self.source, self.status) };
-        let members = inner.object(object);
+    /// Fills an object within the response. An optional one is omitted unless it is complete, and
+    /// tells the reason.
+    pub(super) fn nested(
+        &mut self,
+        wire: &str,
+        object: &Object,
+        presence: &Presence,
+    ) -> Option<FaultSource> {
+        let mut inner = self.within(wire);
+        let value = FaultSource::Object(inner.object(object));
         self.takes_violations |= inner.takes_violations;
-        self.is_doubtful |= inner.is_doubtful;
-        let is_useful =
-            *presence == Presence::Required || members.iter().any(|(_, value)| is_reason(value));
-        (inner.unfilled.is_empty() && is_useful).then_some(FaultSource::Object(members))
+        if *presence == Presence::Required {
+            self.unfilled.append(&mut inner.unfilled);
+            self.is_doubtful |= inner.is_doubtful;
+            self.is_last_resort |= inner.is_last_resort;
+            return Some(value);
+        }
+
+        self.is_last_resort |= inner.is_doubtful;
+        let is_complete = inner.unfilled.is_empty() && !inner.is_doubtful && !inner.is_last_resort;
+        (is_complete && is_reason(&value)).then_some(value)
     }
 
     /// Finds a value for a property that is not constant. `detail` is the property that takes a
@@ -163,22 +267,33 @@ impl<'s> Fill<'s> {
     fn member(&mut self, member: &Member, detail: Option<&str>) -> Option<FaultSource> {
         let wire = member.name.wire.as_str();
         let types = self.source.types;
+        let is_required = member.presence == Presence::Required;
         let value = match (types.target(&member.ty), constant(types, &member.ty)) {
             (ty, _) if self.source.violations.is_some_and(|violations| violations.into == wire) => {
-                let form = form(types, ty).filter(|form| self.wanted(form));
+                let form = form(types, ty, &|_| None).filter(|form| self.wanted(form));
                 self.takes_violations |= form.is_some();
                 form.map(FaultSource::Violations)
             }
             (_, Some(value)) => Some(FaultSource::Literal(value.clone())),
-            (Type::Text(_) | Type::Json, _) if detail == Some(wire) => Some(FaultSource::Detail),
+            (ty @ (Type::Text(_) | Type::Json), _) if detail == Some(wire) => {
+                let value = detail_within(ty);
+                let is_short = matches!(value, FaultSource::DetailUpTo(max) if max < USUAL_LENGTH);
+                self.is_last_resort |= is_short && is_required;
+                (is_required || !is_short).then_some(value)
+            }
             (ty, _) => by_name::value(self, wire, ty, &member.presence),
         };
         let may_violate =
             value.as_ref().is_some_and(|value| may_violate(value, types.target(&member.ty)));
-        self.is_doubtful |= may_violate && member.presence == Presence::Required;
-        let value = value.filter(|_| !may_violate || member.presence == Presence::Required);
-        if value.is_none() && member.presence == Presence::Required {
-            self.unfilled.push(format!("property `{wire}`"));
+        if !is_required {
+            return value.filter(|_| !may_violate);
+        }
+
+        self.is_doubtful |= may_violate;
+        self.is_last_resort |= value.is_none();
+        let value = value.or_else(|| last_resort::value(self, wire, &member.ty));
+        if value.is_none() {
+            self.unfilled.push(format!("property `{}{wire}`", self.path));
         }
         value
     }
@@ -190,7 +305,8 @@ impl<'s> Fill<'s> {
         }
     }
 
-    /// Finds values for headers. The server always knows the value of `Allow` for status 405.
+    /// Finds values for headers. The server adds `Allow` to a 405, `WWW-Authenticate` to a 401, and
+    /// `X-Request-Id` to every response.
     fn headers(
         &mut self,
         fields: &[HeaderField],
@@ -201,6 +317,8 @@ impl<'s> Fill<'s> {
         for field in fields {
             let Name { wire, .. } = &field.name;
             let is = |name: &str| wire.eq_ignore_ascii_case(name);
+            let is_added = (is("X-Request-Id") || is("WWW-Authenticate") && status == 401)
+                && matches!(self.source.types.target(&field.ty), Type::Text(text) if text.is_plain());
             match (constant(self.source.types, &field.ty), after_ms) {
                 (Some(Literal::String(value)), _) => headers.push((wire.clone(), value.clone())),
                 (Some(value), _) => headers.push((wire.clone(), value.to_json())),
@@ -208,29 +326,37 @@ impl<'s> Fill<'s> {
                     headers.push((wire.clone(), after.div_ceil(1000).max(1).to_string()));
                 }
                 _ if is("Allow") && status == 405 => {}
-                _ if field.presence == Presence::Required => {
-                    self.unfilled.push(format!("header `{wire}`"));
-                }
-                _ => {}
+                _ if field.presence != Presence::Required => {}
+                _ if is_added => self.is_last_resort = true,
+                _ => self.unfilled.push(format!("header `{wire}`")),
             }
         }
         headers
     }
 
-    fn finish(self, answer: PreparedAnswer) -> Filled {
+    fn finish(self, mut answer: PreparedAnswer) -> Filled {
+        // A range such as `*/*` is no value for `Content-Type`.
+        if let Some(range) = answer.media_type.as_mut().filter(|name| name.contains('*')) {
+            "application/json".clone_into(range);
+        }
         Filled {
             answer,
             unfilled: self.unfilled,
             takes_violations: self.takes_violations,
             is_doubtful: self.is_doubtful,
+            is_last_resort: self.is_last_resort,
         }
     }
 }
 
+/// The sentence, which is cut if the type limits its length.
+pub(super) fn detail_within(ty: &Type) -> FaultSource {
+    let Type::Text(text) = ty else { return FaultSource::Detail };
+    text.max_length.map_or(FaultSource::Detail, FaultSource::DetailUpTo)
+}
+
 /// Returns true if a text that depends on the request can violate the limits of a string.
-fn may_violate(value: &FaultSource, ty: &Type) -> bool {
-    /// Sentences and paths are rarely longer.
-    const USUAL_LENGTH: u64 = 200;
+pub(super) fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     let Type::Text(text) = ty else { return false };
     let fits_format = match text.format {
         None => true,
@@ -239,35 +365,43 @@ fn may_violate(value: &FaultSource, ty: &Type) -> bool {
                 && matches!(format, Format::UriReference | Format::IriReference)
         }
     };
+    let is_cut = matches!(value, FaultSource::DetailUpTo(_));
     let fits_length = text.min_length.is_none_or(|min| min <= 1)
-        && text.max_length.is_none_or(|max| max >= USUAL_LENGTH);
+        && text.max_length.is_none_or(|max| is_cut || max >= USUAL_LENGTH);
     let fits = fits_format && fits_length && text.patterns.is_empty();
     !fits && !matches!(value, FaultSource::Literal(_))
 }
 
-/// How a property of this type represents violations.
-pub(super) fn form(types: &Types, ty: &Type) -> Option<ViolationForm> {
+/// How a property of this type represents violations. `other` finds values for the required
+/// properties of an item that have none of the usual names.
+pub(super) fn form(
+    types: &Types,
+    ty: &Type,
+    other: &dyn Fn(&Member) -> Option<FaultSource>,
+) -> Option<ViolationForm> {
     match types.target(ty) {
         Type::Text(_) => Some(ViolationForm::Joined),
         Type::Array(array) => match types.target(&array.items) {
             Type::Text(_) => Some(ViolationForm::Sentences),
-            items => by_name::violation(types, object(types, items)?).map(ViolationForm::Objects),
+            items => {
+                by_name::violation(types, object(types, items)?, other).map(ViolationForm::Objects)
+            }
         },
         _ => None,
     }
 }
 
 /// Whether a value depends on what is wrong with the request.
-pub(super) fn is_reason(value: &FaultSource) -> bool {
+fn is_reason(value: &FaultSource) -> bool {
     match value {
-        FaultSource::Detail | FaultSource::Violations(_) => true,
+        FaultSource::Detail | FaultSource::DetailUpTo(_) | FaultSource::Violations(_) => true,
         FaultSource::Object(members) => members.iter().any(|(_, value)| is_reason(value)),
         _ => false,
     }
 }
 
 /// The properties of an object that have a constant value and therefore no field.
-pub(super) fn constants(object: &Object) -> Vec<(String, FaultSource)> {
+pub(super) fn constants(object: &Object) -> Members {
     object
         .pins
         .iter()

@@ -98,6 +98,7 @@ fn problem<'a>(
         headers,
         retry: entry.retry.clone(),
         effect: entry.effect,
+        refusal_values: Vec::new(),
     })
 }
 

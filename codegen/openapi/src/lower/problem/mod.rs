@@ -44,6 +44,11 @@ impl Problems {
         self.all.get(id.0 as usize)
     }
 
+    /// Returns true if no schema has codes, not even a list of all codes of the API.
+    pub(super) fn found_no_codes(&self) -> bool {
+        self.all.is_empty() && self.told.is_empty()
+    }
+
     /// The problem of a code under `x-counterpart`.
     pub(super) fn registered(&self, code: &str) -> Option<ProblemId> {
         self.registry.get(code).copied()

@@ -75,7 +75,7 @@ pub(in super::super) fn choices(operations: &mut [Operation]) {
 }
 
 /// The part of a code that names a type: the last part of a URI, or any other code as a whole.
-fn word(code: &str) -> &str {
+pub(in super::super) fn word(code: &str) -> &str {
     if !code.contains(':') && !code.contains('/') {
         return code;
     }

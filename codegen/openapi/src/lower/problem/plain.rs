@@ -229,5 +229,6 @@ fn problem<'a>(
         headers: header::pinned(lowering, answer.headers.clone()),
         retry: None,
         effect: None,
+        refusal_values: Vec::new(),
     })
 }

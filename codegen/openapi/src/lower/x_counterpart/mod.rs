@@ -10,6 +10,7 @@ pub(super) use phase_order::default_order;
 pub(crate) use problems::{CodeEntry, Registry};
 
 use super::context::Lowering;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Outside, Phase};
 
@@ -61,8 +62,21 @@ pub(super) fn read<'a>(lowering: &mut Lowering<'a>) -> Notation<'a> {
     }
 }
 
+/// Reports the `discriminator` of a document without codes, where it is probably misspelt. With
+/// `codes`, each of them reports that.
+pub(super) fn unknown_discriminator(root: Node<'_>, diagnostics: &mut Diagnostics) {
+    let problems = root.get(EXTENSION).and_then(|node| node.get("problems"));
+    let problems = problems.filter(|problems| problems.get("codes").is_none());
+    let Some(node) = problems.and_then(|problems| problems.get("discriminator")) else { return };
+    let Some(name) = node.as_str().filter(|name| !matches!(*name, "code" | "type")) else { return };
+    diagnostics.push(
+        Diagnostic::error(codes::policy::VALUE, format!("no error response has codes in `{name}`"))
+            .at(node.span(), "unknown property")
+            .help("name a required property at the top of the body that has `const` or `enum`"),
+    );
+}
+
 fn version(lowering: &mut Lowering<'_>, node: Node<'_>) {
-    use counterpart_diagnostic::{Diagnostic, codes};
     let written = node.get("notation");
     if written.and_then(Node::as_u64) == Some(1) {
         return;

@@ -67,8 +67,8 @@ pub(super) fn read<'a>(
     node: Node<'a>,
 ) -> Option<(Option<Registry<'a>>, Option<&'a str>)> {
     let node = lowering.x_object(node, PROBLEMS)?;
-    let discriminator = lowering.x_choice(node, "discriminator", &["code", "type"]);
     let mut text = |member| node.get(member).and_then(|value| lowering.x_string(value));
+    let discriminator = text("discriminator");
     let media_type = text("media-type").unwrap_or("application/problem+json");
     let type_base = text("type-base");
     let everywhere = node.get("everywhere").map(|node| lowering.x_texts(node)).unwrap_or_default();

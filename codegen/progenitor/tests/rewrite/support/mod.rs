@@ -288,6 +288,7 @@ pub(crate) fn problem(
         members,
         closed: false,
         headers: Vec::new(),
+        refusal_values: Vec::new(),
         retry: None,
         effect: None,
     });

@@ -6,9 +6,9 @@
 /// With `impl for` in place of `pub enum`, the enum is declared next to the call. The compiler then
 /// shows that declaration, and not this macro, when a `match` lacks a variant.
 ///
-/// `from` lists enums with fewer problems, which convert into this one. `body` lists types that are
-/// the body of a single variant, into which they convert. `status` lists the variants that have the
-/// name of a type in `server::status`, and convert from it.
+/// `body` lists types that are the body of a single variant, into which they convert. `status` lists
+/// the variants that have the name of a type in `server::status`, and convert from it. Crates of
+/// 0.1.4 and earlier have `from` in place of `conversions!`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! problems {
@@ -126,6 +126,66 @@ macro_rules! problems {
                         $(Self::$coded(ref problem) => ::std::fmt::Display::fmt(problem, _f),)?
                         $(Self::$variant { .. } => _f.write_str(stringify!($variant ($status))),)?
                     )*
+                }
+            }
+        }
+    };
+}
+
+/// Implements `From` between the error enums of operations.
+///
+/// The enums of a group that lists its variants after `with` convert into each other. `from` names
+/// groups with fewer errors by their first enum. All their enums convert into all of this group.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! conversions {
+    ($($(#[$condition:meta])* group $enums:tt $(with $variants:tt)? $(from { $($smaller:ident),* $(,)? })?;)*) => {
+        $($($crate::__conversions! { name $variants $enums })?)*
+        $(
+            $(#[$condition])*
+            const _: () = {
+                $($crate::__conversions! { among $variants $enums })?
+                $($($smaller! { $enums })*)?
+            };
+        )*
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __conversions {
+    // A macro with the name of the group's first enum converts the group into other enums.
+    (name $variants:tt { $first:ident $(, $other:ident)* $(,)? }) => {
+        #[allow(unused_macros, reason = "no other group may have these errors")]
+        macro_rules! $first {
+            ($wider:tt) => { $crate::__conversions! { all $variants { $first $(, $other)* } $wider } };
+        }
+    };
+    // Halving the group keeps the recursion below the compiler's limit of 128.
+    (among $variants:tt { $only:ident $(,)? }) => {};
+    (among $variants:tt { $($left:ident, $right:ident),+ $(,)? }) => {
+        $crate::__conversions! { halves $variants { $($left),+ } { $($right),+ } }
+    };
+    (among $variants:tt { $first:ident $(, $left:ident, $right:ident)+ $(,)? }) => {
+        $crate::__conversions! { halves $variants { $first $(, $left)+ } { $($right),+ } }
+    };
+    (halves $variants:tt $left:tt $right:tt) => {
+        $crate::__conversions! { among $variants $left }
+        $crate::__conversions! { among $variants $right }
+        $crate::__conversions! { all $variants $left $right }
+        $crate::__conversions! { all $variants $right $left }
+    };
+    (all $variants:tt { $($from:ident),+ } $wider:tt) => {
+        $($crate::__conversions! { each $variants $from $wider })+
+    };
+    (each $variants:tt $from:ident { $($into:ident),+ $(,)? }) => {
+        $($crate::__conversions! { one $variants $from $into })+
+    };
+    (one { $($variant:ident $(($value:ident))? $({ $($field:ident),* $(,)? })?),* $(,)? } $from:ident $into:ident) => {
+        impl From<$from> for $into {
+            fn from(problem: $from) -> Self {
+                match problem {
+                    $($from::$variant $(($value))? $({ $($field),* })? => Self::$variant $(($value))? $({ $($field),* })?,)*
                 }
             }
         }

@@ -191,10 +191,14 @@ macro_rules! __constructor {
     };
 }
 
-/// Implements `new` for a struct that another macro has declared, with all of these fields.
+/// Implements `new` for a struct that another macro has declared, with all of these fields. After
+/// `impl`, it implements setters.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! constructor {
+    (impl $name:ident $setters:tt) => {
+        $crate::__setters!($name $setters);
+    };
     ($name:ident [$($presence:ident $field:ident),* $(,)?]
         new($($required:ident: $type:ty),* $(,)?) into $converted:tt;) => {
         $crate::__constructor!($name [$($presence $field)*] [] new($($required: $type),*) into $converted);

@@ -57,10 +57,8 @@ impl ErrorContext<'_> {
     fn prepared(&self, prepared: &PreparedResponse, rejection: &Rejection) -> Response<Body> {
         let mut response = response(to_status(prepared.status), Body::empty());
         if let Some(media_type) = prepared.media_type {
-            let mut w = Writer::default();
-            ErrorValue { context: self, rejection, violation: None }
-                .write_members(&mut w, prepared.members);
-            *response.body_mut() = Body::from(w.into_text());
+            let value = ErrorValue { context: self, rejection, violation: None };
+            *response.body_mut() = Body::from(value.body(media_type, prepared.members));
             response.headers_mut().insert(http::header::CONTENT_TYPE, header(media_type));
         }
         set_problem_code(&mut response, prepared.code);

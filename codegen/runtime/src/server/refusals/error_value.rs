@@ -3,6 +3,7 @@
 use super::error_response::ErrorContext;
 use super::rejection::{Rejection, RequestViolation};
 use crate::json::{Encode, Pin, Writer, error_text};
+use crate::message::media::essence;
 use crate::server::surface::{Form, Members, Source};
 use std::collections::BTreeMap;
 
@@ -16,7 +17,27 @@ pub(crate) struct ErrorValue<'r> {
 }
 
 impl ErrorValue<'_> {
-    pub(crate) fn write_members(self, w: &mut Writer, members: Members) {
+    /// The body of a response with this media type.
+    pub(crate) fn body(self, media_type: &str, members: Members) -> String {
+        let mut w = Writer::default();
+        match members {
+            [("", whole)] if essence(media_type).eq_ignore_ascii_case("text/plain") => {
+                return self.sentence(*whole);
+            }
+            [("", whole)] => self.write(&mut w, *whole),
+            _ => self.write_members(&mut w, members),
+        }
+        w.into_text()
+    }
+
+    fn sentence(self, source: Source) -> String {
+        let own = self.violation.map(|violation| violation.message.clone());
+        let text = own.unwrap_or_else(|| self.rejection.detail());
+        let Source::DetailUpTo(most) = source else { return text };
+        text.chars().take(usize::try_from(most).unwrap_or(usize::MAX)).collect()
+    }
+
+    fn write_members(self, w: &mut Writer, members: Members) {
         w.begin();
         for (name, source) in members {
             w.required(name, &Property(self, *source));
@@ -27,10 +48,7 @@ impl ErrorValue<'_> {
     fn write(self, w: &mut Writer, source: Source) {
         match source {
             Source::Literal(json) => Pin::Json(json).encode(w),
-            Source::Detail => match self.violation {
-                Some(violation) => violation.message.encode(w),
-                None => self.rejection.detail().encode(w),
-            },
+            Source::Detail | Source::DetailUpTo(_) => self.sentence(source).encode(w),
             Source::Instance => self.context.instance.encode(w),
             Source::RequestId => self.context.request_id.encode(w),
             Source::Object(members) => self.write_members(w, members),

@@ -197,6 +197,8 @@ pub(super) struct Fill<'s> {
     pub(super) depth: usize,
     /// The names of those objects, each with a dot.
     path: String,
+    /// True within an optional object, which is omitted rather than filled as a last resort.
+    is_optional: bool,
     unfilled: Vec<String>,
     takes_violations: bool,
     is_doubtful: bool,
@@ -210,6 +212,7 @@ impl<'s> Fill<'s> {
             status,
             depth: 0,
             path: String::new(),
+            is_optional: false,
             unfilled: Vec::new(),
             takes_violations: false,
             is_doubtful: false,
@@ -247,7 +250,8 @@ impl<'s> Fill<'s> {
         object: &Object,
         presence: &Presence,
     ) -> Option<FaultSource> {
-        let mut inner = self.within(wire);
+        let is_optional = self.is_optional || *presence != Presence::Required;
+        let mut inner = Self { is_optional, ..self.within(wire) };
         let value = FaultSource::Object(inner.object(object));
         self.takes_violations |= inner.takes_violations;
         if *presence == Presence::Required {
@@ -291,7 +295,10 @@ impl<'s> Fill<'s> {
 
         self.is_doubtful |= may_violate;
         self.is_last_resort |= value.is_none();
-        let value = value.or_else(|| last_resort::value(self, wire, &member.ty));
+        let value = match value {
+            None if !self.is_optional => last_resort::value(self, wire, &member.ty),
+            value => value,
+        };
         if value.is_none() {
             self.unfilled.push(format!("property `{}{wire}`", self.path));
         }

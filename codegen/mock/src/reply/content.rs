@@ -6,6 +6,7 @@ use std::task::{Context, Poll};
 use counterpart::message::{Draft, Format};
 use counterpart::{Body, Event, Events, Json, Lines};
 use counterpart_document::load::Node;
+use counterpart_formats::media_type::essence;
 use counterpart_model::{Content, Literal, Media, MemberSource, Part, Problem, Type};
 use futures_core::Stream;
 
@@ -182,9 +183,7 @@ fn file(media_type: &'static str, examples: &[Example<'_>]) -> Payload {
 }
 
 fn placeholder(media_type: &str) -> &'static str {
-    let subtype =
-        media_type.split(';').next().and_then(|essence| essence.rsplit(['/', '+']).next());
-    match subtype.unwrap_or_default().trim() {
+    match essence(media_type).rsplit(['/', '+']).next().unwrap_or_default() {
         "json" => "\"example\"",
         "html" => "<!doctype html>\n<title>Example</title>\n<p>An example page.</p>\n",
         "xml" => "<example/>",

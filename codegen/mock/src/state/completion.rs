@@ -42,9 +42,7 @@ impl Request<'_, '_> {
             let example = self.example(own.unwrap_or(view), self.store.next_serial());
             for member in declared::members(&self.composer, &view.ty, resource) {
                 let name = &member.name.wire;
-                let is_set = resource
-                    .get(name)
-                    .is_some_and(|value| !value.is_null() || self.allows(member, value));
+                let is_set = resource.get(name).is_some_and(|value| self.is_set(member, value));
                 let is_wanted =
                     optional == Optional::Added || self.composer.validator().requires(member);
                 if !is_set
@@ -61,6 +59,25 @@ impl Request<'_, '_> {
                 self.composer.repaired(&view.ty, &parts).ok().as_ref().and_then(constant)
             {
                 fill(resource, valid);
+            }
+        }
+    }
+
+    /// Restores the `old` values that a change has removed although responses of this type require
+    /// them. No server can remove these, and [`complete`](Self::complete) would invent others.
+    pub(super) fn keep_required(&self, ty: &Type, resource: &mut Value, old: &Value) {
+        if !resource.is_object() {
+            return;
+        }
+
+        for member in declared::members(&self.composer, ty, resource) {
+            let name = &member.name.wire;
+            let Some(old) = old.get(name) else { continue };
+            let value = resource.get_mut(name);
+            if let Some(value) = value.filter(|value| self.is_set(member, value)) {
+                self.keep_required(&member.ty, value, old);
+            } else if self.composer.validator().requires(member) {
+                resource[name] = old.clone();
             }
         }
     }
@@ -117,6 +134,10 @@ impl Request<'_, '_> {
             Type::Integer(_) if is_counter => first_allowed(&[json!(0)]).or(example),
             _ => example,
         }
+    }
+
+    fn is_set(&self, member: &Member, value: &Value) -> bool {
+        !value.is_null() || self.allows(member, value)
     }
 
     fn allows(&self, member: &Member, value: &Value) -> bool {

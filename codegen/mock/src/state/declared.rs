@@ -4,9 +4,9 @@
 //! response shows only its own.
 
 use counterpart_model::{Additional, Literal, Member, Object, OneWay, Shape, Type, UnionVariant};
-use counterpart_values::Side;
 use counterpart_values::json::literal;
 use counterpart_values::union::{tag_property, variants};
+use counterpart_values::{Side, Validator};
 use serde_json::{Map, Value};
 
 use crate::values::{Composer, is_read_only};
@@ -21,7 +21,7 @@ pub(super) fn parts(composer: &Composer<'_, '_>, side: Side, ty: &Type, value: &
         return literal(value.clone());
     }
 
-    let (variant, _) = variant(composer, ty, value);
+    let (variant, _) = variant(composer.validator(), ty, value);
     match (variant, value) {
         (Type::Array(array), Value::Array(items)) => Literal::Array(
             items.iter().map(|item| parts(composer, side, &array.items, item)).collect(),
@@ -51,7 +51,7 @@ pub(super) fn members<'t, 'd: 't>(
     ty: &'t Type,
     value: &Value,
 ) -> &'t [Member] {
-    let (variant, _) = variant(composer, ty, value);
+    let (variant, _) = variant(composer.validator(), ty, value);
     match composer.types().definition_of(variant).map(|definition| &definition.shape) {
         Some(Shape::Object(object)) => &object.members,
         _ => &[],
@@ -66,7 +66,7 @@ fn properties(
     (value, given): (&Value, &Map<String, Value>),
 ) -> Option<Literal> {
     let types = composer.types();
-    let (variant, tag) = variant(composer, ty, value);
+    let (variant, tag) = variant(composer.validator(), ty, value);
     let definition = types.definition_of(variant)?;
     let Shape::Object(object) = &definition.shape else { return None };
     let mut kept: Vec<(String, Literal)> = Vec::new();
@@ -116,12 +116,12 @@ fn declares(object: &Object, name: &str) -> bool {
 
 /// The type behind aliases and unions that a value most likely means, and the name of the
 /// discriminator. The value need not be valid: it may lack what the server adds.
-fn variant<'t, 'd: 't>(
-    composer: &Composer<'_, 'd>,
+pub(crate) fn variant<'t, 'd: 't>(
+    validator: &Validator<'d>,
     ty: &'t Type,
     value: &Value,
 ) -> (&'t Type, Option<&'t str>) {
-    let types = composer.types();
+    let types = validator.types();
     let mut ty = types.behind(ty);
     let mut tag = None;
 
@@ -133,7 +133,7 @@ fn variant<'t, 'd: 't>(
             let has_tag = variant.tags.iter().any(|tag| Some(tag.as_str()) == sent_tag);
             let members = types.properties_of(&variant.ty);
             let shared = members.filter(|member| value.get(&member.name.wire).is_some()).count();
-            (has_tag, shared, composer.validator().check(&variant.ty, value).is_ok())
+            (has_tag, shared, validator.check(&variant.ty, value).is_ok())
         };
 
         // Of equally likely ones, the first is taken.

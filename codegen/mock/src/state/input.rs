@@ -77,7 +77,7 @@ impl<'d> Request<'_, 'd> {
     }
 
     /// The query parameters with the names of properties, for an operation that has no body.
-    fn query_values(&self, kind: Option<&Kind>) -> Value {
+    pub(super) fn query_values(&self, kind: Option<&Kind>) -> Value {
         let types = self.composer.types();
         let is_property =
             |name: &str| kind.is_some_and(|kind| kind.property(types, name).is_some());
@@ -91,10 +91,14 @@ impl<'d> Request<'_, 'd> {
     /// The words of each outermost field in `updateMask` (AIP-134). `None` stands for all fields.
     fn update_mask(&self) -> Option<Vec<Vec<String>>> {
         let mut parameters = self.sent.parameters_of(self.operation);
-        let (_, mask) = parameters.find(|(one, _)| words(&one.name.wire) == ["update", "mask"])?;
+        let (_, mask) = parameters.find(|(one, _)| is_update_mask(&one.name.wire))?;
         let mask = mask.as_str().filter(|mask| !matches!(*mask, "" | "*"))?;
         Some(mask.split(',').filter_map(|path| path.split('.').next()).map(words).collect())
     }
+}
+
+pub(super) fn is_update_mask(parameter: &str) -> bool {
+    words(parameter) == ["update", "mask"]
 }
 
 /// Applies a merge patch (RFC 7396), except that a declared property becomes `null` instead of

@@ -6,6 +6,7 @@
 //! 2. `request` acts on the `store`, according to the [role](crate::resources::Role) of the
 //!    operation. For a new resource, `ids` finds the id, and `completion` the other properties that
 //!    the caller has not sent. For a list, `selection` applies the filters, and `page` cuts a page.
+//!    `ignored` names the query parameters that none of them uses.
 //! 3. The result is an [`Effect`], or a [`Refusal`]. The reply selects the response for it.
 //! 4. `body` puts the resources into a generated body of that response, and `page_facts` the counts
 //!    and cursors. `declared` leaves out what the response does not have.
@@ -14,6 +15,7 @@ mod body;
 mod completion;
 mod declared;
 mod ids;
+mod ignored;
 mod input;
 mod page;
 mod page_facts;
@@ -25,6 +27,7 @@ use counterpart_values::resources::Address;
 use serde_json::Value;
 
 use crate::resources::Kind;
+pub(crate) use declared::variant;
 pub(crate) use ids::{first_id, typed};
 use page::Page;
 pub(crate) use request::{Examples, Request};

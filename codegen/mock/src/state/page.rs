@@ -154,6 +154,16 @@ impl<'d> Request<'_, 'd> {
         page
     }
 
+    /// The names of the parameters that select a page or its size.
+    pub(super) fn page_parameters(&self, kind: &Kind) -> Vec<String> {
+        let Controls { size, number, offset, cursor } = self.controls(kind);
+        [size, number, offset, cursor].into_iter().flatten().map(|control| control.name).collect()
+    }
+
+    pub(super) fn declared_query_names(&self) -> Vec<String> {
+        self.query_controls().into_iter().map(|control| control.name).collect()
+    }
+
     fn controls(&self, kind: &Kind) -> Controls<'d> {
         let types = self.composer.types();
         let policy = self.operation.policy.page.as_ref();

@@ -53,6 +53,7 @@ impl<'d> Request<'_, 'd> {
             self.check_existence(kind, address)?;
         }
 
+        self.note_ignored_parameters(role);
         let Some((role, kind)) = role else { return Ok(self.act_on(parents.pop())) };
         match role {
             Role::Create => self.create(kind),
@@ -174,9 +175,12 @@ impl<'d> Request<'_, 'd> {
         &mut self,
         kind: &'d Kind,
         address: &Address,
-        resource: Value,
+        mut resource: Value,
         optional: Optional,
     ) -> Result<Effect<'d>, Refusal> {
+        let old = self.existing(kind, address)?;
+        kind.views.iter().for_each(|view| self.keep_required(&view.ty, &mut resource, &old));
+
         let key = kind.key.as_ref().and_then(|(place, _)| place.last());
         let can_move =
             kind.is_posted && key.is_some_and(|key| !is_id(key) && kind.writable.contains(key));
@@ -215,11 +219,14 @@ impl<'d> Request<'_, 'd> {
 
     fn clear(&mut self, kind: &Kind) {
         // A parameter that the mock does not understand may exclude any resource.
-        if self.has_only_filters(kind) {
-            for item in self.selected(kind) {
-                self.store.remove(&item.address);
-                self.store.remove_below(&item.address);
-            }
+        if !self.has_only_filters(kind) {
+            self.visit.note("nothing was deleted, because a parameter is no filter".to_owned());
+            return;
+        }
+
+        for item in self.selected(kind) {
+            self.store.remove(&item.address);
+            self.store.remove_below(&item.address);
         }
     }
 

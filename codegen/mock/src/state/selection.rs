@@ -26,8 +26,9 @@ impl Item {
     }
 }
 
-/// A query parameter with the name of a property.
+/// A query parameter with the name of a property, or with its singular or plural.
 struct Filter {
+    parameter: String,
     property: String,
     /// The property must have one of these values.
     values: Vec<String>,
@@ -51,6 +52,10 @@ impl Request<'_, '_> {
 
     pub(super) fn has_only_filters(&self, kind: &Kind) -> bool {
         self.filters(kind).all(|filter| filter.is_some())
+    }
+
+    pub(super) fn filter_names(&self, kind: &Kind) -> Vec<String> {
+        self.filters(kind).flatten().map(|filter| filter.parameter).collect()
     }
 
     /// Whether a resource belongs to the parent in the path: by its own path, by that of its
@@ -82,20 +87,35 @@ impl Request<'_, '_> {
     /// One for each query parameter of the request; `None` for those that are no filters.
     fn filters(&self, kind: &Kind) -> impl Iterator<Item = Option<Filter>> {
         let types = self.composer.types();
+        let for_pages = self.page_parameters(kind);
         let parameters = self.sent.parameters_of(self.operation);
         parameters.filter(|(one, _)| one.place == Place::Query).map(move |(parameter, value)| {
             let name = &parameter.name.wire;
-            let mut members = kind.views.iter().flat_map(|view| types.properties_of(&view.ty));
-            let member = members.find(|member| words(&member.name.wire) == words(name))?;
+            let members = || kind.views.iter().flat_map(|view| types.properties_of(&view.ty));
+            let exact = members().find(|member| words(&member.name.wire) == words(name));
+            // A flag such as `comments=true` asks for more data, and is no value of `comment`.
+            let member = exact.or_else(|| {
+                members()
+                    .find(|member| stem(&member.name.wire) == stem(name) && !value.is_boolean())
+            })?;
             let ty = types.item_at(&member.ty, &[]).unwrap_or(&member.ty);
 
+            // Many documents declare a plural such as `ids=1,2` as a string.
+            let mut values = texts(value);
+            if let (None, Some(list)) = (exact, value.as_str()) {
+                values.extend(list.split(',').map(str::to_owned));
+            }
+
             // `state=all` is no state, and an empty field of a form no condition.
-            let values = texts(value);
             let is_value = |text: &String| {
                 !text.is_empty() && typed(self.composer.validator(), ty, text).is_some()
             };
-            (values.iter().any(is_value) && !is_page_parameter(name))
-                .then(|| Filter { property: member.name.wire.clone(), values })
+            (values.iter().any(is_value) && !is_page_parameter(name) && !for_pages.contains(name))
+                .then(|| Filter {
+                    parameter: name.clone(),
+                    property: member.name.wire.clone(),
+                    values,
+                })
         })
     }
 }

@@ -197,3 +197,49 @@ async fn items_without_a_path_are_listed() {
         json!({ "pets": [{ "id": 1, "name": "Rex" }], "petsCount": 1 })
     );
 }
+
+#[tokio::test]
+async fn singular_and_plural_filter_and_other_parameters_get_a_note() {
+    let [text, integer] = ["string", "integer"].map(|name| json!({ "type": name }));
+    let item = object(json!({
+        "id": { "type": "integer", "readOnly": true },
+        "tags": array(&text), "status": text, "sizes": array(&integer),
+    }));
+    let query = json!({
+        "tag": text, "ids": array(&integer), "statuses": text, "q": text, "size": integer,
+        "sort": { "type": "string", "default": "id" },
+    });
+    let parameters = query.as_object().unwrap().iter();
+    let parameters: Value = parameters
+        .map(|(name, schema)| json!({ "name": name, "in": "query", "schema": schema }))
+        .collect();
+    let mut operations = json!({
+        "GET /items": reading(&array(&item)),
+        "GET /items/{id}": reading(&item),
+        "DELETE /items": deleting(),
+    });
+    for operation in operations.as_object_mut().unwrap().values_mut() {
+        operation["parameters"] = parameters.clone();
+    }
+    operations["POST /items"] = operation(&item, 201, &item);
+    let mock = with_operations(operations);
+    for (tags, status) in [(vec!["a"], "new"), (vec!["a", "b"], "open"), (vec![], "done")] {
+        write(&mock, "POST /items", json!({ "tags": tags, "status": status })).await;
+    }
+
+    for (query, ids, note) in [
+        ("tag=b", vec![2], ""),
+        ("ids=1&ids=3", vec![1, 3], ""),
+        ("statuses=new,done", vec![1, 3], ""),
+        ("size=2&undeclared=1", vec![1, 2], ""),
+        ("tag=a&sort=status&q=x", vec![1, 2], "`q`, `sort` had no effect"),
+    ] {
+        let reply = send(&mock, &format!("GET /items?{query}")).await;
+        assert_eq!((column(&reply.json(), "id"), reply.header("mock-note")), (json!(ids), note));
+    }
+    assert_eq!(send(&mock, "GET /items/1?q=x").await.notes(), ["`q` had no effect"]);
+    assert_eq!(
+        send(&mock, "DELETE /items?q=x").await.notes(),
+        ["`q` had no effect", "nothing was deleted, because a parameter is no filter"]
+    );
+}

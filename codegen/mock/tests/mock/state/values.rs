@@ -163,3 +163,28 @@ async fn other_operations_repeat_the_values_that_fit() {
         write(&mock, "POST /login", json!({ "user": "ann", "age": "old", "token": "x" })).await;
     assert_eq!(reply.json(), json!({ "user": "ann", "age": 3, "token": "t" }));
 }
+
+#[tokio::test]
+async fn a_change_keeps_the_values_that_responses_require() {
+    let text = json!({ "type": ["string", "null"] });
+    let place = object(json!({ "shelf": text, "room": text }));
+    let change = object(json!({ "title": text, "note": text, "place": place }));
+    let mut item = change.clone();
+    item["required"] = json!(["title"]);
+    item["properties"]["title"] = json!({ "type": "string", "minLength": 1 });
+    item["properties"]["place"]["required"] = json!(["room"]);
+    let mock = with_operations(json!({
+        "POST /items": operation(&item, 201, &item),
+        "PUT /items/{id}": operation(&change, 200, &item),
+        "PATCH /items/{id}": operation(&change, 200, &item),
+    }));
+    let mut stored = json!({ "title": "Milk", "note": "Old", "place": { "room": "Hall" } });
+    write(&mock, "POST /items", stored.clone()).await;
+
+    let patched = write(&mock, "PATCH /items/1", json!({ "title": null })).await;
+    assert_eq!(patched.json(), stored);
+
+    let replaced = write(&mock, "PUT /items/1", json!({ "place": { "shelf": "Top" } })).await;
+    stored = json!({ "title": "Milk", "place": { "shelf": "Top", "room": "Hall" } });
+    assert_eq!(replaced.json(), stored);
+}

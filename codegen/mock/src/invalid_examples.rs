@@ -1,18 +1,21 @@
 //! Finds the examples of a document that violate their schema, for `counterpart check`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
+use counterpart_formats::json_pointer::escape;
 use counterpart_model::{
     Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
+    Types,
 };
 use counterpart_values::resources::percent_decoded;
 use counterpart_values::{Side, Validator, Violation, json};
+use serde_json::Value;
 
 use crate::document::node_at;
-use crate::state::typed;
+use crate::state::{typed, variant};
 use crate::values::examples_of;
 
 /// Reports the examples of schemas, parameters and JSON bodies that their schema does not allow.
@@ -31,10 +34,8 @@ pub fn invalid_examples(contract: &Contract, resolver: &Resolver<'_>) -> Diagnos
     }
 
     let mut diagnostics = Diagnostics::default();
-    for (span, verdict) in search.verdicts {
-        if let Err(violation) = verdict {
-            diagnostics.push(warning(span, &violation));
-        }
+    for (span, mistake) in search.verdicts.into_values().flatten() {
+        diagnostics.push(warning(span, mistake));
     }
     diagnostics
 }
@@ -45,8 +46,11 @@ struct Search<'a, 'd> {
     responses: Validator<'a>,
     /// By the position of the example. One that several types share, as through `allOf`, only has
     /// to fit one of them.
-    verdicts: BTreeMap<Span, Result<(), Violation>>,
+    verdicts: BTreeMap<Span, Mistakes>,
 }
+
+/// The position and the description of each mistake in an example.
+type Mistakes = BTreeSet<(Span, String)>;
 
 impl<'d> Search<'_, 'd> {
     fn definitions(&mut self, contract: &Contract) {
@@ -84,7 +88,7 @@ impl<'d> Search<'_, 'd> {
         for example in self.examples(holder) {
             let text = example.as_str().filter(|_| example.key() != Some("dataValue"));
             if text.is_some_and(|text| self.is_serialized(parameter, text)) {
-                self.verdicts.insert(example.place(), Ok(()));
+                self.verdicts.insert(example.place(), Mistakes::new());
             } else {
                 self.judge(example, &parameter.ty, &[Side::Request]);
             }
@@ -147,12 +151,8 @@ impl<'d> Search<'_, 'd> {
         }
     }
 
-    /// An example only has to be valid on one of the sides.
+    /// An example is meant for the side on which it has the fewest mistakes.
     fn judge(&mut self, example: Node<'d>, ty: &Type, sides: &[Side]) {
-        let span = example.place();
-        if self.verdicts.get(&span).is_some_and(Result::is_ok) {
-            return;
-        }
         let Some(value) = json::constant(&counterpart_openapi::literal(example)) else { return };
 
         for side in sides {
@@ -160,12 +160,11 @@ impl<'d> Search<'_, 'd> {
                 Side::Request => &self.requests,
                 Side::Response => &self.responses,
             };
-            let violation = validator.check(ty, &value).err().filter(|one| !one.is_limit());
-            let Some(violation) = violation else {
-                self.verdicts.insert(span, Ok(()));
-                return;
-            };
-            self.verdicts.entry(span).or_insert(Err(violation));
+            let found = mistakes(validator, ty, (example, &value), "");
+            let known = self.verdicts.get(&example.place());
+            if known.is_none_or(|known| found.len() < known.len()) {
+                self.verdicts.insert(example.place(), found);
+            }
         }
     }
 
@@ -174,9 +173,58 @@ impl<'d> Search<'_, 'd> {
     }
 }
 
-fn warning(example: Span, Violation { pointer, message }: &Violation) -> Diagnostic {
-    let subject = if pointer.is_empty() { "it".to_owned() } else { format!("`{pointer}`") };
+/// The validator stops at its first violation, so each part of an invalid value is checked again.
+/// `above` is the pointer to the value in its example.
+fn mistakes(
+    validator: &Validator<'_>,
+    ty: &Type,
+    (node, value): (Node<'_>, &Value),
+    above: &str,
+) -> Mistakes {
+    let violation = validator.check(ty, value).err().filter(|one| !one.is_limit());
+    let Some(Violation { pointer, message }) = violation else { return Mistakes::new() };
+    let part = node.at(&pointer).unwrap_or(node);
+    let mut found = Mistakes::from([match format!("{above}{pointer}").as_str() {
+        "" => (part.place(), format!("it {message}")),
+        pointer if part.is_empty() => (part.span(), format!("`{pointer}` {message}")),
+        pointer => (part.place(), format!("`{pointer}` {message}")),
+    }]);
+
+    // If the value as a whole has the wrong type, its parts have none.
+    let (ty, _) = variant(validator, ty, value);
+    if matches!(ty, Type::Array(_) | Type::Tuple(_)) != value.is_array() {
+        return found;
+    }
+
+    let items = value.as_array().into_iter().flatten().enumerate();
+    let items = items.map(|(index, item)| (index.to_string(), item));
+    let properties = value.as_object().into_iter().flatten();
+    for (step, part) in items.chain(properties.map(|(name, part)| (name.clone(), part))) {
+        let pointer = format!("/{}", escape(&step));
+        if let Some((ty, node)) = part_type(validator.types(), ty, &step).zip(node.at(&pointer)) {
+            found.extend(mistakes(validator, ty, (node, part), &format!("{above}{pointer}")));
+        }
+    }
+    found
+}
+
+/// The type of the item with this index, or of the property with this name.
+fn part_type<'t>(types: &'t Types, ty: &'t Type, step: &str) -> Option<&'t Type> {
+    match (ty, types.definition_of(ty).map(|definition| &definition.shape)) {
+        (Type::Array(array), _) => Some(&array.items),
+        (Type::Tuple(tuple), _) => {
+            tuple.prefix.get(step.parse::<usize>().ok()?).or(tuple.rest.as_ref())
+        }
+        (Type::Map(map), _) => Some(&map.values),
+        (_, Some(Shape::Object(object))) => {
+            object.members.iter().find(|member| member.name.wire == step).map(|member| &member.ty)
+        }
+        _ => None,
+    }
+}
+
+fn warning(place: Span, mistake: String) -> Diagnostic {
     Diagnostic::warning(codes::lint::INVALID_EXAMPLE, "an example violates its schema")
-        .at(example, format!("{subject} {message}"))
+        .at(place, mistake)
         .help("correct the example or the schema")
 }

@@ -88,9 +88,45 @@ fn only_examples_that_violate_their_schema_are_annotated() {
     let expected = [
         annotation("line=20,col=14", "it lacks the required property `name`"),
         annotation("line=26,col=60", "it must be an integer, not a string"),
-        annotation("line=29,col=7", "`/name` must have at most 3 characters, not 5"),
+        annotation("line=29,col=24", "`/name` must have at most 3 characters, not 5"),
     ];
     assert_eq!(lines, expected);
+}
+
+#[test]
+fn each_mistake_of_an_example_is_marked_at_its_value() {
+    let components = "components:
+  schemas:
+    Pet:
+      type: object
+      required: [id]
+      properties:
+        id: { type: integer }
+        name: { type: string }
+        toys: { type: array, items: { oneOf: [{ $ref: '#/components/schemas/Pet' }, { type: string }] } }
+        state: { enum: [open] }
+      example:
+        name: null
+        toys: [ball, { id: a, name: 2 }]
+        state: test
+";
+
+    let (code, output) = check("each-mistake", "", components, &["--format", "github"]);
+
+    let lines = output.lines().filter(|line| line.contains("CP2920"));
+    let mistakes = lines.map(|line| {
+        let position = line.split_once("yaml,").unwrap().1.split_once(",title").unwrap().0;
+        format!("{position}: {}", line.split("%0A").nth(1).unwrap())
+    });
+    let expected = [
+        "line=21,col=7: it lacks the required property `id`",
+        "line=22,col=15: `/name` must be a string, not null",
+        "line=23,col=28: `/toys/1/id` must be an integer, not a string",
+        "line=23,col=37: `/toys/1/name` must be a string, not a number",
+        "line=24,col=16: `/state` must be \"open\"",
+    ];
+    assert_eq!(mistakes.collect::<Vec<_>>(), expected);
+    assert_eq!(code, Some(0));
 }
 
 #[test]

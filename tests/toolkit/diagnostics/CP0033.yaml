@@ -5,4 +5,4 @@ paths:
     get:
       operationId: listThings
       responses: { '204': { description: Done. } }
-x-owner: !include owner.yaml
+tags: [{ name: things, description: !include things.md }]

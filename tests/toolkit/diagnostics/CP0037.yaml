@@ -5,4 +5,4 @@ paths:
     get:
       operationId: listThings
       responses: { '204': { description: Done. } }
-x-limit: .inf
+components: { schemas: { Size: { maximum: .inf } } }

@@ -195,7 +195,8 @@ crate::code::codes! {
     /// "{id}": { type: string }
     /// ```
     YAML_NAME = "CP0034" "name of an object entry is not a string";
-    /// A file must contain one YAML document. Only the first one is read.
+    /// A file must contain one YAML document. Only the first one is read. Empty ones, as after a
+    /// last line `---`, do not count.
     ///
     /// ```yaml
     /// openapi: 3.1.0
@@ -227,6 +228,17 @@ crate::code::codes! {
     ///
     /// Remove the limit, or write a finite number. Quote the value if it is meant as a string.
     YAML_NUMBER = "CP0037" "number is not finite";
+    /// An extension for another tool has YAML that JSON cannot express: a tag, a number that is not
+    /// finite, or a name that is no string. The contract does not depend on that extension.
+    ///
+    /// ```yaml
+    /// x-amazon-apigateway-integration:
+    ///   credentials: !GetAtt Role.Arn
+    /// ```
+    ///
+    /// The `openapi.json` of a crate or a mock has the value without its tag, `null` for the number,
+    /// and no entry for the name. Give the other tool the original file, and accept this warning.
+    YAML_IN_EXTENSION = "CP0038" "an extension has YAML that JSON cannot express";
     /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action
     /// has a `target`, and one of `update`, `copy` and `remove: true`.
     ///

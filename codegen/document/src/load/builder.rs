@@ -195,8 +195,16 @@ impl Builder {
 
     /// The name of an object entry.
     pub(super) fn key(&self, node: u32) -> &str {
-        let name = self.nodes.get(node as usize).and_then(|raw| self.names.get(raw.name as usize));
-        name.map_or("", |name| read(&self.text, &self.owned, name.text))
+        self.nodes.get(node as usize).map_or("", |raw| self.text_of_name(raw.name))
+    }
+
+    /// The name that the next node gets. Empty for an item.
+    pub(super) fn next_key(&self) -> &str {
+        self.text_of_name(self.name)
+    }
+
+    fn text_of_name(&self, name: u32) -> &str {
+        self.names.get(name as usize).map_or("", |name| read(&self.text, &self.owned, name.text))
     }
 
     pub(super) fn raw(&self, node: u32) -> Option<Raw> {

@@ -106,6 +106,13 @@ fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
     Some(diagnostic.at(Span::at(id, text.len() - rest.len()), "the markup begins here").help(help))
 }
 
+/// The first marker of a merge conflict.
+fn merge_conflict(id: SourceId, text: &str) -> Option<Span> {
+    let mut starts = text.match_indices("<<<<<<< ").map(|(at, _)| at);
+    let start = starts.find(|at| *at == 0 || text.as_bytes().get(at - 1) == Some(&b'\n'))?;
+    Some(Span::at(id, start))
+}
+
 /// Names an invisible character in the line of a syntax error.
 fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
     let at = fault.labels.first().map_or(0, |label| label.span.start as usize);
@@ -180,7 +187,17 @@ pub fn parse_part(
     builder.report_duplicates(&mut findings);
     let whole = read.is_ok();
     if let Err(Fault(fault)) = read {
-        findings.push(with_invisible_cause(*fault, source.text()));
+        let conflict = merge_conflict(id, source.text());
+        findings.push(match conflict {
+            Some(place)
+                if [codes::load::YAML_SYNTAX, codes::load::JSON_SYNTAX].contains(&fault.code) =>
+            {
+                Diagnostic::error(fault.code, "the file has an unresolved merge conflict")
+                    .at(place, "the conflict begins here")
+                    .help("keep one of the versions, and remove the markers")
+            }
+            _ => with_invisible_cause(*fault, source.text()),
+        });
     }
     findings.finish(diagnostics);
     whole.then(|| builder.finish()).flatten()

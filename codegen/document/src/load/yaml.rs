@@ -15,6 +15,7 @@ use std::ops::Range;
 mod advice;
 mod alias;
 mod core;
+mod extension;
 mod scalar;
 
 /// Reads the document in a part of a text. Positions are those in the whole text.
@@ -41,15 +42,22 @@ pub(super) fn read(
         copied: 0,
         documents: 0,
     };
+    let mut document_start = 0..0;
     for next in Parser::new_from_str_with_options(text.get(part).unwrap_or_default(), options) {
         let (event, span) = next.map_err(|error| reader.syntax(&error))?;
         let range = span.byte_range().unwrap_or_default();
         let range = range.start + reader.offset..range.end + reader.offset;
         if matches!(event, Event::DocumentStart { .. }) {
+            document_start = range.clone();
+        } else if event.is_node() && reader.open.is_empty() {
+            // A marker `---` that nothing follows begins no document that counts.
+            if matches!(event, Event::Scalar { .. }) && range.is_empty() {
+                continue;
+            }
             reader.documents += 1;
         }
         if reader.documents > 1 {
-            reader.several_documents(range);
+            reader.several_documents(document_start);
             break;
         }
         reader.event(event, range)?;
@@ -182,7 +190,7 @@ impl Reader<'_> {
     fn complex_name(&mut self, range: Range<usize>, nodes: usize) {
         self.skip.nodes = nodes;
         let end = range.end.max(range.start + 1);
-        self.findings.push(
+        self.report_unsupported(
             Diagnostic::error(
                 codes::load::YAML_NAME,
                 "the name of an object entry is not a string",

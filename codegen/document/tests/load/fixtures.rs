@@ -54,7 +54,7 @@ fn load() -> Vec<Fixture> {
     use codes::load::{
         ALIAS_EXPANSION, BYTE_ORDER_MARK, DUPLICATE_MEMBER, EMPTY, ENCODING, FILE, JSON_STRING,
         JSON_SYNTAX, LIMIT, MARKUP, MERGE_KEY, NO_VERSION, SEVERAL_DOCUMENTS, TOO_DEEP, VERSION,
-        VERSION_FORM, YAML_ALIAS, YAML_NAME, YAML_NUMBER, YAML_SYNTAX, YAML_TAG,
+        VERSION_FORM, YAML_ALIAS, YAML_IN_EXTENSION, YAML_NAME, YAML_NUMBER, YAML_SYNTAX, YAML_TAG,
     };
     let bomb = (1..9)
         .map(|level| format!("a{level}: &a{level} [{}]\n", format!("*a{}, ", level - 1).repeat(9)))
@@ -119,7 +119,8 @@ fn load() -> Vec<Fixture> {
         one(YAML_NAME, "openapi.yaml", "openapi: 3.1.0\n? [a, b]\n: c\n{id}: d\n"),
         one(SEVERAL_DOCUMENTS, "openapi.yaml", "openapi: 3.1.0\n---\nopenapi: 3.1.0\n"),
         one(MERGE_KEY, "openapi.yaml", "openapi: 3.1.0\ninfo:\n  <<: text\n"),
-        one(YAML_NUMBER, "openapi.yaml", "openapi: 3.1.0\nx-limit: .inf\n"),
+        one(YAML_NUMBER, "openapi.yaml", "openapi: 3.1.0\nmaximum: .inf\n"),
+        one(YAML_IN_EXTENSION, "openapi.yaml", "openapi: 3.1.0\nx-role: !GetAtt Role.Arn\n"),
     ]
 }
 

@@ -4,6 +4,7 @@ mod corpus;
 mod differential;
 mod files;
 mod fixtures;
+mod harmless;
 mod hostile;
 mod overlays;
 mod places;

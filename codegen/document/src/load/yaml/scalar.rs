@@ -61,7 +61,7 @@ impl Reader<'_> {
     }
 
     fn not_finite(&mut self, scalar: &Scalar<'_>) {
-        self.findings.push(
+        self.report_unsupported(
             Diagnostic::error(
                 codes::load::YAML_NUMBER,
                 format!("`{}` is not a finite number", scalar.value),
@@ -110,7 +110,7 @@ impl Reader<'_> {
     fn unknown_tag(&mut self, tag: &granit_parser::Tag, range: &Range<usize>) {
         let written = tag.original();
         let end = range.end.max(range.start + 1).min(self.text.len());
-        self.findings.push(
+        self.report_unsupported(
             Diagnostic::error(
                 codes::load::YAML_TAG,
                 format!("tag `{written}` is unknown or does not fit the value"),

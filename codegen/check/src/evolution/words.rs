@@ -10,6 +10,13 @@ use crate::constraints::Keyword;
 pub(super) const VARIANTS_MOVED: &str =
     "order of the variants changed, and the first one that accepts a value is used";
 
+/// Follows the sentence of a change that breaks a party only because variants overlap.
+pub(super) const BY_OVERLAP: &str =
+    "; this changes which values match exactly one of the overlapping variants of `oneOf`";
+
+/// The value of [`Topic::Authentication`] for the alternative `{}`. Ids depend on this text.
+pub(super) const NO_CREDENTIALS: &str = "none";
+
 /// A value is cut behind this many characters, a list of values behind this many values.
 const LONGEST: usize = 80;
 const MOST: usize = 8;
@@ -120,7 +127,8 @@ pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Differe
             Fact::Values(after) | Fact::Allowed(after),
         ) if before.len() > 1 || after.len() > 1 => {
             let come = listed(topic, &only_in(after, before), Verb::Added);
-            come.into_iter().chain(listed(topic, &only_in(before, after), Verb::Removed)).collect()
+            let gone = listed(topic, &only_in(before, after), Verb::Removed);
+            come.into_iter().chain(gone).map(with_need_of_credentials).collect()
         }
         (Fact::Dependent(before), Fact::Dependent(after)) => {
             changed(format!("{topic} changed from {before} to {after}"))
@@ -170,6 +178,21 @@ fn listed(topic: &Topic, values: &[&str], verb: Verb) -> Option<Difference> {
     };
     let text = Wording::Clause(format!("{noun} {} {were} {verb}", list(values)));
     (!values.is_empty()).then(|| one_sided(topic, verb, values, text))
+}
+
+/// Rewords a change of the alternatives in `security` that adds or removes `{}`.
+fn with_need_of_credentials(difference: Difference) -> Difference {
+    let Difference { topic, verb, old, new, .. } = &difference;
+    let (none, others): (Vec<&str>, Vec<&str>) =
+        old.iter().chain(new).map(String::as_str).partition(|value| *value == NO_CREDENTIALS);
+    if *topic != Topic::Authentication || none.is_empty() {
+        return difference;
+    }
+
+    let need = if *verb == Verb::Added { "optional" } else { "required" };
+    let rest = listed(topic, &others, *verb).map(|rest| format!(", and {}", rest.text.as_str()));
+    let text = format!("credentials are now {need}{}", rest.unwrap_or_default());
+    Difference { text: Wording::Clause(text), ..difference }
 }
 
 fn one_sided(topic: &Topic, verb: Verb, values: &[&str], text: Wording) -> Difference {

@@ -24,11 +24,13 @@ pub(in super::super) struct Ruling {
     /// What is proven about the change itself. `None` if it can break a party although the same
     /// values stay valid.
     pub relation: Option<Relation>,
+    /// The parties that the rule alone would spare.
+    pub by_overlap: Breaks,
 }
 
 impl Ruling {
     pub(super) fn new(rule: &'static Rule) -> Self {
-        Self { rule, breaks: rule.breaks, keyword: "", relation: None }
+        Self { rule, breaks: rule.breaks, keyword: "", relation: None, by_overlap: Breaks::NOTHING }
     }
 
     pub(super) fn with_proof(self, relation: Relation) -> Self {
@@ -38,6 +40,14 @@ impl Ruling {
     /// For a change that loses data or alters its meaning.
     pub(super) fn regardless_of_values(self) -> Self {
         Self { relation: None, ..self }
+    }
+
+    /// For a change of the valid values. In a variant that overlaps others, it breaks both parties.
+    pub(super) fn among_variants(self, flow: Flow) -> Self {
+        if !flow.is_ambiguous {
+            return self;
+        }
+        Self { breaks: self.breaks.and(BOTH), by_overlap: BOTH.without(self.breaks), ..self }
     }
 
     /// Adds parties if a condition holds.
@@ -164,13 +174,13 @@ impl<'c> Case<'c> {
         let rule = if self.flow.way == Some(Way::Request) { &pair.request } else { &pair.response };
         let breaks =
             if self.is_from_callers() { pair.request.breaks } else { pair.response.breaks };
-        Ruling { rule, breaks, keyword: pair.keyword, relation: None }
+        Ruling { breaks, keyword: pair.keyword, ..Ruling::new(rule) }
     }
 
     /// Like [`plain_pair`](Self::plain_pair), for a change of the valid values. Such a change can
     /// move a value into or out of a second variant of `oneOf`.
     pub(super) fn pair(&self, pair: &'static Pair) -> Ruling {
-        self.plain_pair(pair).also(BOTH, self.flow.is_ambiguous).with_proof(Relation::Unknown)
+        self.plain_pair(pair).among_variants(self.flow).with_proof(Relation::Unknown)
     }
 
     /// Applies a rule whose verdict assumes that callers send the request.

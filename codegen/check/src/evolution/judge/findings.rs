@@ -9,7 +9,7 @@ use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
 use super::super::note::{Edit, Flow, Note, Sentence, Way};
 use super::super::topic::Topic;
-use super::super::words::Verb;
+use super::super::words::{BY_OVERLAP, Verb};
 use super::case::Ruling;
 use super::id::{self, WholeEdit};
 use super::listed::{self, ListedChange};
@@ -160,6 +160,9 @@ impl Findings {
         self.by_note.insert(shortcut, at);
         let Some(Finding { change, routes, .. }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
+        if ruling.breaks.intersects(ruling.by_overlap) && !change.sentence.ends_with(BY_OVERLAP) {
+            change.sentence += BY_OVERLAP;
+        }
         let Some(subject) = subject else { return };
         if change.scopes.last() != Some(&subject.scope) {
             change.scopes.push(subject.scope.clone());

@@ -5,6 +5,7 @@
 
 use std::collections::HashMap;
 
+use super::super::words::BY_OVERLAP;
 use crate::verdict::{Change, Position, Step};
 
 /// The place and the sentence of a change, from the name of its schema.
@@ -43,6 +44,9 @@ fn of_all_uses(uses: Vec<Change>, listed: ListedChange) -> Option<Change> {
     let (first, others) = uses.split_first()?;
     let mut merged = first.clone();
     merged.sentence = listed.sentence;
+    if uses.iter().any(|one| one.sentence.ends_with(BY_OVERLAP)) {
+        merged.sentence += BY_OVERLAP;
+    }
     merged.position = listed.position;
     // The id of a single use needs no successor.
     if others.is_empty() {

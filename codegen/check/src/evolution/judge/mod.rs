@@ -23,6 +23,7 @@ mod structure;
 
 use std::collections::HashSet;
 
+use counterpart_diagnostic::Span;
 use counterpart_model::{Contract, Remainder};
 
 use super::compare::Comparison;
@@ -62,7 +63,7 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
     };
     trial.document([before.outside, after.outside]);
     trial.operations(&before, &after);
-    trial.catalog([old_catalog, new_catalog]);
+    trial.catalog([old_catalog, new_catalog], &moved_schemas(old.contract, new.contract));
 
     let mut report = trial.findings.into_report();
     let operations = before.operations.iter().chain(&after.operations);
@@ -77,6 +78,23 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
             .extend(gaps.map(|(sentence, position)| NotCompared { sentence, position }));
     }
     report
+}
+
+/// The positions of the old schemas whose Rust types the new version takes from other files.
+fn moved_schemas(old: &Contract, new: &Contract) -> HashSet<Span> {
+    let [old_requests, new_requests] = [old, new].map(|contract| contract.types.request_types());
+    let root = new.origin.span.source;
+    let elsewhere: HashSet<_> = (new.types.iter())
+        .filter(|(_, definition)| definition.origin.span.source != root)
+        .map(|(id, definition)| (&definition.name.rust, new_requests.get(&id)))
+        .collect();
+
+    (old.types.iter())
+        .filter(|(id, definition)| {
+            elsewhere.contains(&(&definition.name.rust, old_requests.get(id)))
+        })
+        .map(|(_, definition)| definition.origin.span)
+        .collect()
 }
 
 struct Trial<'g> {
@@ -158,7 +176,7 @@ impl Trial<'_> {
     }
 
     /// Adds the changes of schemas under `components` that no operation reached.
-    fn catalog(&mut self, [old, new]: [NodeId; 2]) {
+    fn catalog(&mut self, [old, new]: [NodeId; 2], in_other_files: &HashSet<Span>) {
         let site = self.comparison.operation(old, new);
         let graph = self.comparison.graph;
         let notes = self.comparison.reached(&site);
@@ -171,7 +189,9 @@ impl Trial<'_> {
             let rule = match &note.edit {
                 Edit::Part { verb: Verb::Added, .. } if note.nodes[0] == old => continue,
                 Edit::Part { node, .. } if note.nodes[0] == old => {
-                    if is_covered(graph.node(*node).first(&Part::Schema)) {
+                    let removed = graph.node(*node);
+                    let is_moved = removed.origin.is_some_and(|old| in_other_files.contains(&old));
+                    if is_moved || is_covered(removed.first(&Part::Schema)) {
                         continue;
                     }
                     &rules::SCHEMA_REMOVED

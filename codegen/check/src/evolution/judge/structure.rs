@@ -113,7 +113,7 @@ impl Case<'_> {
             .plain_pair(pair)
             .also(self.sender(), was_in_use)
             .also(self.receiver(), was_rejected);
-        ruling.also(BOTH, changes_values && self.flow.is_ambiguous)
+        if changes_values { ruling.among_variants(self.flow) } else { ruling }
     }
 
     /// Judges the schema of `additionalProperties`, which only one version has.

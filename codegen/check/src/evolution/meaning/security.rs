@@ -7,6 +7,7 @@ use counterpart_model::{Alternative, Contract, Scheme, SchemeKind, Security};
 use super::super::compare::Pairing;
 use super::super::graph::{Node, Role};
 use super::super::topic::Topic;
+use super::super::words::NO_CREDENTIALS;
 use super::Builder;
 
 /// The words for the security schemes of two versions.
@@ -70,7 +71,10 @@ impl Builder<'_, '_> {
                 });
             }
             let words = words.into_iter().collect::<Vec<_>>().join(" and ");
-            node.value(Topic::Authentication, Some(if words.is_empty() { "none" } else { &words }));
+            node.value(
+                Topic::Authentication,
+                Some(if words.is_empty() { NO_CREDENTIALS } else { &words }),
+            );
             credentials.push(required);
         }
         if credentials.is_empty() {

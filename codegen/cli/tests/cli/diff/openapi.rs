@@ -1,6 +1,7 @@
 //! Verdicts on OpenAPI documents. The tests of `counterpart-check` have a case for each rule.
 
-use super::check;
+use super::{check, folder_with, lines, report};
+use crate::command::DOCUMENT;
 
 const OLD: &str = "openapi: 3.1.0
 info: { title: Api, version: 1.0.0 }
@@ -67,5 +68,23 @@ fn a_repeated_variant_of_one_of_breaks_callers() {
         let removed = check("openapi.yaml", &twice, &once);
         assert!(added.contains("request-constraint-added [callers"), "{added}");
         assert!(removed.contains("request-constraint-removed [implementations"), "{removed}");
+    }
+}
+
+#[test]
+fn a_schema_that_moves_to_another_file_is_not_removed() {
+    let (paths, schemas) = DOCUMENT.split_once("components:\n  schemas:\n").unwrap();
+    let schema = schemas.split_once("Pet:").unwrap().1;
+    let unused = format!("{DOCUMENT}    Toy: {{ type: object }}\n");
+    for (reference, file, content) in
+        [("all.yaml#/Pet", "all.yaml", schemas), ("Pet.yaml", "Pet.yaml", schema)]
+    {
+        let new = paths.replace("#/components/schemas/Pet", reference);
+        let folder = folder_with(&[("old.yaml", &unused), ("new.yaml", &new), (file, content)]);
+        assert_eq!(
+            lines(&report(&folder, &["old.yaml", "new.yaml"])),
+            "schema-removed [rust-names] : schema `Toy` was removed\n",
+            "{reference}"
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! The input and all options of a run.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
@@ -69,6 +69,8 @@ pub struct Build {
     pub(crate) published: Option<Vec<PathBuf>>,
     pub(crate) is_judged: bool,
     pub(crate) lint: Option<Lint>,
+    /// The folder that references cannot leave.
+    pub(crate) root: Option<PathBuf>,
     /// The `contract.toml` that the options come from.
     pub(crate) project: Option<Project>,
 }
@@ -125,6 +127,7 @@ impl Build {
             published: None,
             is_judged: false,
             lint: None,
+            root: None,
             project: None,
         }
     }
@@ -297,6 +300,15 @@ impl Build {
         self
     }
 
+    /// Makes a folder the root of all references of an OpenAPI document, so that the copy of a
+    /// download reaches no other local file.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn confined_to(mut self, folder: impl AsRef<Path>) -> Self {
+        self.root = Some(folder.as_ref().to_owned());
+        self
+    }
+
     /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative
     /// to an include folder.
     pub fn inputs(&self) -> Vec<PathBuf> {
@@ -361,6 +373,19 @@ impl Build {
         crate::package::complete_manifest(self, &mut generation);
         generation.product.diagnostics.accept(&accepted);
         Ok(generation)
+    }
+
+    /// The file for a path that the reader of documents asks for.
+    pub(crate) fn file_for(&self, path: &Path) -> PathBuf {
+        match &self.root {
+            Some(root)
+                if !path.starts_with(root) && !self.overlays.iter().any(|own| own == path) =>
+            {
+                let names = path.components().filter(|part| matches!(part, Component::Normal(_)));
+                root.components().chain(names).collect()
+            }
+            _ => path.to_owned(),
+        }
     }
 
     pub(crate) fn first_input(&self) -> &Path {

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Arg, Args, Parser, Subcommand, ValueEnum};
 use counterpart_build::config::{
     ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side,
 };
@@ -51,6 +51,7 @@ pub(crate) enum Command {
     /// Generate the code again after a change of the contract.
     Generate(Generate),
     /// Report problems of a contract, and whom the changes since its last published version break.
+    #[command(aliases = ["lint", "validate"])]
     Check(Check),
     /// Publish the present version of a contract, so that later changes of the API are noticed.
     Publish(Publish),
@@ -123,8 +124,7 @@ Examples:
   counterpart new my-postgres --template provisioner
   counterpart new my-cloud --template plugin
 
-Without `--template`, it creates a service with an earlier interface, for `--from` or for a small
-example. For a new service, run `counterpart init CONTRACT` in an empty folder.";
+For a service, run `counterpart init CONTRACT` in an empty folder.";
 
 /// Arguments of `counterpart new`.
 #[derive(Debug, Args)]
@@ -132,17 +132,18 @@ example. For a new service, run `counterpart init CONTRACT` in an empty folder."
 pub(crate) struct New {
     /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
     pub(crate) folder: PathBuf,
-    /// An OpenAPI 3 or Swagger 2.0 document, or a `.proto` file, a folder of them or a descriptor
-    /// set. Can be repeated for protos [default: a small OpenAPI example]
-    #[arg(long, value_name = "DOCUMENT")]
+    /// Without `--template`, create a service with an earlier interface for this OpenAPI 3 or
+    /// Swagger 2.0 document, or for a `.proto` file, a folder of them or a descriptor set. Can be
+    /// repeated for protos [default: a small OpenAPI example]
+    #[arg(long, value_name = "DOCUMENT", hide_short_help = true)]
     pub(crate) from: Vec<PathBuf>,
     /// Folder in which the imports of protos are looked up. Can be repeated.
-    #[arg(short = 'I', long, value_name = "FOLDER", requires = "from")]
+    #[arg(short = 'I', long, value_name = "FOLDER", requires = "from", hide_short_help = true)]
     pub(crate) include: Vec<PathBuf>,
-    /// Create another kind of project instead, which needs no document.
+    /// The kind of project.
     #[arg(long, value_name = "KIND", value_parser = template::parser(), conflicts_with = "from")]
     pub(crate) template: Option<&'static Template>,
-    /// Source of the dependency `counterpart`, as for `counterpart generate`.
+    /// Source of the dependency `counterpart`, as for `counterpart init`.
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
     /// Format of diagnostics.
@@ -160,8 +161,7 @@ Examples:
 
 The options of a crate are in its `counterpart.toml`. Edit that file to change them.
 
-`counterpart init` creates a crate. With a document and a new folder, this command does so too, but
-with an earlier interface.";
+`counterpart init` creates a crate.";
 
 /// The arguments of `generate` that describe a single crate.
 const FOR_ONE_CRATE: [&str; 16] = [
@@ -183,8 +183,18 @@ const FOR_ONE_CRATE: [&str; 16] = [
     "runtime",
 ];
 
+/// Sets the options that `generate` shares with `init` apart, and omits them from `-h`.
+fn set_apart(argument: Arg) -> Arg {
+    let id = argument.get_id().as_str();
+    if id == "output" || !FOR_ONE_CRATE.contains(&id) {
+        return argument;
+    }
+    let heading = "Options for one run, or for a new crate with an earlier interface";
+    argument.hide_short_help(true).help_heading(heading)
+}
+
 #[derive(Debug, Args)]
-#[command(after_help = GENERATE_EXAMPLES)]
+#[command(after_help = GENERATE_EXAMPLES, mut_args(set_apart))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct Generate {
     #[command(flatten)]
@@ -287,7 +297,16 @@ impl Input {
     }
 }
 
+const CHECK_HELP: &str = "\
+Examples:
+  counterpart check                               all contracts of the project
+  counterpart check openapi.yaml
+  counterpart check main:openapi.yaml             in a git revision
+  counterpart check https://example.com/api.json
+  counterpart check -                             from the standard input";
+
 #[derive(Debug, Args)]
+#[command(after_help = CHECK_HELP)]
 pub(crate) struct Check {
     #[command(flatten)]
     pub(crate) input: Input,

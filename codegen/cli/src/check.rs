@@ -3,16 +3,37 @@
 
 use counterpart_build::{Build, config};
 
-use crate::arguments::{Check, Format};
-use crate::{ExitStatus, pages, report};
+use crate::arguments::{Check, Format, Input};
+use crate::report::Naming;
+use crate::source::{Location, Source};
+use crate::{ExitStatus, pages, project, report};
 
 pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
-    let build = config::for_inspection(check.input.paths())?.judged();
-    let build = build.with_lint(counterpart_mock::invalid_examples);
+    let Input { documents, include: includes, overlay: overlays } = &check.input;
+    if let [document] = documents.as_slice() {
+        let location = Location { document: Some(document), other: None, includes, overlays };
+        let source = Source::find(location)?;
+        let shown = |text: &str| source.shown(text);
+        let result = source.build_to_inspect().and_then(|build| inspect(build, check, &shown));
+        return result.map_err(|error| shown(&error));
+    }
+
+    if check.input == Input::default()
+        && let Some(crates) = project::generated_crates().filter(|crates| crates.len() > 1)
+    {
+        return project::for_each_crate(&crates, "checking", |saved| {
+            inspect(saved.for_inspection()?, check, &str::to_owned)
+        });
+    }
+    inspect(config::for_inspection(check.input.paths())?, check, &str::to_owned)
+}
+
+fn inspect(build: Build, check: &Check, shown: Naming<'_>) -> Result<ExitStatus, String> {
+    let build = build.judged().with_lint(counterpart_mock::invalid_examples);
     let generation = report::with_progress(&check.accept.iter().fold(build, Build::accept))?;
     let product = generation.product();
 
-    report::print(&generation, check.format);
+    report::print_renamed(&generation, check.format, shown);
     if matches!(check.format, Format::Text) {
         report::print_notes(&generation);
         pages::print_suggestions(generation.page_suggestions());

@@ -8,11 +8,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::config::interface_for_tools;
 use counterpart_build::{Build, Language};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, DocumentInput, Hints, Options, Outcome, Overlay, Plan, Report,
-    Selection, Topic,
+    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
 };
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
@@ -20,6 +18,7 @@ use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind, Shap
 use url::Url;
 
 use crate::diff::accepted::Accepted;
+use crate::source::{Location, Source};
 use crate::{ExitStatus, remote};
 
 const CONFORM_HELP: &str =
@@ -68,9 +67,9 @@ pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added. Without a path, that of
     /// `servers` is tried.
     pub(crate) url: String,
-    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for
-    /// their REST interface.
-    #[arg(required_unless_present = "pages")]
+    /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
+    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default: the
+    /// contract of the project]
     pub(crate) document: Option<PathBuf>,
     /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
     #[arg(long, value_name = "FILE")]
@@ -199,26 +198,25 @@ fn headers_for_document(headers: &[(String, String)]) -> Vec<(String, String)> {
 
 fn read(
     arguments: &Conform,
-    document: &Path,
+    document: Option<&Path>,
     headers: &[(String, String)],
 ) -> Result<(Document, Hints), String> {
     let Conform { include: includes, overlay: overlays, .. } = arguments;
     let headers = headers_for_document(headers);
-    let credentials = Some(remote::Credentials { server: &arguments.url, headers: &headers });
-    if let Some(loaded) =
-        remote::load(&remote::Input { document, includes, overlays, credentials })?
-    {
+    let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
+    let location = Location { document, other: None, includes, overlays };
+    if let Some(loaded) = remote::load(location, Some(&credentials))? {
         return Ok(Document::from_loaded(loaded));
     }
-    let language = Build::new(document).language()?;
+    let source = Source::find(location)?;
+    let language = Build::new(&source.input).language()?;
     if language == Language::Crd {
         return Err(format!(
             "`conform` needs an OpenAPI document or protos, and does not support {language}"
         ));
     }
-    let input = DocumentInput::new(document).includes(includes).overlays(overlays);
-    Document::open(input.interface(interface_for_tools(document)))
-        .map_err(|errors| format!("the document is invalid\n{errors}"))
+    Document::open(source.input_for_tools())
+        .map_err(|errors| source.shown(&format!("the document is invalid\n{errors}")))
 }
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
@@ -230,12 +228,13 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if let Some(file) = &arguments.pages {
         return pages::run(arguments, file, headers);
     }
-    let path = arguments.document.as_deref().expect("clap requires a document without `--pages`");
-    if Path::new(&arguments.url).is_file() && !path.exists() {
+    let path = arguments.document.as_deref();
+    if Path::new(&arguments.url).is_file() && !path.is_some_and(Path::exists) {
         return Err(ORDER.to_owned());
     }
     let (document, hints) = read(arguments, path, &headers).map_err(|error| {
-        if has_swapped_urls(&arguments.url, path) { format!("{error}\n{ORDER}") } else { error }
+        let is_swapped = path.is_some_and(|path| has_swapped_urls(&arguments.url, path));
+        if is_swapped { format!("{error}\n{ORDER}") } else { error }
     })?;
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;

@@ -4,18 +4,20 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use counterpart_build::Generation;
-use counterpart_build::config::{self, Config, SavedCrate};
+use counterpart_build::config::{self, SavedCrate};
 use counterpart_build::write::{self, File};
 
 use crate::arguments::{CrateOptions, Format, Generate};
 use crate::target::Target;
-use crate::{ExitStatus, handlers, report, shell};
+use crate::{ExitStatus, handlers, project, report, shell};
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     if arguments.workspace {
         return generate_all(&config::saved_crates(Path::new("."))?, arguments);
     }
-    if let Some(crates) = crates_of_project(&arguments.options) {
+    if arguments.options == CrateOptions::default()
+        && let Some(crates) = project::generated_crates()
+    {
         return generate_all(&crates, arguments);
     }
 
@@ -41,48 +43,10 @@ pub(crate) fn note_earlier_interface(format: Format) {
     }
 }
 
-/// The crates of a project from `counterpart init`, if neither an argument nor the current folder
-/// selects one.
-fn crates_of_project(options: &CrateOptions) -> Option<Vec<SavedCrate>> {
-    if *options != CrateOptions::default() || Path::new(config::FILE).exists() {
-        return None;
-    }
-    let crates = config::saved_crates(Path::new(".")).ok()?;
-    // A file that cannot be read is reported when its crate is generated.
-    let counts = |saved: &SavedCrate| {
-        Config::read(&saved.folder).map_or(true, |found| found.is_some_and(|own| own.is_present()))
-    };
-    crates.iter().any(counts).then_some(crates)
-}
-
-/// Goes on after a broken crate, so that one run reports the problems of all.
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
-    let mut failed = Vec::new();
-    let mut has_wrong_usage = false;
-    for saved in crates {
-        let shown = format!("`{}`", saved.folder.display());
-        anstream::eprintln!("generating {shown}");
-        match Target::of_saved(saved).and_then(|target| generate_crate(&target, arguments, &|| ()))
-        {
-            Ok(ExitStatus::Success) => {}
-            Ok(ExitStatus::Failure) => failed.push(shown),
-            Err(message) => {
-                anstream::eprintln!("error: {message}");
-                failed.push(shown);
-                has_wrong_usage = true;
-            }
-        }
-    }
-    if failed.is_empty() {
-        return Ok(ExitStatus::Success);
-    }
-    let summary =
-        format!("{} of {} crates failed: {}", failed.len(), crates.len(), failed.join(", "));
-    if has_wrong_usage {
-        return Err(summary);
-    }
-    anstream::eprintln!("error: {summary}");
-    Ok(ExitStatus::Failure)
+    project::for_each_crate(crates, "generating", |saved| {
+        generate_crate(&Target::of_saved(saved)?, arguments, &|| ())
+    })
 }
 
 /// `after_creation` is called if the crate is new, before the last notes are printed.

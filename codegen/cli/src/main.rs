@@ -41,6 +41,7 @@ mod remote;
 mod report;
 mod service;
 mod shell;
+mod source;
 mod target;
 mod temporary;
 

@@ -30,6 +30,7 @@ fn the_page_of_commands_has_the_help_of_each() {
     root.build();
 
     let mut page = "This page has the text of `counterpart COMMAND --help`.\n\
+                    It omits the options of `init` that `generate` and `new` also take.\n\
                     Every command also takes `--color auto`, `always` or `never`.\n\n"
         .to_owned();
     page += "| command | purpose |\n|---|---|\n";
@@ -70,7 +71,9 @@ fn section(command: &mut Command) -> String {
         command.get_about().unwrap()
     );
 
-    let is_own = |argument: &&Arg| !argument.is_hide_set() && !argument.is_global_set();
+    let is_own = |argument: &&Arg| {
+        !argument.is_hide_set() && !argument.is_hide_short_help_set() && !argument.is_global_set()
+    };
     let arguments = command.get_arguments().filter(is_own);
     arguments.filter(|argument| argument.get_id() != "help").for_each(|one| text += &item(one));
 

@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use counterpart_build::config::interface_for_tools;
-use counterpart_build::{Build, DocumentInput, Language};
+use counterpart_build::{Build, Language};
 use counterpart_mock::{AllowedOrigin, Server};
 
+use crate::source::{Location, Source};
 use crate::{ExitStatus, remote};
 
 const MOCK_HELP: &str = "\
@@ -44,9 +44,10 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for
-    /// their REST interface.
-    document: PathBuf,
+    /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
+    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default: the
+    /// contract of the project]
+    document: Option<PathBuf>,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     include: Vec<PathBuf>,
@@ -82,7 +83,9 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
-    let mock = read(arguments)?.with_delay(Duration::from_millis(arguments.delay.into()));
+    // The mock watches its files, so a temporary copy has to stay until the end.
+    let (mock, source) = read(arguments)?;
+    let mock = mock.with_delay(Duration::from_millis(arguments.delay.into()));
     let mock = if arguments.no_checks { mock.without_checks() } else { mock };
     let mock = if arguments.stateful { mock.with_state(arguments.max_resources) } else { mock };
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
@@ -101,7 +104,9 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     } else {
         address.to_string()
     };
-    anstream::eprintln!("{mock}\ndocumentation at http://{host}{}", mock.docs_path());
+    let summary =
+        source.as_ref().map_or_else(|| mock.to_string(), |own| own.shown(&mock.to_string()));
+    anstream::eprintln!("{summary}\ndocumentation at http://{host}{}", mock.docs_path());
     anstream::println!("listening on http://{address}");
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
     server
@@ -111,22 +116,25 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     Ok(ExitStatus::Success)
 }
 
-fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
-    let Mock { document, include: includes, overlay: overlays, .. } = arguments;
-    let remote = remote::load(&remote::Input { document, includes, overlays, credentials: None })?;
-    if let Some(loaded) = remote {
-        return counterpart_mock::Mock::from_loaded(loaded)
-            .map_err(|errors| format!("the document is invalid\n{errors}"));
+fn read(arguments: &Mock) -> Result<(counterpart_mock::Mock, Option<Source>), String> {
+    let Mock { include: includes, overlay: overlays, .. } = arguments;
+    let document = arguments.document.as_deref();
+    let location = Location { document, other: None, includes, overlays };
+    if let Some(loaded) = remote::load(location, None)? {
+        let mock = counterpart_mock::Mock::from_loaded(loaded)
+            .map_err(|errors| format!("the document is invalid\n{errors}"))?;
+        return Ok((mock, None));
     }
 
-    let input = DocumentInput::new(document).includes(includes).overlays(overlays);
-    counterpart_mock::Mock::open(input.interface(interface_for_tools(document)))
-        .map_err(|errors| refusal(arguments, &errors))
+    let source = Source::find(location)?;
+    let mock = counterpart_mock::Mock::open(source.input_for_tools())
+        .map_err(|errors| source.shown(&refusal(&source, &errors)))?;
+    Ok((mock, Some(source)))
 }
 
 /// Detecting the language reads the whole file again, so it only happens after a failure.
-fn refusal(arguments: &Mock, errors: &str) -> String {
-    match Build::new(&arguments.document).language() {
+fn refusal(source: &Source, errors: &str) -> String {
+    match Build::new(&source.input).language() {
         Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
         Ok(language) => {
             format!("`mock` needs an OpenAPI document or protos, and does not support {language}")

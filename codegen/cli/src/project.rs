@@ -4,7 +4,55 @@
 
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_build::config::{Workspace, is_boundary};
+use counterpart_build::config::{self, Config, SavedCrate, Workspace, is_boundary};
+
+use crate::ExitStatus;
+
+/// The crates of a project from `counterpart init`, unless the current folder is one of them.
+pub(crate) fn generated_crates() -> Option<Vec<SavedCrate>> {
+    if Path::new(config::FILE).exists() {
+        return None;
+    }
+    let crates = config::saved_crates(Path::new(".")).ok()?;
+    // A file that cannot be read is reported when its crate is used.
+    let counts = |saved: &SavedCrate| {
+        Config::read(&saved.folder).map_or(true, |found| found.is_some_and(|own| own.is_present()))
+    };
+    crates.iter().any(counts).then_some(crates)
+}
+
+/// Goes on after a broken crate, so that one run reports the problems of all.
+pub(crate) fn for_each_crate(
+    crates: &[SavedCrate],
+    activity: &str,
+    run: impl Fn(&SavedCrate) -> Result<ExitStatus, String>,
+) -> Result<ExitStatus, String> {
+    let mut failed = Vec::new();
+    let mut has_wrong_usage = false;
+    for saved in crates {
+        let shown = format!("`{}`", saved.folder.display());
+        anstream::eprintln!("{activity} {shown}");
+        match run(saved) {
+            Ok(ExitStatus::Success) => {}
+            Ok(ExitStatus::Failure) => failed.push(shown),
+            Err(message) => {
+                anstream::eprintln!("error: {message}");
+                failed.push(shown);
+                has_wrong_usage = true;
+            }
+        }
+    }
+    if failed.is_empty() {
+        return Ok(ExitStatus::Success);
+    }
+    let summary =
+        format!("{} of {} crates failed: {}", failed.len(), crates.len(), failed.join(", "));
+    if has_wrong_usage {
+        return Err(summary);
+    }
+    anstream::eprintln!("error: {summary}");
+    Ok(ExitStatus::Failure)
+}
 
 /// The nearest folder at or above this one that has a `Cargo.toml`. The search does not leave a
 /// repository or build output.

@@ -1,4 +1,4 @@
-//! Documents that `mock` and `conform` load from a URL.
+//! Documents at a URL that the user has typed as an argument.
 //!
 //! The paths of the server take the place of the file system, so a reference such as `/etc/hosts`
 //! is a request to that server. No other origin is contacted.
@@ -11,9 +11,12 @@ use std::time::{Duration, Instant};
 
 use counterpart_build::LoadedDocument;
 use counterpart_conform::http::{Client, Request, Response};
-use counterpart_document::load::{Disk, Files};
+use counterpart_document::load::{Disk, Files, Workspace};
 use counterpart_model::Server;
 use url::{Position, Url};
+
+use crate::source::Location;
+use crate::temporary::write_with_folders;
 
 /// The time for a document and all files that it refers to.
 const TIME: Duration = Duration::from_secs(30);
@@ -22,14 +25,6 @@ const MAX_REDIRECTS: usize = 5;
 
 const ACCEPT: &str = "application/json, application/yaml, */*;q=0.5";
 
-/// The arguments that name a document.
-pub(crate) struct Input<'a> {
-    pub(crate) document: &'a Path,
-    pub(crate) includes: &'a [PathBuf],
-    pub(crate) overlays: &'a [PathBuf],
-    pub(crate) credentials: Option<Credentials<'a>>,
-}
-
 /// Header fields that are only sent to the origin of one server.
 pub(crate) struct Credentials<'a> {
     pub(crate) server: &'a str,
@@ -37,31 +32,22 @@ pub(crate) struct Credentials<'a> {
 }
 
 /// Loads the document if it is named by a URL. Messages omit the query, which may contain a key.
-pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> {
-    let Some(url) = url_of(input.document)? else { return Ok(None) };
+pub(crate) fn load(
+    input: Location<'_>,
+    credentials: Option<&Credentials<'_>>,
+) -> Result<Option<LoadedDocument>, String> {
+    let Some(url) = input.document.map_or(Ok(None), url_of)? else { return Ok(None) };
     if !input.includes.is_empty() {
         return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
     }
     let is_own = |own: &&Credentials<'_>| {
         Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin())
     };
-    let headers = input
-        .credentials
-        .as_ref()
-        .filter(is_own)
-        .map(|own| own.headers.to_vec())
-        .unwrap_or_default();
+    let headers = credentials.filter(is_own).map(|own| own.headers.to_vec()).unwrap_or_default();
     let origin = Origin::new(&url, headers)?;
-    let Download { url, body } = origin
-        .get(url.clone())
-        .map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(&url)))?;
+    let Download { url, body } = origin.document(&url)?;
 
-    // Without a last segment, references would start in the folder above.
-    let root = PathBuf::from(format!(
-        "{}{}",
-        url.path(),
-        if url.path().ends_with('/') { "index" } else { "" }
-    ));
+    let root = root_path(&url);
     let document = RefCell::new(Some(body));
     let overlays = RefCell::new(input.overlays.iter().peekable());
     // The loader reads the document, then each overlay once, and then the targets of references. So
@@ -81,6 +67,27 @@ pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> 
     Ok(Some(loaded))
 }
 
+/// Downloads a document, and the files that it refers to, to their paths below a folder. Returns the
+/// path of the document. Its problems are reported when the copy is read.
+pub(crate) fn copy(url: &Url, folder: &Path) -> Result<PathBuf, String> {
+    let origin = Origin::new(url, Vec::new())?;
+    let Download { url, body } = origin.document(url)?;
+    let in_folder = |path: &Path| folder.components().chain(names(path)).collect::<PathBuf>();
+
+    let root = root_path(&url);
+    let files = |path: &Path| -> io::Result<Vec<u8>> {
+        let body = if path == root {
+            body.clone()
+        } else {
+            origin.get(with_path(&url, path)).map_err(io::Error::other)?.body
+        };
+        write_with_folders(&in_folder(path), &body).map(|()| body)
+    };
+    let (mut sources, mut diagnostics) = Default::default();
+    Workspace::load_unconverted(&root, &[], &files, &mut sources, &mut diagnostics);
+    Ok(in_folder(&root))
+}
+
 /// A [`Client`] can only be created after this call.
 pub(crate) fn install_tls_provider() {
     #[expect(
@@ -92,12 +99,14 @@ pub(crate) fn install_tls_provider() {
     let _ = provider.install_default();
 }
 
-fn url_of(argument: &Path) -> Result<Option<Url>, String> {
+pub(crate) fn is_url(argument: &Path) -> bool {
     let is_http =
         |scheme: &str| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
-    let text = argument
-        .to_str()
-        .filter(|text| text.split_once("://").is_some_and(|(scheme, _)| is_http(scheme)));
+    argument.to_string_lossy().split_once("://").is_some_and(|(scheme, _)| is_http(scheme))
+}
+
+pub(crate) fn url_of(argument: &Path) -> Result<Option<Url>, String> {
+    let text = argument.to_str().filter(|_| is_url(argument));
     let url = text
         .map(Url::parse)
         .transpose()
@@ -128,6 +137,11 @@ impl Origin {
         install_tls_provider();
         let client = Client::new(&url.origin().ascii_serialization(), headers, TIME)?;
         Ok(Self { client, deadline: Instant::now() + TIME })
+    }
+
+    fn document(&self, url: &Url) -> Result<Download, String> {
+        self.get(url.clone())
+            .map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(url)))
     }
 
     /// Follows redirects within the origin.
@@ -185,10 +199,19 @@ fn body_of(response: Response) -> Result<Vec<u8>, String> {
     }
 }
 
+/// Without a last segment, references would start in the folder above.
+fn root_path(document: &Url) -> PathBuf {
+    let path = document.path();
+    format!("{path}{}", if path.ends_with('/') { "index" } else { "" }).into()
+}
+
+fn names(path: &Path) -> impl Iterator<Item = Component<'_>> {
+    path.components().filter(|component| matches!(component, Component::Normal(_)))
+}
+
 /// The URL of a file that the document refers to. The query of the document does not apply to it.
 fn with_path(document: &Url, path: &Path) -> Url {
-    let names = path.components().filter(|component| matches!(component, Component::Normal(_)));
-    let names: Vec<_> = names.map(|name| name.as_os_str().to_string_lossy()).collect();
+    let names: Vec<_> = names(path).map(|name| name.as_os_str().to_string_lossy()).collect();
     let mut url = document.clone();
     url.set_path(&format!("/{}", names.join("/")));
     url.set_query(None);

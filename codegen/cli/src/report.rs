@@ -4,7 +4,7 @@ use std::io::{IsTerminal, Write};
 
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Losses, Severity};
+use counterpart_diagnostic::{Diagnostics, Losses, Severity, Sources};
 
 use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
@@ -13,9 +13,18 @@ use crate::diff::{self, Finding, Findings};
 /// Changes that are listed in a terminal. Scripts get all of them.
 const LISTED_CHANGES: usize = 20;
 
+/// Replaces the paths of temporary copies in a text.
+pub(crate) type Naming<'n> = &'n dyn Fn(&str) -> String;
+
 /// Prints diagnostics, changes since the last published version, and a summary.
 pub(crate) fn print(generation: &Generation, format: Format) {
-    print_diagnostics(generation.product(), format);
+    print_renamed(generation, format, &str::to_owned);
+}
+
+/// Like [`print()`], for a contract that may be a temporary copy.
+pub(crate) fn print_renamed(generation: &Generation, format: Format, shown: Naming<'_>) {
+    let product = generation.product();
+    print_diagnostics(&product.diagnostics, &product.sources, shown, format);
     match generation.verdict().filter(|verdict| !verdict.report.changes.is_empty()) {
         Some(verdict) => print_verdict(verdict, generation.product(), format),
         None => generation.product().changes.iter().for_each(|found| print_changes(found, format)),
@@ -72,19 +81,26 @@ pub(crate) fn print_failure(product: &Product) {
     );
 }
 
-fn print_diagnostics(product: &Product, format: Format) {
+pub(crate) fn print_diagnostics(
+    diagnostics: &Diagnostics,
+    sources: &Sources,
+    shown: Naming<'_>,
+    format: Format,
+) {
     match format {
         // `anstream` removes the colours if the output is no terminal.
-        Format::Text => anstream::eprint!(
-            "{}",
-            render::text(&product.diagnostics, &product.sources, Style::Coloured)
-        ),
-        Format::Json => {
-            anstream::print!("{}", render::json(&product.diagnostics, &product.sources));
+        Format::Text => {
+            anstream::eprint!("{}", shown(&render::text(diagnostics, sources, Style::Coloured)));
         }
-        Format::Github => product.diagnostics.iter().for_each(|diagnostic| {
-            anstream::print!("{}", Annotation::of_diagnostic(diagnostic, &product.sources));
-        }),
+        Format::Json => anstream::print!("{}", shown(&render::json(diagnostics, sources))),
+        Format::Github => {
+            for diagnostic in diagnostics {
+                let mut annotation = Annotation::of_diagnostic(diagnostic, sources);
+                annotation.file = annotation.file.as_deref().map(shown);
+                annotation.lines.iter_mut().for_each(|line| *line = shown(line));
+                anstream::print!("{annotation}");
+            }
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Temporary folders.
 
 use std::io;
+use std::path::Path;
 
 use tempfile::{Builder, TempDir};
 
@@ -10,4 +11,9 @@ pub(crate) fn temporary_folder() -> io::Result<TempDir> {
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
     builder.prefix("counterpart-").tempdir_in(std::env::temp_dir().canonicalize()?)
+}
+
+pub(crate) fn write_with_folders(file: &Path, content: &[u8]) -> io::Result<()> {
+    file.parent().into_iter().try_for_each(std::fs::create_dir_all)?;
+    std::fs::write(file, content)
 }

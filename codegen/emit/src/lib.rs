@@ -85,4 +85,5 @@ pub use {
     emit::emit_resource_types,
     legacy::{emit, emit_types},
     print::identifier::identifier,
+    server::{RouterOutline, router_outline},
 };

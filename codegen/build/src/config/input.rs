@@ -67,6 +67,25 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
             .map(|saved| (PathBuf::new(), saved))
             .or_else(owner::only_one_of_project),
     };
+    inspection(arguments, found)
+}
+
+/// Like [`for_inspection`], for a copy of the document `original`, such as one from a git revision.
+/// Imports, shared schemas and published versions of the working tree do not belong to it.
+pub fn for_inspection_of_copy(arguments: Inputs<'_>, original: &Path) -> Result<Build, String> {
+    let mut found = owner::of_document(original);
+    if let Some((_, saved)) = &mut found {
+        saved.include.0.clear();
+        saved.extern_schemas.clear();
+    }
+    Ok(inspection(arguments, found)?.published(Vec::new()))
+}
+
+/// `found` has the folder and the options of the document's crate.
+pub(super) fn inspection(
+    arguments: Inputs<'_>,
+    found: Option<(PathBuf, Config)>,
+) -> Result<Build, String> {
     let is_saved = found.is_some();
     let (folder, saved) = found.unwrap_or_default();
     let contract = Contract::new(arguments, &saved, &folder).ok_or_else(|| {

@@ -22,7 +22,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
-pub use self::input::{Contract, Inputs, for_inspection, with_options};
+pub use self::input::{Contract, Inputs, for_inspection, for_inspection_of_copy, with_options};
 use self::own_types::Choice;
 pub use self::owner::{interface_for_tools, is_of_present_crate, with_names_of_crate};
 pub use self::package::{for_crate, package_name};

@@ -7,7 +7,7 @@ use counterpart_check::evolution::{Change, Versioned};
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
-use counterpart_document::load::{Disk, Node, Version, Workspace};
+use counterpart_document::load::{Disk, Files as _, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
@@ -230,7 +230,7 @@ fn lower(
     let workspace = Workspace::load_with_overlays(
         path,
         &build.overlays,
-        &Disk,
+        &|file: &Path| Disk.read(&build.file_for(file), MAX_BYTES),
         &mut product.sources,
         &mut product.diagnostics,
     )?;

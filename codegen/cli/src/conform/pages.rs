@@ -10,6 +10,7 @@ use counterpart_diagnostic::render::escape;
 use counterpart_document::load::Disk;
 
 use super::{Conform, Format, headers_for_document, options, selection};
+use crate::source::{Location, Source};
 use crate::{ExitStatus, remote};
 
 pub(super) fn run(
@@ -52,11 +53,12 @@ fn load(
     let overlays = if arguments.overlay.is_empty() { &saved.overlays } else { &arguments.overlay };
 
     let headers = headers_for_document(headers);
-    let credentials = Some(remote::Credentials { server: &arguments.url, headers: &headers });
-    let input = remote::Input { document, includes: &[], overlays, credentials };
-    if let Some(loaded) = remote::load(&input)? {
+    let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
+    let location = Location { document: Some(document), other: None, includes: &[], overlays };
+    if let Some(loaded) = remote::load(location, Some(&credentials))? {
         return Ok(loaded);
     }
-    LoadedDocument::open(DocumentInput::new(document).overlays(overlays), &Disk)
-        .map_err(|errors| format!("the document is invalid\n{errors}"))
+    let source = Source::find(location)?;
+    LoadedDocument::open(DocumentInput::new(&source.input).overlays(overlays), &Disk)
+        .map_err(|errors| source.shown(&format!("the document is invalid\n{errors}")))
 }

@@ -4,37 +4,34 @@ pub(crate) mod accepted;
 mod example;
 mod exemption;
 mod findings;
-mod git;
 pub(crate) mod github;
 pub(crate) mod json;
 mod markdown;
 mod rules;
 mod text;
-mod tree;
-mod version;
 
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use counterpart_build::Build;
 use counterpart_build::config::{InterfaceName, is_of_present_crate, with_names_of_crate};
 use counterpart_build::verdict::{Breaks, Report};
-use counterpart_build::{Build, Sources};
 use counterpart_diagnostic::Diagnostics;
-use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::render;
 
-use crate::ExitStatus;
-use crate::annotation::Annotation;
+use crate::source::{Location, Source};
+use crate::{ExitStatus, report};
 use accepted::Accepted;
 pub(crate) use accepted::decode;
 use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
-pub(crate) use tree::top_of_repository;
-use version::Version;
 
 const HELP: &str = "\
 Examples:
   counterpart diff old.yaml new.yaml
   counterpart diff main:openapi.yaml openapi.yaml             the old version is in a git revision
+  counterpart diff main:                                      the same for the contract of the project
+  counterpart diff https://example.com/api.json openapi.yaml  the old version is that of a running service
   counterpart diff v1.4.0: protos -I vendor                   the same path as NEW, at a tag
   counterpart diff main: crds --format markdown               for a comment on a pull request
   counterpart diff main: openapi.yaml --accept accepted.txt   some breaking changes are intended
@@ -55,13 +52,13 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = HELP)]
 pub(crate) struct Diff {
-    /// The old version: a file or folder, or `REVISION:PATH` in the git repository of the current
-    /// folder.
+    /// The old version: a file or folder, a URL, `-` for the standard input, or `REVISION:PATH` in
+    /// the git repository of the current folder.
     #[arg(required_unless_present = "rules")]
     old: Option<PathBuf>,
     /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set;
-    /// or a file or folder with CustomResourceDefinitions. Can also be `REVISION:PATH`.
-    #[arg(required_unless_present = "rules")]
+    /// or a file or folder with CustomResourceDefinitions. It is named like OLD [default: the
+    /// contract of the project]
     new: Option<PathBuf>,
     /// Folder in which the imports of protos are looked up. Can be repeated. For a revision, it is
     /// taken from there.
@@ -125,20 +122,26 @@ impl From<Party> for Breaks {
 }
 
 pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
-    let (Some(old), Some(new)) = (&arguments.old, &arguments.new) else {
+    let Some(old) = arguments.old.as_deref() else {
         anstream::print!("{}", rules::list(arguments.format)?);
         return Ok(ExitStatus::Success);
     };
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
     let old_includes =
         if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
-    let (new, old) =
-        (Version::open(new, old, &arguments.include)?, Version::open(old, new, old_includes)?);
+    let find = |document, other, includes| {
+        Source::find(Location { document, other, includes, overlays: &arguments.overlay })
+    };
+    let new = find(arguments.new.as_deref(), Some(old), arguments.include.as_slice())?;
+    let old = find(Some(old), arguments.new.as_deref(), old_includes.as_slice())?;
     let shown = |text: &str| new.shown(&old.shown(text));
-    let diff = compare(&old, &new, &arguments.overlay).map_err(|error| shown(&error))?;
+    let diff = compare(&old, &new).map_err(|error| shown(&error))?;
 
-    let print =
-        |found: &Diagnostics, format| print_diagnostics(found, &diff.sources, &shown, format);
+    let print = |found: &Diagnostics, format| {
+        use crate::arguments::Format::{Github, Text};
+        let format = if format == Format::Github { Github } else { Text };
+        report::print_diagnostics(found, &diff.sources, &shown, format);
+    };
     // The lines of the old version are not those of a pull request.
     print(&diff.old.faults, Format::Text);
     print(&diff.new.faults, arguments.format);
@@ -207,13 +210,11 @@ fn date(text: &str) -> Result<Moment, &'static str> {
     Moment::parse(text).ok_or("expected a date such as 2030-01-31")
 }
 
-fn compare(
-    old: &Version,
-    new: &Version,
-    overlays: &[PathBuf],
-) -> Result<counterpart_build::Diff, String> {
+fn compare(old: &Source, new: &Source) -> Result<counterpart_build::Diff, String> {
+    let overlays = &new.overlays;
     let of_crate = [new, old].into_iter().find(|version| is_of_present_crate(&version.typed));
-    let [old, new] = [old.build(new), new.build(old)].map(|build| match of_crate {
+    let builds = [old.build_to_compare(new), new.build_to_compare(old)];
+    let [old, new] = builds.map(|build| match of_crate {
         Some(version) => with_names_of_crate(build, &version.typed),
         None => build,
     });
@@ -222,23 +223,4 @@ fn compare(
     let [old, new] =
         [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
     Ok(new.diff(&old)?)
-}
-
-fn print_diagnostics(
-    diagnostics: &Diagnostics,
-    sources: &Sources,
-    shown: &dyn Fn(&str) -> String,
-    format: Format,
-) {
-    if format != Format::Github {
-        anstream::eprint!("{}", shown(&render::text(diagnostics, sources, Style::Coloured)));
-        return;
-    }
-
-    for diagnostic in diagnostics {
-        let mut annotation = Annotation::of_diagnostic(diagnostic, sources);
-        annotation.file = annotation.file.as_deref().map(shown);
-        annotation.lines.iter_mut().for_each(|line| *line = shown(line));
-        anstream::print!("{annotation}");
-    }
 }

@@ -1,7 +1,7 @@
 //! The traits of a generated crate that its user implements.
 
 use counterpart_build::write::File;
-use counterpart_build::{Generation, module_names};
+use counterpart_build::{Generation, Language, module_names};
 use counterpart_emit::identifier;
 use syn::{Item, ItemTrait, Meta, TraitItem, TraitItemFn};
 
@@ -58,7 +58,10 @@ impl Api {
         let prelude = files.iter().find(|file| file.path == "src/prelude.rs");
         Self {
             name: name.to_owned(),
-            traits: files.iter().flat_map(|file| traits(file, name)).collect(),
+            traits: files
+                .iter()
+                .flat_map(|file| traits(file, name, generation.language()))
+                .collect(),
             prelude: prelude.map(|file| imports(&items(file), file, name)).unwrap_or_default(),
             version: generation.version().map(|version| version.rust.clone()).unwrap_or_default(),
         }
@@ -86,14 +89,12 @@ impl Trait {
     }
 }
 
-fn traits(file: &File, api: &str) -> Vec<Trait> {
+fn traits(file: &File, api: &str, language: Language) -> Vec<Trait> {
     let modules = modules_of(file);
     let place = match modules.as_slice() {
         ["server"] => Place::Server,
         ["gate"] => Place::Gate,
-        [service, "server"] if file.text.contains("pub trait Handlers") => {
-            Place::Grpc((*service).to_owned())
-        }
+        [service, "server"] if language == Language::Proto => Place::Grpc((*service).to_owned()),
         ["server", service] => Place::Service((*service).to_owned()),
         _ => return Vec::new(),
     };

@@ -74,6 +74,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if let Project::New(_) = place.project {
         service::format(Path::new("."));
         service::warn_of_local_runtime(options.runtime.as_ref());
+        warn_of_misplaced_workflow();
     }
     note_pages(&target, &generation);
     anstream::eprintln!("{outcome}");
@@ -112,6 +113,24 @@ fn add_crate(target: &Target, generation: &Generation, changes: &mut Changes) {
     }
     let rules = pages::as_comments(generation.page_suggestions());
     changes.create(path(config::FILE), target.config.to_text() + &rules);
+}
+
+fn warn_of_misplaced_workflow() {
+    const WORKFLOW: &str = ".github/workflows/ci.yml";
+    let here = Path::new(".").canonicalize().unwrap_or_default();
+    let root = shared_root(&here);
+    if let Ok(below) = here.strip_prefix(&root)
+        && root != here
+        && exists(Path::new(WORKFLOW))
+    {
+        anstream::eprintln!(
+            "warning: GitHub does not run `{WORKFLOW}`, since it is not at the top of the \
+             repository\n  \
+             help: move it to `{}`, and set `defaults.run.working-directory` to `{}` in it",
+            root.join(".github/workflows").display(),
+            below.display()
+        );
+    }
 }
 
 fn note_pages(target: &Target, generation: &Generation) {

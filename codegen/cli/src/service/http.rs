@@ -74,11 +74,12 @@ const LEGACY_CALLERS: [(&str, &str); 2] = [
 pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, String> {
     let product = generation.product();
     let api = project.library();
-    let router =
-        handlers::router(&product.files, &api).ok_or("the document has no operations to serve")?;
-    let mut parts = vec![(ROUTER, router)];
+    let has_server = product.files.iter().any(|file| file.path == "src/server.rs");
+    let contract = product.contract.as_ref().filter(|_| has_server);
+    let contract = contract.ok_or("the document has no operations to serve")?;
+    let mut parts = vec![(ROUTER, handlers::router(contract, project.interface, &api))];
 
-    let path = product.contract.as_ref().and_then(base_path).unwrap_or_default();
+    let path = base_path(contract).unwrap_or_default();
     if !path.is_empty() {
         parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
         parts.push((SERVES, format!("{SERVES}{path}")));

@@ -92,7 +92,6 @@ impl Service {
             ("my_service", library_name(&self.name)),
             ("my-service", self.name.clone()),
             ("\"api\"", toml::Value::from(folder.as_str()).to_string()),
-            ("--output api", format!("--output {}", shell::quoted(folder))),
             ("`contract/`", format!("`{}`", self.contract.join("`, `"))),
             ("`api/`", format!("`{folder}/`")),
             ("in api/", format!("in {folder}/")),

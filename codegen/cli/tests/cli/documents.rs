@@ -208,8 +208,10 @@ fn a_service_is_created_next_to_other_files() {
 
 #[test]
 fn a_url_is_not_taken_for_a_missing_file() {
-    let output = counterpart(&folder("url"), &["check", "http://localhost:8000/openapi.json"]);
-    assert!(text(&output).contains("is a URL; download the document"), "{}", text(&output));
+    for command in ["init", "publish"] {
+        let output = counterpart(&folder("url"), &[command, "http://api.invalid/openapi.json"]);
+        assert!(text(&output).contains("is a URL; download the document"), "{}", text(&output));
+    }
 }
 
 #[test]

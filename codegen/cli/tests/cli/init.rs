@@ -418,3 +418,42 @@ fn a_new_service_has_a_health_page_outside_its_base_path() {
     assert_eq!(main_of("init-health", "/", "/orders"), [true, false, true]);
     assert_eq!(main_of("init-nested-health", "/v1", "/healthz"), [true; 3]);
 }
+
+#[test]
+fn check_and_the_workflow_cover_a_second_contract() {
+    let root = empty("init-second-contract");
+    assert!(!run(&root, "init openapi.yaml", 0).contains("GitHub"));
+    write_if_changed(&root.join("billing.yaml"), DOCUMENT);
+    run(&root, "init billing.yaml --only client", 0);
+    let workflow = read(&root, ".github/workflows/ci.yml");
+    let step = workflow.rsplit_once("run: counterpart ").unwrap().1.trim();
+    for command in [step, "check", "lint", "validate"] {
+        run(&root, command, 0);
+    }
+
+    write_if_changed(&root.join("billing.yaml"), &DOCUMENT.replace("schemas/Pet", "schemas/Cat"));
+
+    for command in [step, "check"] {
+        assert!(run(&root, command, 1).contains("1 of 2 crates failed: `billing-api`"));
+    }
+}
+
+#[test]
+fn a_workflow_below_the_top_of_the_repository_gets_a_warning() {
+    let service = empty("init-below").join("services/shop");
+    fs::create_dir_all(&service).unwrap();
+
+    let printed = run(&service, "init ../../openapi.yaml", 0);
+
+    assert!(printed.contains("warning: GitHub does not run"), "{printed}");
+}
+
+#[test]
+fn only_the_long_help_has_the_earlier_ways_to_create_a_crate() {
+    let root = folder("init-help");
+    for (command, flag) in [("generate", "--only"), ("new", "--from")] {
+        let short = run(&root, &format!("{command} -h"), 0);
+        assert!(!short.contains(flag) && short.contains("counterpart init"), "{short}");
+        assert!(run(&root, &format!("{command} --help"), 0).contains(flag));
+    }
+}

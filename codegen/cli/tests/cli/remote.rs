@@ -1,4 +1,4 @@
-//! `counterpart mock` and `counterpart conform` with the URL of a document.
+//! The commands that take the URL of a document.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -10,7 +10,8 @@ use std::sync::{Arc, Mutex};
 
 use counterpart_test_support::programs::Program;
 
-use crate::command::{counterpart, text};
+use crate::command::{DOCUMENT, counterpart, text};
+use crate::workspace::run;
 
 const HEAD: &str = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0 }\n";
 
@@ -187,4 +188,54 @@ fn a_failed_download_names_its_reason_and_no_secret() {
         );
     }
     assert!(!other.has_seen("get"));
+}
+
+#[test]
+fn check_and_diff_read_a_url_with_its_references() {
+    let (paths, schemas) = DOCUMENT.split_once("components:\n  schemas:\n").unwrap();
+    let document = |reference: &str| paths.replace("#/components/schemas/Pet", reference);
+    let local = crate::command::folder("remote-diff");
+    let on_disk = format!("{}#/components/schemas/Pet", local.join("openapi.yaml").display());
+    let site = Site::start(&[
+        ["/v3/api-docs?key=hidden", "200 OK", &document("../all.yaml#/Pet")],
+        ["/absolute", "200 OK", &document("/all.yaml#/Pet")],
+        ["/local", "200 OK", &document(&on_disk)],
+        ["/all.yaml", "200 OK", &schemas.replace("40 }", "9, example: 7 }")],
+    ]);
+    let url = &site.url;
+
+    for target in ["/v3/api-docs?key=hidden", "/absolute"] {
+        let printed = run(&local, &format!("diff {url}{target} openapi.yaml"), 1);
+        assert!(printed.contains("maximum length changed from 9 to 40"), "{printed}");
+    }
+    let printed = run(&local, &format!("check {url}/v3/api-docs?key=hidden"), 0);
+    assert!(printed.contains(&format!("--> {url}/all.yaml:1:")), "{printed}");
+    assert!(!printed.contains("hidden"), "{printed}");
+
+    let printed = run(&local, &format!("check {url}/local"), 1);
+    assert!(printed.contains("does not exist"), "{printed}");
+}
+
+#[test]
+fn a_url_in_the_options_of_a_crate_is_not_fetched() {
+    let site = Site::start(&[["/api.yaml", "200 OK", DOCUMENT]]);
+    let root = crate::init::empty("remote-saved");
+    let options = format!("document = '{}/api.yaml'", site.url);
+    std::fs::write(root.join("counterpart.toml"), options).unwrap();
+
+    for command in ["check", "generate", "mock --listen 0", "diff openapi.yaml"] {
+        run(&root, command, 2);
+    }
+    assert!(!site.has_seen("get"));
+}
+
+#[test]
+fn conform_takes_the_contract_of_the_project() {
+    let site = Site::start(&[["/pets", "200 OK\r\nContent-Type: application/json", "[]"]]);
+    let root = crate::init::package("remote-project");
+    run(&root, "init openapi.yaml", 0);
+
+    let printed = text(&counterpart(&root, &["conform", &site.url]));
+
+    assert!(printed.contains("with Pets 1.0.0") && site.has_seen("get /pets"), "{printed}");
 }

@@ -11,6 +11,7 @@ mod tests;
 
 pub(crate) use dispatch::page_pattern;
 pub(crate) use mapping::problem_name;
+pub use router::{RouterOutline, router_outline};
 pub(crate) use service::operation_docs;
 
 use std::collections::BTreeSet;

@@ -4,12 +4,42 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Service};
 
 use super::dispatch::{self, Targets, has_audit_context};
-use super::{Needs, credentials, mapping, own_name, service};
+use super::{Needs, credentials, mapping, own_name, server_scope, service};
+use crate::interface::Interface;
 use crate::layout::Modules;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
 use crate::scope::Scope;
+use crate::served::served;
+
+/// The router of a generated server, for code that constructs one.
+#[derive(Debug)]
+pub struct RouterOutline {
+    /// Its name in the module `server`.
+    pub name: String,
+    /// The fields for implementations of traits.
+    pub implementations: Vec<String>,
+    /// The field for `CursorKeys`, if an operation has pages.
+    pub cursor_keys: Option<String>,
+    /// Whether it has the constructor `shared`, for a value that implements all traits.
+    pub has_shared: bool,
+}
+
+/// Describes the router that is generated for a contract.
+pub fn router_outline(contract: &Contract, interface: Interface) -> RouterOutline {
+    let contract = &served(contract);
+    let fields = fields(contract, |service| service.rust.clone(), &mut server_scope(contract));
+    let has_shared = has_shared(&fields, interface);
+    let (implementations, keys): (Vec<Field>, Vec<Field>) =
+        fields.into_iter().partition(|field| field.bound.is_some());
+    RouterOutline {
+        name: own_name("Router", contract),
+        implementations: implementations.into_iter().map(|field| field.name).collect(),
+        cursor_keys: keys.into_iter().next().map(|field| field.name),
+        has_shared,
+    }
+}
 
 struct Field {
     name: String,
@@ -37,7 +67,10 @@ pub(super) fn print_router(
     if needs.gate.any() {
         scope.module(&format!("{}::gate", modules.root(1)), "Gate");
     }
-    let fields = fields(modules, needs, scope);
+    let bound = |service: &Service| {
+        if modules.is_split() { dispatcher_name(service) } else { service.rust.clone() }
+    };
+    let fields = fields(contract, bound, scope);
     let router = own_name("Router", contract);
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Everything that serves the contract."));
@@ -69,9 +102,7 @@ pub(super) fn print_router(
     sheet.close("}");
     mapping::print_map_error(contract, scope, sheet);
     sheet.close("}");
-    // With one trait too, so that a program keeps its router when the contract gains a tag.
-    let has_several = fields.iter().filter(|field| field.bound.is_some()).count() > 1;
-    if has_several || modules.interface.has(Difference::HandlerResults) {
+    if has_shared(&fields, modules.interface) {
         print_shared(&router, &fields, scope.contract, sheet);
     }
     sheet.blank();
@@ -85,16 +116,26 @@ pub(super) fn print_router(
     sheet.close("}");
 }
 
-fn fields(modules: &Modules<'_>, needs: Needs, scope: &mut Scope<'_>) -> Vec<Field> {
-    let contract = modules.contract;
-    let is_split = modules.is_split();
+fn has_shared(fields: &[Field], interface: Interface) -> bool {
+    // With one trait too, so that a program keeps its router when the contract gains a tag.
+    let least = if interface.has(Difference::HandlerResults) { 1 } else { 2 };
+    fields.iter().filter(|field| field.bound.is_some()).count() >= least
+}
+
+/// `bound` gives the trait that the field of a service has to implement.
+fn fields(
+    contract: &Contract,
+    bound: impl Fn(&Service) -> String,
+    scope: &mut Scope<'_>,
+) -> Vec<Field> {
+    let needs = Needs::new(contract);
     let several = contract.services.len() > 1;
     let mut fields: Vec<Field> = Vec::new();
     for (index, service) in contract.services.iter().enumerate() {
         fields.push(Field {
             name: service.field.clone(),
             ty: if several { format!("S{}", index + 1) } else { "S".to_owned() },
-            bound: Some(if is_split { dispatcher_name(service) } else { service.rust.clone() }),
+            bound: Some(bound(service)),
             docs: format!("Handlers of [`{}`].", service.rust),
         });
     }
@@ -167,9 +208,6 @@ fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
 /// Prints the constructor for a type that implements all traits.
 fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut Sheet) {
     let bounds: Vec<&String> = fields.iter().filter_map(|field| field.bound.as_ref()).collect();
-    if bounds.is_empty() {
-        return;
-    }
     let others = fields.iter().filter(|field| field.bound.is_none());
     let parameters = std::iter::once("all: T".to_owned())
         .chain(others.map(|field| format!("{}: {}", field.name, field.ty)));

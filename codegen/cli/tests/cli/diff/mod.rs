@@ -12,6 +12,7 @@ mod properties;
 mod proto;
 mod pull_requests;
 mod revisions;
+mod sources;
 
 use std::path::{Path, PathBuf};
 

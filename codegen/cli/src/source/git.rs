@@ -13,7 +13,7 @@ use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 use tempfile::TempDir;
 
 use super::tree::{Folder, Object, Tree, git, top_of_repository};
-use crate::temporary::temporary_folder;
+use crate::temporary::write_with_folders;
 
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the
 /// protos.
@@ -26,7 +26,7 @@ pub(super) struct Export {
     tree: Tree,
     /// The top folder of the working tree.
     top: PathBuf,
-    folder: TempDir,
+    pub(super) folder: TempDir,
 }
 
 /// Links to folders can form a cycle, so those in a linked folder are skipped.
@@ -37,7 +37,7 @@ enum Links {
 }
 
 impl Export {
-    pub(super) fn new(revision: &str) -> Result<Self, String> {
+    pub(super) fn new(revision: &str, folder: TempDir) -> Result<Self, String> {
         let top = top_of_repository().map_err(|error| {
             format!(
                 "no file has this name, and `{revision}` cannot be read as a git revision: {error}"
@@ -46,13 +46,7 @@ impl Export {
         let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
         let tree =
             Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;
-        let folder = temporary_folder()
-            .map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
-        let export = Self { revision: revision.to_owned(), tree, top, folder };
-        // The search for the imports of protos ends at the top of a repository.
-        std::fs::create_dir(export.folder.path().join(".git"))
-            .map_err(|error| export.failure(&error))?;
-        Ok(export)
+        Ok(Self { revision: revision.to_owned(), tree, top, folder })
     }
 
     /// Copies a contract with the files that it refers to, and returns its path in the copy.
@@ -86,20 +80,6 @@ impl Export {
                 _ => Ok(typed.to_owned()),
             },
         }
-    }
-
-    /// Replaces the paths of the copy in a text by `REVISION:PATH`.
-    pub(super) fn shown(&self, text: &str) -> String {
-        // Paths below the current folder can be relative.
-        let current = Path::new(".").canonicalize().unwrap_or_default();
-        let spellings = [
-            self.folder.path(),
-            self.folder.path().strip_prefix(current).unwrap_or(self.folder.path()),
-        ];
-        let prefix = format!("{}:", self.revision);
-        let replace =
-            |text: String, form: &Path| text.replace(&form.join("").display().to_string(), &prefix);
-        spellings.into_iter().fold(text.to_owned(), replace)
     }
 
     /// The path in the repository. Like every other argument, it is relative to the current folder
@@ -221,7 +201,7 @@ impl Export {
         let object = self.tree.object(path)?;
         let target = self.folder.path().join(path);
         match &object {
-            Object::File(content) => write(&target, content)?,
+            Object::File(content) => write_with_folders(&target, content)?,
             Object::Folder(_) => std::fs::create_dir_all(target)?,
             Object::Missing => {}
         }
@@ -231,11 +211,6 @@ impl Export {
     fn failure(&self, error: &io::Error) -> String {
         format!("the files of the revision `{}` cannot be copied: {error}", self.revision)
     }
-}
-
-fn write(file: &Path, content: &[u8]) -> io::Result<()> {
-    file.parent().into_iter().try_for_each(std::fs::create_dir_all)?;
-    std::fs::write(file, content)
 }
 
 pub(super) fn tree_of(revision: &str) -> Option<String> {

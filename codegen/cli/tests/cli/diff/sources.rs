@@ -1,0 +1,53 @@
+//! Pipes, revisions and projects, in which all commands find a document as `diff` does.
+
+use std::io::Write;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use super::revisions::repository;
+use super::{folder_with, pets, run, write};
+use crate::command::text;
+
+/// Runs `counterpart LINE` with this standard input, and returns all that it printed.
+fn piped(folder: &Path, line: &str, input: &str) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args(line.split(' ')).current_dir(folder);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    text(&child.wait_with_output().unwrap())
+}
+
+#[cfg(unix)]
+#[test]
+fn a_document_can_come_from_a_pipe() {
+    let folder = folder_with(&[("openapi.yaml", &pets("1.0.0", 9))]);
+    for (pipe, name) in [("-", "stdin"), ("/dev/fd/0", "/dev/fd/0")] {
+        let printed = piped(&folder, &format!("diff openapi.yaml {pipe}"), &pets("2.0.0", 3));
+        assert!(printed.contains(&format!("from 9 to 3\n  --> {name}:13:")), "{printed}");
+
+        let printed = piped(&folder, &format!("check {pipe}"), &pets("2.0.0", 3));
+        assert!(printed.contains("1 of 1 operations are supported"), "{printed}");
+
+        let printed = piped(&folder, &format!("mock --listen 0 {pipe}"), "openapi: 9.0.0");
+        assert!(printed.contains(&format!("--> {name}:1:")), "{printed}");
+    }
+}
+
+#[test]
+fn a_project_supplies_the_path_for_a_revision() {
+    let manifest = "[package]\nname = 'shop'\n";
+    let folder = repository(&[("Cargo.toml", manifest), ("openapi.yaml", &pets("1.0.0", 9))]);
+    assert!(run(&folder, "diff main:", 2).contains("name a document"));
+    run(&folder, "init openapi.yaml", 0);
+
+    write(&folder, &[("openapi.yaml", &pets("2.0.0", 3))]);
+    assert!(run(&folder, "diff main:", 1).contains("from 9 to 3"));
+    assert!(run(&folder.join("api"), "diff main:", 1).contains("from 9 to 3"));
+
+    write(&folder, &[("openapi.yaml", "openapi: 9.0.0"), ("billing.yaml", &pets("1.0.0", 9))]);
+    run(&folder, "check main:", 0);
+    run(&folder, "init billing.yaml --only client", 0);
+    let printed = run(&folder, "mock --listen 0", 2);
+    assert!(printed.contains("name one of `billing.yaml`, `openapi.yaml`"), "{printed}");
+}

@@ -5,4 +5,4 @@ paths:
     get:
       operationId: listThings
       responses: { '204': { description: Done. } }
-components: { schemas: { Size: { maximum: .inf } } }
+components: { examples: { Size: { value: .inf } } }

@@ -10,6 +10,7 @@ use crate::message::body::Body;
 use crate::message::draft::Payload;
 use crate::message::{Draft, Format, Media, Parameter, RequestSpec, ResponseSpec, Statuses};
 use http::Uri;
+use http::header::HOST;
 use std::borrow::Cow;
 use std::pin::Pin;
 
@@ -31,8 +32,8 @@ pub trait SendRaw {
     /// with all its credentials. A header field of the request replaces any other with its name.
     ///
     /// The URI is a path with an optional query, which follows the base URL. A URI with a host is
-    /// refused with [`InvalidRequest`](super::ErrorKind::InvalidRequest), so that credentials never
-    /// go to another server.
+    /// refused with [`InvalidRequest`](super::ErrorKind::InvalidRequest), and so is a segment `..`.
+    /// A header field `Host` is not sent. So credentials never go to another server.
     ///
     /// A response with any status is `Ok`, and is not checked. The body of a success arrives like a
     /// download, and any other body within the client's limit for bodies.
@@ -65,10 +66,13 @@ const fn spec(method: &'static str) -> RequestSpec {
 }
 
 fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall<'static> {
-    let (parts, body) = request.into_parts();
+    let (mut parts, body) = request.into_parts();
+    // A proxy in front of several servers would pass the credentials to the one that this names.
+    parts.headers.remove(HOST);
+
     let mut draft = Draft::request(&[]);
     if !is_path(&parts.uri) {
-        let fault = "the URI must be a path such as `/pets?limit=1`, without a scheme and a host";
+        let fault = "the URI must be a path such as `/pets?limit=1`, without a host or `..`";
         draft.faults.push(fault.to_owned());
     }
     parts.uri.query().unwrap_or_default().clone_into(&mut draft.query);
@@ -88,8 +92,11 @@ fn prepare(client: &Client, request: http::Request<Body>) -> UnsentCall<'static>
 }
 
 /// A transport that resolves the target against its base URL would take `//host` and `/\host` for
-/// another server.
+/// another server, and `..` would leave the base path.
 fn is_path(uri: &Uri) -> bool {
-    let rest = uri.path().strip_prefix('/');
-    uri.authority().is_none() && rest.is_some_and(|rest| !rest.starts_with(['/', '\\']))
+    let Some(rest) = uri.path().strip_prefix('/') else { return false };
+    let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
+    uri.authority().is_none()
+        && !rest.starts_with(['/', '\\'])
+        && !rest.split(['/', '\\']).any(is_parent)
 }

@@ -32,7 +32,7 @@ impl Message {
             }
             match (&self.received, reader.content()) {
                 (Received::Parts(fields), Some(root)) => {
-                    parts = repaired_fields(fields, root, mode)
+                    parts = repaired_fields(fields, root, mode);
                 }
                 (received, Some(root)) => content = repaired_content(received, root, mode),
                 (_, None) => {}

@@ -376,16 +376,17 @@ impl<'a> Pipeline<'a> {
         let is_optional =
             self.context.operation().request.body().is_some_and(|body| !body.required);
         let timeout = self.inner.options.body_timeout;
-        let is_absent = is_optional
+        let assumed = receive::assume_media(self.context, self.accepted);
+        let is_empty = (is_optional || assumed.is_some())
             && match &mut self.body {
                 RequestBody::Unread(body) => receive::ends_empty(body, timeout).await,
                 RequestBody::Bytes(bytes) => bytes.is_empty(),
                 RequestBody::Received => false,
             };
-        if is_absent {
+        if is_empty && is_optional {
             self.accepted = &[];
             self.set_content(Received::Absent);
-        } else if let Some(assumed) = receive::assume_media(self.context, self.accepted) {
+        } else if let Some(assumed) = assumed.filter(|_| !is_empty) {
             (self.media, self.message.media) = (Some(assumed), assumed.index);
         }
         self.check_media_type()

@@ -90,6 +90,10 @@ impl Mode {
         read: fn(Value<'_>) -> Option<T>,
         meter: AnyMeter<'_>,
     ) -> Option<String> {
+        if self != Self::Lenient || !json.windows(4).any(|four| four == b"null") {
+            return None;
+        }
+
         let tape = self.scan(json).ok()?.into_tape(Self::Marking, meter);
         let root = Value::root(&tape);
         let spent = root.spent_memory();

@@ -140,7 +140,9 @@ pub(crate) fn assume_media(context: &Context, media: &[Media]) -> Option<ChosenM
         return None;
     }
     match media {
-        [only] => Some(ChosenMedia { index: 0, sent: only.written() }),
+        [only] if !only.media_type.contains('*') => {
+            Some(ChosenMedia { index: 0, sent: only.written() })
+        }
         _ => choose(UNKNOWN, media).map(|index| ChosenMedia { index, sent: UNKNOWN }),
     }
 }

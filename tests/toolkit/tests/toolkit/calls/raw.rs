@@ -51,6 +51,7 @@ async fn a_raw_request_has_the_settings_of_the_client() {
         .with_header("x-zone", "client");
     let request = Request::builder().method("REPORT").uri("/a%2Fb/{c}?d=1");
     let request = request.header("x-zone", "north").header("x-zone", "south");
+    let request = request.header("host", "other.example");
     let body = Body::from("woof").with_media_type("text/plain");
     assert_eq!(client.send_raw(request.body(body).unwrap()).await.unwrap().status(), 207);
 
@@ -59,6 +60,7 @@ async fn a_raw_request_has_the_settings_of_the_client() {
     let values = ["authorization", "x-tenant", "content-type"].map(|name| &sent.headers()[name]);
     assert_eq!(values, ["Bearer token", "acme", "text/plain"]);
     assert_eq!(Vec::from_iter(sent.headers().get_all("x-zone")), ["north", "south"]);
+    assert_eq!(sent.headers().get("host"), None);
     assert_eq!(sent.body(), "woof");
 }
 
@@ -111,9 +113,15 @@ async fn a_token_is_requested_unless_the_request_has_its_own() {
 async fn nothing_is_sent_to_a_uri_that_can_name_another_server() {
     let server = server(&[200]);
     let client = Client::new(Arc::clone(&server)).with_token("token");
-    for uri in
-        ["https://other.example/a", "other.example", "//other.example/a", "/\\other.example", "*"]
-    {
+    for uri in [
+        "https://other.example/a",
+        "other.example",
+        "//other.example/a",
+        "/\\other.example",
+        "*",
+        "/a/../b",
+        "/%2E./b",
+    ] {
         let error = client.send_raw(get(uri)).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidRequest, "{uri}");
         assert!(error.to_string().contains("must be a path"), "{error}");

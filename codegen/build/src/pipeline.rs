@@ -39,7 +39,7 @@ pub(crate) trait Stages: Sized {
     fn contract(&mut self) -> &mut Self::Contract;
 
     /// Gives generated items the names that they had in the version before.
-    fn keep_names(_contract: &mut Self::Contract, _earlier: &Self::Contract) {}
+    fn keep_names(_build: &Build, _contract: &mut Self::Contract, _earlier: &Self::Contract) {}
 
     /// Judges the changes between two versions. The spans of both refer to one `Sources`.
     fn judge(old: &Self::Contract, new: &Self::Contract) -> Report;
@@ -77,7 +77,7 @@ pub(crate) fn run<S: Stages>(
     let is_judged = build.is_judged && !product.has_errors();
     let published = load_published::<S>(build, &generation.published_versions, product);
     if let Some(last) = published.last() {
-        S::keep_names(present.contract(), last);
+        S::keep_names(build, present.contract(), last);
     }
     compare(present.contract(), &published, generation.version_place, product);
     if let Some(last) = published.last().filter(|_| is_judged) {
@@ -134,7 +134,7 @@ fn load_published<S: Stages>(
         product.published.extend(apart.documents);
         if let Some(mut contract) = loaded.filter(|_| !apart.diagnostics.has_errors()) {
             if let Some(last) = all.last() {
-                S::keep_names(&mut contract, last);
+                S::keep_names(build, &mut contract, last);
             }
             all.push(contract);
         } else {

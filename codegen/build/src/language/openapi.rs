@@ -98,8 +98,8 @@ impl Stages for OpenApi {
         &mut self.model
     }
 
-    fn keep_names(model: &mut Model, earlier: &Model) {
-        counterpart_openapi::keep_names(&mut model.contract, &earlier.contract);
+    fn keep_names(build: &Build, model: &mut Model, earlier: &Model) {
+        build.naming.keep_names(&mut model.contract, &earlier.contract);
     }
 
     fn judge(old: &Model, new: &Model) -> Report {

@@ -80,6 +80,18 @@ pub struct Naming {
     pub keep_repeated_ids: Option<String>,
 }
 
+impl Naming {
+    /// Like [`keep_names`](crate::keep_names), for contracts that were lowered with these choices.
+    pub fn keep_names(
+        &self,
+        contract: &mut counterpart_model::Contract,
+        earlier: &counterpart_model::Contract,
+    ) {
+        let _whole_words = WholeWords::keep(&self.words);
+        keep::keep_names(contract, earlier);
+    }
+}
+
 /// The fields of a struct, one for each name and in the same order.
 pub(crate) fn fields<'n>(names: impl IntoIterator<Item = &'n str>) -> Vec<String> {
     Scope::new().assign(&names.into_iter().map(Claim::field).collect::<Vec<_>>())

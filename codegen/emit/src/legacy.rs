@@ -104,8 +104,12 @@ pub(crate) fn restore_fields(contract: &mut Contract) {
 /// known in advance.
 fn variant_for(fault: Fault, operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
     let contract = scope.contract;
-    let id = operation.faults.iter().find(|found| found.fault == fault)?.answer;
-    let response = contract.answers.get(id.0 as usize)?;
+    let found = operation.faults.iter().find(|found| found.fault == fault)?;
+    // Releases had no conversion for such a response, so a program may have its own.
+    if found.is_last_resort {
+        return None;
+    }
+    let response = contract.answers.get(found.answer.0 as usize)?;
     let case = operation.errors.iter().find(|case| match (&case.kind, response.problem) {
         (ErrorKind::Coded(id), Some(problem)) => *id == problem,
         (ErrorKind::Bare { headers }, None) => {
@@ -157,13 +161,15 @@ impl FaultProblem<'_> {
     fn value(&self, member: &Member, scope: &mut Scope<'_>) -> Option<String> {
         let is_required = member.presence == Presence::Required;
         let is_string = matches!(scope.resolved(&member.ty), Type::Text(text) if text.is_string());
+        let holds_strings = matches!(scope.resolved(&member.ty), Type::Array(array)
+            if matches!(scope.resolved(&array.items), Type::Text(text) if text.is_string()));
         let source = self.response.members.iter().find(|(wire, _)| *wire == member.name.wire);
         let value = match source.map(|(_, source)| source) {
             _ if is_string && self.problem.detail.as_ref() == Some(&member.name.wire) => {
                 self.detail().to_owned()
             }
             Some(FaultSource::Violations(ViolationForm::Sentences))
-                if self.fault == Fault::Constraint =>
+                if self.fault == Fault::Constraint && holds_strings =>
             {
                 "_violations.sentences()".to_owned()
             }

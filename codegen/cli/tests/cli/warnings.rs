@@ -164,7 +164,7 @@ fn a_documented_response_that_the_server_cannot_send_has_a_reason() {
         (
             "{ anyOf: [{ required: [a], properties: { a: { type: integer } }, type: object }, \
              { required: [b], properties: { b: { type: integer } }, type: object }] }",
-            "its body is a union",
+            "one variant if it is a union",
         ),
         (
             "{ required: [shelf], properties: { shelf: { type: integer } } }",

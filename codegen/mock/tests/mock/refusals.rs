@@ -61,6 +61,10 @@ async fn required_properties_get_general_values() {
             ]),
             r#"{"ok":false,"ids":[]}"#,
         ),
+        (
+            object(&[("ids", "{ type: array, items: { type: string, format: uuid } }")]),
+            r#"{"ids":[]}"#,
+        ),
         (object(&[("message", "{ type: string, maxLength: 5 }")]), r#"{"message":"query"}"#),
         (
             format!("{{ oneOf: [{specific}, {general}] }}"),
@@ -92,15 +96,35 @@ async fn the_media_type_is_a_documented_one() {
 #[tokio::test]
 async fn nothing_specific_is_claimed_or_made_up() {
     let message = object(&[("message", "{ type: string }")]);
+    let flagged = object(&[("status", "{ const: error }"), ("kind", "{ const: out_of_stock }")]);
     for (media_type, schema) in [
         ("application/json", object(&[("code", "{ const: out_of_stock }")])),
         ("application/json", object(&[("type", "{ enum: [api_error, card_error] }")])),
+        ("application/json", object(&[("type", "{ enum: [payment/failed, 'coupon:invalid'] }")])),
+        ("application/json", format!("{{ oneOf: [{flagged}, {{ type: integer }}] }}")),
         ("application/json", object(&[("documentation_url", "{ type: string }")])),
         ("application/json", format!("{{ oneOf: [{message}, {{ type: object }}] }}")),
         ("text/html", "{ type: string }".to_owned()),
     ] {
         let sent = refusal("", &response("400", media_type, &schema)).await;
         assert!(sent.starts_with("400 application/problem+json "), "{schema}: {sent}");
+    }
+}
+
+#[tokio::test]
+async fn a_problem_lists_violations_only_in_a_list_that_is_meant_for_them() {
+    for (name, items, is_filled) in [
+        ("field_errors", "{ type: string }", true),
+        ("errors", "{ type: string, format: uuid }", false),
+        ("invalid_skus", "{ type: string }", false),
+    ] {
+        let list = format!("{name}: {{ type: array, items: {items} }}");
+        let properties = format!("code: {{ const: invalid_request }}, {list}");
+        let schema =
+            format!("{{ type: object, required: [code], properties: {{ {properties} }} }}");
+        let sent = refusal("", &response("400", "application/json", &schema)).await;
+        assert!(sent.contains("invalid_request"), "{sent}");
+        assert_eq!(sent.contains(name), is_filled, "{sent}");
     }
 }
 

@@ -77,7 +77,8 @@ fn inferred(
 ) -> Option<FaultAnswer> {
     let source = Source::for_fault(known.types, prepared.violations);
     if let Some(filled) = infer(known, source, operation, raised.fault) {
-        return Some(raised.answer(prepared.take(filled)));
+        let is_last_resort = filled.is_last_resort;
+        return Some(FaultAnswer { is_last_resort, ..raised.answer(prepared.take(filled)) });
     }
 
     let key = (operation.names.wire.clone(), raised.fault);
@@ -104,6 +105,7 @@ fn wrong_signature(
     Some(FaultAnswer {
         fault: Fault::Unauthenticated,
         parameter: None,
+        is_last_resort: filled.is_last_resort,
         answer: prepared.take(filled),
     })
 }

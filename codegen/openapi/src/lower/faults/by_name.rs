@@ -5,7 +5,9 @@
 
 use super::super::status::reason;
 use super::general::letters;
-use super::prepare::{Fill, Members, constant, constants, detail_within, form, object};
+use super::prepare::{
+    Fill, Members, constant, constants, detail_within, form, may_violate, object, takes_sentence,
+};
 use counterpart_model::{
     Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types,
     ViolationForm,
@@ -43,17 +45,17 @@ const POINTER: &[&str] = &[
     "attribute",
 ];
 
-/// Parts of the names of lists of violations.
+/// The ends of the names of lists of violations, as in `field_errors`.
 const VIOLATIONS: &[&str] = &[
-    "error",
-    "violation",
-    "invalid",
-    "validation",
-    "detail",
-    "issue",
-    "message",
-    "problem",
-    "cause",
+    "errors",
+    "violations",
+    "details",
+    "issues",
+    "messages",
+    "problems",
+    "causes",
+    "invalidparams",
+    "invalidparameters",
 ];
 
 /// Deeper objects are not filled.
@@ -113,7 +115,7 @@ pub(super) fn lists_violations(types: &Types, member: &Member) -> bool {
         Some(ViolationForm::Objects(members)) if members.iter().any(|(_, value)| is_place(value))
     );
     matches!(types.target(&member.ty), Type::Array(_) | Type::Map(_))
-        && (locates || VIOLATIONS.iter().any(|word| name.contains(word)))
+        && (locates || VIOLATIONS.iter().any(|word| name.ends_with(word)))
 }
 
 /// The value of a string, which follows from the status.
@@ -147,7 +149,7 @@ pub(super) fn is_unlimited(array: &Array) -> bool {
 /// Whether a map can list sentences by the name of a property.
 fn is_by_property(types: &Types, map: &Map) -> bool {
     let Type::Array(array) = types.target(&map.values) else { return false };
-    map.keys.is_none() && is_unlimited(array) && matches!(types.target(&array.items), Type::Text(_))
+    map.keys.is_none() && is_unlimited(array) && takes_sentence(types.target(&array.items))
 }
 
 /// The properties of an object about one violation.
@@ -171,8 +173,11 @@ pub(super) fn violation(
             Type::Text(text) if KIND.contains(&wire) && text.is_plain() => {
                 Some(FaultSource::Literal(Literal::String("invalid".to_owned())))
             }
-            _ if member.presence == Presence::Required => Some(other(member)?),
             _ => None,
+        };
+        let value = match value.filter(|value| !may_violate(value, types.target(&member.ty))) {
+            None if member.presence == Presence::Required => Some(other(member)?),
+            value => value,
         };
         members.extend(value.map(|value| (wire.to_owned(), value)));
     }

@@ -63,8 +63,13 @@ pub(super) fn rank(status: u16, code: &str) -> Option<Rank> {
     let number = status.to_string();
     let phrase = letters(reason(status).unwrap_or("Error"));
     let class = if status < 500 { CLIENT_ERROR } else { SERVER_ERROR };
-    let words = [usual, &[number.as_str(), phrase.as_str()], further, class, ANY_ERROR].concat();
+    let mut words =
+        [usual, &[number.as_str(), phrase.as_str()], further, class, ANY_ERROR].concat();
     let name = letters(word(code));
+    // In `payment/failed` or `coupon:invalid`, the first part makes the code specific.
+    if name != whole && code != "about:blank" {
+        words.retain(|word| *word != "invalid" && !ANY_ERROR.contains(word));
+    }
     let position = words.iter().position(|word| stem(word) == stem(&name))?;
     Some(Rank { is_last_resort: true, position })
 }

@@ -76,7 +76,8 @@ pub(super) fn why_unusable(
             fault_name(fault)
         ),
         Obstacle::Body => format!(
-            "the server cannot write the body of {response}; give it a JSON object with a `message`"
+            "the server cannot write the body of {response}; make that, or one variant if it is a \
+             union, a JSON object with a `message`"
         ),
         Obstacle::Unfilled(parts) => format!(
             "the server has no value for {} of {response}; make that optional, or give it a \

@@ -88,8 +88,7 @@ fn untagged(fill: &Fill<'_>, wire: &str, union: &UntaggedUnion) -> Option<FaultS
     let status = fill.status.filter(|_| union.selector.is_none())?;
     let is_general = |variant: &&UnionVariant| {
         let pins = object(types, &variant.ty).into_iter().flat_map(|object| &object.pins);
-        let codes: Vec<&str> = pins.filter_map(|pin| pin.value.as_str()).collect();
-        codes.is_empty() || codes.iter().any(|code| rank(status, code).is_some())
+        pins.filter_map(|pin| pin.value.as_str()).all(|code| rank(status, code).is_some())
     };
 
     union.variants.iter().filter(is_general).find_map(|variant| {

@@ -7,8 +7,8 @@ use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
 use super::last_resort;
 use counterpart_model::{
-    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource,
-    Name, Object, PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
+    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object,
+    PreparedAnswer, Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
 };
 
 pub(super) const PROBLEM_JSON: &str = "application/problem+json";
@@ -379,6 +379,11 @@ pub(super) fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     !fits && !matches!(value, FaultSource::Literal(_))
 }
 
+/// Whether a type is a string that any sentence fits, unlike a UUID.
+pub(super) fn takes_sentence(ty: &Type) -> bool {
+    matches!(ty, Type::Text(_)) && !may_violate(&FaultSource::Detail, ty)
+}
+
 /// How a property of this type represents violations. `other` finds values for the required
 /// properties of an item that have none of the usual names.
 pub(super) fn form(
@@ -389,7 +394,7 @@ pub(super) fn form(
     match types.target(ty) {
         Type::Text(_) => Some(ViolationForm::Joined),
         Type::Array(array) => match types.target(&array.items) {
-            Type::Text(_) => Some(ViolationForm::Sentences),
+            items if takes_sentence(items) => Some(ViolationForm::Sentences),
             items => {
                 by_name::violation(types, object(types, items)?, other).map(ViolationForm::Objects)
             }

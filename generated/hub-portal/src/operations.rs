@@ -62,7 +62,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from DescribeUserError { Unauthenticated(problem), Internal(problem) };
 }
 
 request! {
@@ -96,5 +95,21 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from DescribeUserError { Unauthenticated(problem), Internal(problem) };
+}
+
+counterpart::conversions! {
+    group {
+        DescribeUserError,
+    }
+    with { Unauthenticated(problem), Internal(problem) };
+
+    group {
+        ListKindsError,
+    }
+    from { DescribeUserError };
+
+    group {
+        DescribeClusterError,
+    }
+    from { DescribeUserError };
 }

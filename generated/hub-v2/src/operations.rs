@@ -17,3 +17,85 @@ pub use self::proxies::*;
 pub use self::sign_in::*;
 pub use self::tools::*;
 pub use self::workspaces::*;
+
+counterpart::conversions! {
+    group {
+        BeginSignInError,
+    }
+    with { SignInNotConfigured(problem), Internal(problem), IssuerUnavailable(problem) }
+    from { DescribeHubResourceError };
+
+    group {
+        CompleteSignInError,
+        RenewSignInError,
+    }
+    with {
+        InvalidBody(problem), SignInRejected(problem), SignInNotConfigured(problem),
+        BodyTooLarge(problem), UnsupportedMediaType(problem), Internal(problem),
+        IssuerUnavailable(problem),
+    }
+    from { BeginSignInError, DescribeHubResourceError };
+
+    group {
+        ListWorkspacesError,
+    }
+    with {
+        Unauthenticated(problem), NotAMember(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
+    }
+    from { ListProvidersError };
+
+    group {
+        ListProvidersError,
+    }
+    with { Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem) };
+
+    group {
+        HeartbeatProviderError,
+    }
+    from { ListProvidersError };
+
+    group {
+        ListEnabledProvidersError,
+    }
+    with {
+        TenantMismatch(problem), Unauthenticated(problem), NotAMember(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
+    }
+    from { ListWorkspacesError, ListProvidersError };
+
+    group {
+        EnableProviderError,
+    }
+    from { ListWorkspacesError, ListProvidersError, ListEnabledProvidersError };
+
+    group {
+        DisableProviderError,
+    }
+    from { ListWorkspacesError, ListProvidersError, ListEnabledProvidersError };
+
+    group {
+        CreatePageTokenError,
+    }
+    from { ListWorkspacesError, ListProvidersError, ListEnabledProvidersError };
+
+    group {
+        ProxyProviderBackendError,
+    }
+    from { ListWorkspacesError, ListProvidersError };
+
+    group {
+        CallMcpError,
+    }
+    from { ListWorkspacesError, ListProvidersError };
+
+    group {
+        DescribeHubResourceError,
+    }
+    with { SignInNotConfigured(problem), Internal(problem) };
+
+    group {
+        DescribeMcpResourceError,
+    }
+    from { DescribeHubResourceError };
+}

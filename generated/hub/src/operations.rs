@@ -13,3 +13,54 @@ pub use self::enablement::*;
 pub use self::providers::*;
 pub use self::proxies::*;
 pub use self::tools::*;
+
+counterpart::conversions! {
+    group {
+        ListProvidersError,
+    }
+    with { Unauthenticated(problem), Internal(problem) };
+
+    group {
+        HeartbeatProviderError,
+    }
+    from { ListProvidersError };
+
+    group {
+        ListEnabledProvidersError,
+    }
+    with {
+        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
+        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
+    }
+    from { ListProvidersError };
+
+    group {
+        EnableProviderError,
+    }
+    from { ListProvidersError, ListEnabledProvidersError, CreatePageTokenError };
+
+    group {
+        DisableProviderError,
+    }
+    from { ListProvidersError, ListEnabledProvidersError };
+
+    group {
+        CreatePageTokenError,
+    }
+    with {
+        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
+        NotAMember(problem), ProviderNotFound(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
+    }
+    from { ListProvidersError, ListEnabledProvidersError };
+
+    group {
+        ProxyProviderBackendError,
+    }
+    from { ListProvidersError };
+
+    group {
+        CallMcpError,
+    }
+    from { ListProvidersError };
+}

@@ -9,3 +9,60 @@ mod provider_bundles;
 
 pub use self::clouds::*;
 pub use self::provider_bundles::*;
+
+counterpart::conversions! {
+    group {
+        ListProviderBundlesError,
+    }
+    with {
+        InvalidLimit(problem), InvalidCursor(problem), Unauthenticated(problem),
+        CursorBindingMismatch(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
+        AuthzUnavailable(problem),
+    };
+
+    group {
+        GetProviderBundleError,
+    }
+    with {
+        InvalidProviderBundleId(problem), Unauthenticated(problem), PermissionDenied(problem),
+        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
+        AuthzUnavailable(problem),
+    };
+
+    group {
+        PatchProviderBundleError,
+    }
+    from { GetProviderBundleError };
+
+    group {
+        DeleteProviderBundleError,
+    }
+    from { GetProviderBundleError };
+
+    group {
+        ListProviderBundleCloudsError,
+        ListProviderBundleVersionsError,
+    }
+    with {
+        InvalidProviderBundleId(problem), InvalidLimit(problem), InvalidCursor(problem),
+        Unauthenticated(problem), PermissionDenied(problem), CursorBindingMismatch(problem),
+        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
+        AuthzUnavailable(problem),
+    }
+    from { ListProviderBundlesError, GetProviderBundleError };
+
+    group {
+        GetCloudError,
+        DeleteCloudError,
+    }
+    with {
+        InvalidCloudId(problem), Unauthenticated(problem), PermissionDenied(problem),
+        CloudNotFound(problem), Internal(problem), CloudsNotProvisioned(problem),
+        AuthzUnavailable(problem),
+    };
+
+    group {
+        PatchCloudError,
+    }
+    from { GetCloudError };
+}

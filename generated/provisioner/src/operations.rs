@@ -34,7 +34,6 @@ problems! {
         /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
-    from ApplyError { BadRequest(body), InternalServerError };
     body BadRequest(types::MalformedChangeSet);
 }
 
@@ -65,7 +64,6 @@ problems! {
         /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
-    from PlanError { BadRequest(body), InternalServerError };
     body BadRequest(types::MalformedChangeSet);
 }
 
@@ -122,4 +120,12 @@ problems! {
         /// `500 Internal Server Error`: The provisioner failed. The state of the work is unknown.
         500 InternalServerError,
     }
+}
+
+counterpart::conversions! {
+    group {
+        PlanError,
+        ApplyError,
+    }
+    with { BadRequest(body), InternalServerError };
 }

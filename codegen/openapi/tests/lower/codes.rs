@@ -16,6 +16,8 @@ fn every_code_fires() {
     let silent: Vec<&str> = codes::operation::ALL
         .iter()
         .chain(codes::policy::ALL)
+        // A lint reports this one, after lowering.
+        .filter(|code| code.id != codes::policy::FAULT_UNUSABLE.id)
         .filter(|code| !snapshots.contains(&format!(" {}: ", code.id)))
         .map(|code| code.id)
         .collect();

@@ -17,3 +17,53 @@ pub use self::favorites::*;
 pub use self::profiles::*;
 pub use self::tags::*;
 pub use self::users::*;
+
+counterpart::conversions! {
+    group {
+        RegisterError,
+    }
+    with { UnprocessableContent(body) };
+
+    group {
+        LoginError,
+        GetCurrentUserError,
+        UpdateCurrentUserError,
+    }
+    with { Unauthorized, UnprocessableContent(body) }
+    from { RegisterError };
+
+    group {
+        GetProfileError,
+        FollowError,
+        UnfollowError,
+    }
+    with { Unauthorized, UnprocessableContent(body) };
+
+    group {
+        ListArticlesError,
+        CreateArticleError,
+        GetFeedError,
+        UpdateArticleError,
+        DeleteArticleError,
+    }
+    with { Unauthorized, UnprocessableContent(body) }
+    from { GetArticleError };
+
+    group {
+        GetArticleError,
+    }
+    with { UnprocessableContent(body) };
+
+    group {
+        ListCommentsError,
+        CreateCommentError,
+        DeleteCommentError,
+    }
+    with { Unauthorized, UnprocessableContent(body) };
+
+    group {
+        AddFavoriteError,
+        RemoveFavoriteError,
+    }
+    with { Unauthorized, UnprocessableContent(body) };
+}

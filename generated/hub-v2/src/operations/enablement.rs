@@ -6,7 +6,6 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::{ListProvidersError, ListWorkspacesError};
 
 request! {
     /// Request of `ListEnabledProviders`.
@@ -40,13 +39,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -102,17 +94,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
-    from ListEnabledProvidersError {
-        TenantMismatch(problem), Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -157,15 +138,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
-    from ListEnabledProvidersError {
-        TenantMismatch(problem), Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
 }

@@ -60,7 +60,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }

@@ -6,7 +6,6 @@
 
 use counterpart::{passed_response, problems, request, responses};
 use crate::{problem, types};
-use super::{ListEnabledProvidersError, ListProvidersError, ListWorkspacesError};
 
 request! {
     /// Request of `CreatePageToken`.
@@ -44,17 +43,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
-    from ListEnabledProvidersError {
-        TenantMismatch(problem), Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -122,11 +110,4 @@ problems! {
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }

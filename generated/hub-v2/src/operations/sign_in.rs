@@ -6,7 +6,6 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::DescribeHubResourceError;
 
 request! {
     /// Request of `BeginSignIn`.
@@ -29,7 +28,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
-    from DescribeHubResourceError { SignInNotConfigured(problem), Internal(problem) };
 }
 
 request! {
@@ -59,15 +57,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
-    from BeginSignInError {
-        SignInNotConfigured(problem), Internal(problem), IssuerUnavailable(problem),
-    };
-    from RenewSignInError {
-        InvalidBody(problem), SignInRejected(problem), SignInNotConfigured(problem),
-        BodyTooLarge(problem), UnsupportedMediaType(problem), Internal(problem),
-        IssuerUnavailable(problem),
-    };
-    from DescribeHubResourceError { SignInNotConfigured(problem), Internal(problem) };
 }
 
 request! {
@@ -97,13 +86,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
-    from BeginSignInError {
-        SignInNotConfigured(problem), Internal(problem), IssuerUnavailable(problem),
-    };
-    from CompleteSignInError {
-        InvalidBody(problem), SignInRejected(problem), SignInNotConfigured(problem),
-        BodyTooLarge(problem), UnsupportedMediaType(problem), Internal(problem),
-        IssuerUnavailable(problem),
-    };
-    from DescribeHubResourceError { SignInNotConfigured(problem), Internal(problem) };
 }

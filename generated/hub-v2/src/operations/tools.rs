@@ -6,7 +6,6 @@
 
 use counterpart::{Events, JsonObject, bodies, problems, request, responses};
 use crate::{problem, types};
-use super::{ListProvidersError, ListWorkspacesError};
 
 request! {
     /// Request of `CallMcp`.
@@ -54,13 +53,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListWorkspacesError {
-        Unauthenticated(problem), NotAMember(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -112,5 +104,4 @@ problems! {
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
         500 "internal" Internal(problem::Internal),
     }
-    from DescribeHubResourceError { SignInNotConfigured(problem), Internal(problem) };
 }

@@ -6,7 +6,6 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::ListProvidersError;
 
 request! {
     /// Request of `ListWorkspaces`.
@@ -33,7 +32,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError {
-        Unauthenticated(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }

@@ -6,7 +6,6 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::{CreatePageTokenError, ListProvidersError};
 
 request! {
     /// Request of `ListEnabledProviders`.
@@ -46,7 +45,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
 }
 
 request! {
@@ -108,16 +106,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
-    from ListEnabledProvidersError {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
-    from CreatePageTokenError {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), ProviderNotFound(problem), Internal(problem),
-        ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -169,9 +157,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
-    from ListEnabledProvidersError {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }

@@ -58,5 +58,4 @@ problems! {
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
         500 "internal" Internal(problem::Internal),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
 }

@@ -6,7 +6,6 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::{ListEnabledProvidersError, ListProvidersError};
 
 request! {
     /// Request of `CreatePageToken`.
@@ -50,11 +49,6 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
-    from ListEnabledProvidersError {
-        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
-        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
-    };
 }
 
 request! {
@@ -122,5 +116,4 @@ problems! {
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
 }

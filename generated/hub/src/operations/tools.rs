@@ -6,7 +6,6 @@
 
 use counterpart::{JsonObject, problems, request, responses};
 use crate::{problem, types};
-use super::ListProvidersError;
 
 request! {
     /// Request of `CallMcp`.
@@ -42,5 +41,4 @@ problems! {
         500 "internal" Internal(problem::Internal),
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
-    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
 }

@@ -130,11 +130,6 @@ problems! {
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from DeleteCloudError {
-        InvalidCloudId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        CloudNotFound(problem), Internal(problem), CloudsNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 request! {
@@ -180,16 +175,6 @@ problems! {
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from GetCloudError {
-        InvalidCloudId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        CloudNotFound(problem), Internal(problem), CloudsNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
-    from DeleteCloudError {
-        InvalidCloudId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        CloudNotFound(problem), Internal(problem), CloudsNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 object! {
@@ -230,9 +215,4 @@ problems! {
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from GetCloudError {
-        InvalidCloudId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        CloudNotFound(problem), Internal(problem), CloudsNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }

@@ -171,11 +171,6 @@ problems! {
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from GetProviderBundleError {
-        InvalidProviderBundleId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 object! {
@@ -217,11 +212,6 @@ problems! {
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from GetProviderBundleError {
-        InvalidProviderBundleId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 request! {
@@ -265,22 +255,6 @@ problems! {
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from ListProviderBundlesError {
-        InvalidLimit(problem), InvalidCursor(problem), Unauthenticated(problem),
-        CursorBindingMismatch(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
-    from GetProviderBundleError {
-        InvalidProviderBundleId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
-    from ListProviderBundleVersionsError {
-        InvalidProviderBundleId(problem), InvalidLimit(problem), InvalidCursor(problem),
-        Unauthenticated(problem), PermissionDenied(problem), CursorBindingMismatch(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 object! {
@@ -331,22 +305,6 @@ problems! {
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
-    from ListProviderBundlesError {
-        InvalidLimit(problem), InvalidCursor(problem), Unauthenticated(problem),
-        CursorBindingMismatch(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
-    from GetProviderBundleError {
-        InvalidProviderBundleId(problem), Unauthenticated(problem), PermissionDenied(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
-    from ListProviderBundleCloudsError {
-        InvalidProviderBundleId(problem), InvalidLimit(problem), InvalidCursor(problem),
-        Unauthenticated(problem), PermissionDenied(problem), CursorBindingMismatch(problem),
-        ProviderBundleNotFound(problem), Internal(problem), ProviderBundlesNotProvisioned(problem),
-        AuthzUnavailable(problem),
-    };
 }
 
 object! {

@@ -55,11 +55,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from CreateArticleError { Unauthorized, UnprocessableContent(body) };
-    from GetFeedError { Unauthorized, UnprocessableContent(body) };
-    from GetArticleError { UnprocessableContent(body) };
-    from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
-    from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -105,11 +100,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListArticlesError { Unauthorized, UnprocessableContent(body) };
-    from GetFeedError { Unauthorized, UnprocessableContent(body) };
-    from GetArticleError { UnprocessableContent(body) };
-    from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
-    from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -163,11 +153,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListArticlesError { Unauthorized, UnprocessableContent(body) };
-    from CreateArticleError { Unauthorized, UnprocessableContent(body) };
-    from GetArticleError { UnprocessableContent(body) };
-    from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
-    from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -257,11 +242,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListArticlesError { Unauthorized, UnprocessableContent(body) };
-    from CreateArticleError { Unauthorized, UnprocessableContent(body) };
-    from GetFeedError { Unauthorized, UnprocessableContent(body) };
-    from GetArticleError { UnprocessableContent(body) };
-    from DeleteArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -307,11 +287,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListArticlesError { Unauthorized, UnprocessableContent(body) };
-    from CreateArticleError { Unauthorized, UnprocessableContent(body) };
-    from GetFeedError { Unauthorized, UnprocessableContent(body) };
-    from GetArticleError { UnprocessableContent(body) };
-    from UpdateArticleError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }

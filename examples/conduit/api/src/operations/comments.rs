@@ -42,8 +42,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from CreateCommentError { Unauthorized, UnprocessableContent(body) };
-    from DeleteCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -91,8 +89,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListCommentsError { Unauthorized, UnprocessableContent(body) };
-    from DeleteCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -140,8 +136,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from ListCommentsError { Unauthorized, UnprocessableContent(body) };
-    from CreateCommentError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }

@@ -42,7 +42,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from RemoveFavoriteError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -89,7 +88,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from AddFavoriteError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }

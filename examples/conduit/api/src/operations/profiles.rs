@@ -42,8 +42,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from FollowError { Unauthorized, UnprocessableContent(body) };
-    from UnfollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -90,8 +88,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from GetProfileError { Unauthorized, UnprocessableContent(body) };
-    from UnfollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -137,8 +133,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from GetProfileError { Unauthorized, UnprocessableContent(body) };
-    from FollowError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }

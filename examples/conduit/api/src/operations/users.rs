@@ -81,9 +81,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from RegisterError { UnprocessableContent(body) };
-    from GetCurrentUserError { Unauthorized, UnprocessableContent(body) };
-    from UpdateCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -126,9 +123,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from RegisterError { UnprocessableContent(body) };
-    from LoginError { Unauthorized, UnprocessableContent(body) };
-    from UpdateCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }
@@ -174,9 +168,6 @@ problems! {
         401 Unauthorized,
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
     }
-    from RegisterError { UnprocessableContent(body) };
-    from LoginError { Unauthorized, UnprocessableContent(body) };
-    from GetCurrentUserError { Unauthorized, UnprocessableContent(body) };
     body UnprocessableContent(types::Invalid);
     status Unauthorized, UnprocessableContent(types::Invalid);
 }

@@ -96,10 +96,8 @@ pub(super) fn check_empty_page(
     success_code: Option<&str>,
 ) -> Result<(), String> {
     // APIs write success as 0, 1, 200 or `"OK"`, so only a page with items shows which it is.
-    if let Some((name, code)) = result_code(root, paging)
-        && success_code.is_some_and(|success| success != code)
-    {
-        return Err(format!("has no items, and another `{name}` than the page before it"));
+    if success_code.is_some_and(|success| success != result_code(root, paging)) {
+        return Err("has no items, and another result code than the page before it".to_owned());
     }
 
     // The objects on the way to the array.
@@ -117,16 +115,17 @@ pub(super) fn check_empty_page(
     Ok(())
 }
 
-/// The name and the JSON of the property that has the result of a call, unless that is plainly a
-/// success.
-pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> Option<(&'static str, String)> {
+/// The JSON of the property that has the result of a call. It is empty for all that are plainly a
+/// success: none, 0, and 200 to 299.
+pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> String {
     let names = ["code", "errcode", "error_code", "errorCode"].into_iter();
-    names.filter(|name| !paging.reads_property(name)).find_map(|name| {
+    let found = names.filter(|name| !paging.reads_property(name)).find_map(|name| {
         let value = root.get(name).filter(|value| has_content(*value))?;
         let code = value.tape.raw(value.node);
         let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
-        (!is_success).then(|| (name, code.to_owned()))
-    })
+        (!is_success).then(|| code.to_owned())
+    });
+    found.unwrap_or_default()
 }
 
 /// Checks that a response without the array has something in common with a page.

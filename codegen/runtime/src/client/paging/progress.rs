@@ -42,7 +42,7 @@ pub(crate) struct Progress {
     previous_flag: Option<Flag>,
     /// Whether a response has had the array of items, which shows that the server uses its name.
     has_seen_array: bool,
-    /// The [`result_code`] of the latest page with items, which is empty if it had none.
+    /// The [`result_code`] of the latest page with items.
     success_code: Option<String>,
 }
 
@@ -224,11 +224,15 @@ impl Progress {
         };
         let summary = self.summary(root, &items);
         if items.is_empty() {
-            check_empty_page(root, &self.paging, self.success_code.as_deref())
+            // Beyond the end of a list, a server may well respond with a code such as 404.
+            let is_guessed =
+                matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
+                    && !self.is_announced();
+            let success_code = self.success_code.as_deref().filter(|_| !is_guessed);
+            check_empty_page(root, &self.paging, success_code)
                 .map_err(|reason| no_page(&reason))?;
         } else {
-            let code = result_code(root, &self.paging).map(|(_, code)| code);
-            self.success_code = Some(code.unwrap_or_default());
+            self.success_code = Some(result_code(root, &self.paging));
         }
         if array.is_none() {
             self.refuse_missing_page(root, page.headers, &summary)
@@ -307,14 +311,18 @@ impl Progress {
             ));
         }
 
-        let is_announced = self.previous_flag == Some(Flag::More)
-            || self.numbering.as_ref().is_some_and(Numbering::is_page_announced);
         let has_position = page.flag.is_some() || page.page_count.or(page.total).is_some();
-        if is_announced && !has_position {
+        if self.is_announced() && !has_position {
             let reason = "has no items, flag or count, although the previous page announces more";
             return Err(reason.to_owned());
         }
         Ok(())
+    }
+
+    /// Returns true if a flag or a count has promised the current page.
+    fn is_announced(&self) -> bool {
+        self.previous_flag == Some(Flag::More)
+            || self.numbering.as_ref().is_some_and(Numbering::is_page_announced)
     }
 
     /// Returns true if a call that has failed, with this status, leaves the list complete.

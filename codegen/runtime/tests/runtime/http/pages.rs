@@ -45,7 +45,8 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
     for _ in 0..sample_or_all(500, 20_000) {
         let styles =
             [by_cursor(), Paging::pages_from(POSITION, 1), Paging::offsets_from(POSITION, 0)];
-        let rule = random.one(&styles).clone().items(&["data"]);
+        let style = random.below(styles.len());
+        let rule = styles[style].clone().items(&["data"]);
         let rules = [rule.clone(), rule.clone().more(&["more"]), rule.done(&["done"])];
         let sign = random.below(rules.len());
 
@@ -57,7 +58,6 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "errors": [{}], "data": null }),
             json!({ "message": "busy" }),
         ];
-        failures.extend((length > 0).then(|| json!({ "code": 7, "msg": "busy" })));
         failures.extend((length == 0).then(|| json!({ "code": 0, "rows": [1] })));
         let mut ends = vec![
             json!({ "data": [] }),
@@ -65,6 +65,9 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "more": false, "done": true, "facets": [1], "_links": [1] }),
         ];
         let is_announced = sign > 0 && length > 0;
+        let is_promised = is_announced || (style == 0 && length > 0);
+        let list = if is_promised { &mut failures } else { &mut ends };
+        list.push(json!({ "code": 404, "data": [] }));
         let bare = [json!({}), json!({ "code": 0, "msg": "ok" })];
         let list = if is_announced { &mut failures } else { &mut ends };
         list.extend(bare);
@@ -84,7 +87,9 @@ fn a_page_with_items_shows_which_code_is_a_success() {
         (json!(1), json!({ "code": 1 }), true),
         (json!("OK"), json!({ "code": "OK", "data": [] }), true),
         (json!(200), json!({ "code": 204 }), true),
-        (json!(1), json!({}), true),
+        (json!(0), json!({}), true),
+        (json!(1), json!({}), false),
+        (json!(1), json!({ "code": 0, "msg": "busy", "data": [] }), false),
         (json!(0), json!({ "code": 7, "data": [] }), false),
         (json!("OK"), json!({ "code": "THROTTLED" }), false),
     ] {

@@ -236,8 +236,9 @@ crate::code::codes! {
     ///   credentials: !GetAtt Role.Arn
     /// ```
     ///
-    /// The `openapi.json` of a crate or a mock has the value without its tag, `null` for the number,
-    /// and no entry for the name. Give the other tool the original file, and accept this warning.
+    /// The `openapi.json` of a crate or a mock has the value without its tag, `null` for the
+    /// number, and no entry for the name. Give the other tool the original file, and accept this
+    /// warning.
     YAML_IN_EXTENSION = "CP0038" "an extension has YAML that JSON cannot express";
     /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action
     /// has a `target`, and one of `update`, `copy` and `remove: true`.

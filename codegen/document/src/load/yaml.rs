@@ -41,6 +41,7 @@ pub(super) fn read(
         skip: Skip::default(),
         copied: 0,
         documents: 0,
+        has_anchor: false,
     };
     let mut document_start = 0..0;
     for next in Parser::new_from_str_with_options(text.get(part).unwrap_or_default(), options) {
@@ -93,6 +94,7 @@ struct Open {
     node: u32,
     style: StructureStyle,
     expect: Expect,
+    has_anchor: bool,
     /// The values of merge keys. They stay children of the object until it is closed.
     merges: Vec<u32>,
 }
@@ -116,6 +118,8 @@ struct Reader<'a> {
     /// The number of nodes that were added by aliases and merge keys.
     copied: usize,
     documents: usize,
+    /// Whether the node of the current event has an anchor.
+    has_anchor: bool,
 }
 
 struct Scalar<'a> {
@@ -130,6 +134,12 @@ impl Reader<'_> {
             self.pass_over(&event);
             return Ok(());
         }
+        self.has_anchor = match &event {
+            Event::Scalar { anchor_id, .. }
+            | Event::SequenceStart { anchor_id, .. }
+            | Event::MappingStart { anchor_id, .. } => *anchor_id != 0,
+            _ => false,
+        };
         if self.open.last().is_some_and(|open| open.expect == Expect::Name) {
             return self.at_name(event, range);
         }
@@ -264,6 +274,7 @@ impl Reader<'_> {
             node,
             style,
             expect: if tag == Tag::Object { Expect::Name } else { Expect::Item },
+            has_anchor: anchor != 0,
             merges: Vec::new(),
         });
         Ok(())

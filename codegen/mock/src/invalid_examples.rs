@@ -7,8 +7,8 @@ use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_formats::json_pointer::escape;
 use counterpart_model::{
-    Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle, Shape, Type,
-    Types,
+    Additional, Content, Contract, ErrorKind, Media, Operation, Origin, Parameter, ParameterStyle,
+    Shape, Type, Types,
 };
 use counterpart_values::resources::percent_decoded;
 use counterpart_values::{Side, Validator, Violation, json};
@@ -217,7 +217,14 @@ fn part_type<'t>(types: &'t Types, ty: &'t Type, step: &str) -> Option<&'t Type>
         }
         (Type::Map(map), _) => Some(&map.values),
         (_, Some(Shape::Object(object))) => {
-            object.members.iter().find(|member| member.name.wire == step).map(|member| &member.ty)
+            let member = object.members.iter().find(|member| member.name.wire == step);
+            // Constants and properties that match a pattern are not additional.
+            let is_additional =
+                object.patterns.is_empty() && object.pins.iter().all(|pin| pin.wire != step);
+            member.map(|member| &member.ty).or(match &object.additional {
+                Additional::Kept { values, .. } if is_additional => Some(values),
+                _ => None,
+            })
         }
         _ => None,
     }

@@ -130,6 +130,22 @@ fn each_mistake_of_an_example_is_marked_at_its_value() {
 }
 
 #[test]
+fn each_additional_property_of_an_example_is_checked() {
+    let components = "components:
+  schemas:
+    Pet:
+      type: object
+      properties: { name: { type: string } }
+      additionalProperties: { type: integer }
+      example: { x: a, z: b }
+";
+
+    let (_, output) = check("additional", "", components, &["--format", "github"]);
+
+    assert!(output.contains("`/x` must be") && output.contains("`/z` must be"), "{output}");
+}
+
+#[test]
 fn the_example_of_a_parameter_may_be_serialized() {
     for (schema, example, code) in [
         ("{ type: array, items: { type: integer } }", "'age=1&age=2'", 0),

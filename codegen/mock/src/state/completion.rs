@@ -66,6 +66,15 @@ impl Request<'_, '_> {
     /// Restores the `old` values that a change has removed although responses of this type require
     /// them. No server can remove these, and [`complete`](Self::complete) would invent others.
     pub(super) fn keep_required(&self, ty: &Type, resource: &mut Value, old: &Value) {
+        if let (Some(items), Some(old)) = (resource.as_array_mut(), old.as_array())
+            && let Some(ty) = self.composer.types().item_at(ty, &[])
+        {
+            for item in items {
+                if let Some(old) = earlier_item(old, item) {
+                    self.keep_required(ty, item, old);
+                }
+            }
+        }
         if !resource.is_object() {
             return;
         }
@@ -143,6 +152,14 @@ impl Request<'_, '_> {
     fn allows(&self, member: &Member, value: &Value) -> bool {
         self.composer.validator().check(&member.ty, value).is_ok()
     }
+}
+
+/// The item with the same id. Positions say nothing, since a change may reorder a list.
+fn earlier_item<'o>(old: &'o [Value], item: &Value) -> Option<&'o Value> {
+    let (name, id) = item.as_object()?.iter().find(|(name, id)| {
+        !id.is_null() && ["id", "uuid", "guid", "uid"].contains(&words(name).concat().as_str())
+    })?;
+    old.iter().find(|old| old.get(name) == Some(id))
 }
 
 /// Whether a property has the time at which a resource was written, such as `createdAt`.

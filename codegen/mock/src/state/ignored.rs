@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
+
 use super::Request;
 use super::input::is_update_mask;
 use crate::resources::{Kind, Role};
@@ -16,8 +18,15 @@ impl Request<'_, '_> {
             Some((Role::Clear, kind)) => self.filter_names(kind),
             Some((role, kind)) => {
                 let values = self.query_values(Some(kind));
+                // Reading and deleting take only an id that the path lacks.
+                let is_taken = |name: &str, value: &Value| {
+                    let alone = Value::from_iter([(name, value.clone())]);
+                    !matches!(role, Role::Read | Role::Delete)
+                        || (self.ids.len() < kind.path.depth && kind.id_in(&alone).is_some())
+                };
                 let is_used = |name: &&String| {
-                    (self.sent.body.is_none() && values.get(name).is_some())
+                    (self.sent.body.is_none()
+                        && values.get(name).is_some_and(|value| is_taken(name, value)))
                         || (role == Role::Update && is_update_mask(name))
                 };
                 declared.iter().filter(is_used).cloned().collect()

@@ -96,7 +96,7 @@ impl Request<'_, '_> {
             // A flag such as `comments=true` asks for more data, and is no value of `comment`.
             let member = exact.or_else(|| {
                 members()
-                    .find(|member| stem(&member.name.wire) == stem(name) && !value.is_boolean())
+                    .find(|member| differ_in_number(&member.name.wire, name) && !value.is_boolean())
             })?;
             let ty = types.item_at(&member.ty, &[]).unwrap_or(&member.ty);
 
@@ -127,6 +127,18 @@ impl Filter {
         let own = if own.is_empty() { vec!["false".to_owned()] } else { own };
         own.iter().any(|text| self.values.contains(text))
     }
+}
+
+/// Whether one name is the plural of the other. Equal stems would also pair `stats` with `state`.
+fn differ_in_number(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|name| words(name).concat());
+    let is_plural = |plural: &str, singular: &str| {
+        matches!(plural.strip_prefix(singular), Some("s" | "es"))
+            || singular
+                .strip_suffix('y')
+                .is_some_and(|start| plural.strip_suffix("ies") == Some(start))
+    };
+    is_plural(&one, &other) || is_plural(&other, &one)
 }
 
 /// A scalar, or those in an array, as text.

@@ -203,11 +203,11 @@ async fn singular_and_plural_filter_and_other_parameters_get_a_note() {
     let [text, integer] = ["string", "integer"].map(|name| json!({ "type": name }));
     let item = object(json!({
         "id": { "type": "integer", "readOnly": true },
-        "tags": array(&text), "status": text, "sizes": array(&integer),
+        "tags": array(&text), "status": text, "sizes": array(&integer), "state": text,
     }));
     let query = json!({
         "tag": text, "ids": array(&integer), "statuses": text, "q": text, "size": integer,
-        "sort": { "type": "string", "default": "id" },
+        "sort": { "type": "string", "default": "id" }, "stats": text, "state": text,
     });
     let parameters = query.as_object().unwrap().iter();
     let parameters: Value = parameters
@@ -232,11 +232,13 @@ async fn singular_and_plural_filter_and_other_parameters_get_a_note() {
         ("ids=1&ids=3", vec![1, 3], ""),
         ("statuses=new,done", vec![1, 3], ""),
         ("size=2&undeclared=1", vec![1, 2], ""),
+        ("stats=full", vec![1, 2, 3], "`stats` had no effect"),
         ("tag=a&sort=status&q=x", vec![1, 2], "`q`, `sort` had no effect"),
     ] {
         let reply = send(&mock, &format!("GET /items?{query}")).await;
         assert_eq!((column(&reply.json(), "id"), reply.header("mock-note")), (json!(ids), note));
     }
+    assert_eq!(send(&mock, "GET /items/1?state=closed").await.notes(), ["`state` had no effect"]);
     assert_eq!(send(&mock, "GET /items/1?q=x").await.notes(), ["`q` had no effect"]);
     assert_eq!(
         send(&mock, "DELETE /items?q=x").await.notes(),

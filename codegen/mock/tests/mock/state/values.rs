@@ -188,3 +188,20 @@ async fn a_change_keeps_the_values_that_responses_require() {
     stored = json!({ "title": "Milk", "place": { "shelf": "Top", "room": "Hall" } });
     assert_eq!(replaced.json(), stored);
 }
+
+#[tokio::test]
+async fn a_change_keeps_the_required_values_of_items_with_the_same_id() {
+    let mut line = object(json!({ "id": { "type": "integer" }, "title": { "type": "string" } }));
+    let change = object(json!({ "lines": { "type": "array", "items": line } }));
+    line["required"] = json!(["title"]);
+    let order = object(json!({ "lines": { "type": "array", "items": line } }));
+    let mock = with_operations(json!({
+        "POST /orders": operation(&order, 201, &order),
+        "PUT /orders/{id}": operation(&change, 200, &order),
+    }));
+    let lines = json!([{ "id": 4, "title": "Tea" }, { "id": 5, "title": "Milk" }]);
+    write(&mock, "POST /orders", json!({ "lines": lines })).await;
+
+    let replaced = write(&mock, "PUT /orders/1", json!({ "lines": [{ "id": 5 }] })).await;
+    assert_eq!(replaced.json()["lines"], json!([{ "id": 5, "title": "Milk" }]));
+}

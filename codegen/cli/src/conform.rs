@@ -68,8 +68,8 @@ pub(crate) struct Conform {
     /// `servers` is tried.
     pub(crate) url: String,
     /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
-    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default: the
-    /// contract of the project]
+    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default:
+    /// the contract of the project]
     pub(crate) document: Option<PathBuf>,
     /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
     #[arg(long, value_name = "FILE")]

@@ -45,8 +45,8 @@ Exit codes:
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
     /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
-    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default: the
-    /// contract of the project]
+    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default:
+    /// the contract of the project]
     document: Option<PathBuf>,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]

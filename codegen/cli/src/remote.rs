@@ -67,25 +67,42 @@ pub(crate) fn load(
     Ok(Some(loaded))
 }
 
-/// Downloads a document, and the files that it refers to, to their paths below a folder. Returns the
-/// path of the document. Its problems are reported when the copy is read.
+/// Downloads a document, and the files that it refers to, to their paths below a folder. Returns
+/// the path of the document. Its problems are reported when the copy is read.
 pub(crate) fn copy(url: &Url, folder: &Path) -> Result<PathBuf, String> {
     let origin = Origin::new(url, Vec::new())?;
     let Download { url, body } = origin.document(url)?;
     let in_folder = |path: &Path| folder.components().chain(names(path)).collect::<PathBuf>();
 
     let root = root_path(&url);
+    let failure = RefCell::new(None::<String>);
     let files = |path: &Path| -> io::Result<Vec<u8>> {
-        let body = if path == root {
-            body.clone()
-        } else {
-            origin.get(with_path(&url, path)).map_err(io::Error::other)?.body
-        };
+        if path == root {
+            return Ok(body.clone());
+        }
+        let download = origin.document(&with_path(&url, path)).inspect_err(|reason| {
+            // The reader of the copy would call every file that it lacks missing.
+            if !reason.ends_with("status 404") {
+                failure.borrow_mut().get_or_insert_with(|| reason.clone());
+            }
+        });
+        let body = download.map_err(io::Error::other)?.body;
         write_with_folders(&in_folder(path), &body).map(|()| body)
     };
     let (mut sources, mut diagnostics) = Default::default();
     Workspace::load_unconverted(&root, &[], &files, &mut sources, &mut diagnostics);
-    Ok(in_folder(&root))
+    if let Some(reason) = failure.take() {
+        return Err(reason);
+    }
+
+    // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
+    let mut path = in_folder(&root);
+    if path.is_dir() {
+        path.as_mut_os_string().push("-document");
+    }
+    write_with_folders(&path, &body)
+        .map_err(|error| format!("the document cannot be saved: {error}"))?;
+    Ok(path)
 }
 
 /// A [`Client`] can only be created after this call.

@@ -72,11 +72,19 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
 
 /// Like [`for_inspection`], for a copy of the document `original`, such as one from a git revision.
 /// Imports, shared schemas and published versions of the working tree do not belong to it.
-pub fn for_inspection_of_copy(arguments: Inputs<'_>, original: &Path) -> Result<Build, String> {
+/// With `has_own_overlays`, neither do its overlays, even if `arguments` has none.
+pub fn for_inspection_of_copy(
+    arguments: Inputs<'_>,
+    original: &Path,
+    has_own_overlays: bool,
+) -> Result<Build, String> {
     let mut found = owner::of_document(original);
     if let Some((_, saved)) = &mut found {
         saved.include.0.clear();
         saved.extern_schemas.clear();
+        if has_own_overlays {
+            saved.overlay.0.clear();
+        }
     }
     Ok(inspection(arguments, found)?.published(Vec::new()))
 }

@@ -13,7 +13,6 @@ mod text;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::Build;
 use counterpart_build::config::{InterfaceName, is_of_present_crate, with_names_of_crate};
 use counterpart_build::verdict::{Breaks, Report};
 use counterpart_diagnostic::Diagnostics;
@@ -129,11 +128,14 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
     let old_includes =
         if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
-    let find = |document, other, includes| {
-        Source::find(Location { document, other, includes, overlays: &arguments.overlay })
+    let at = |document, other, includes| Location {
+        document,
+        other,
+        includes,
+        overlays: &arguments.overlay,
     };
-    let new = find(arguments.new.as_deref(), Some(old), arguments.include.as_slice())?;
-    let old = find(Some(old), arguments.new.as_deref(), old_includes.as_slice())?;
+    let new = Source::find(at(arguments.new.as_deref(), Some(old), arguments.include.as_slice()))?;
+    let old = new.find_older(at(Some(old), arguments.new.as_deref(), old_includes.as_slice()))?;
     let shown = |text: &str| new.shown(&old.shown(text));
     let diff = compare(&old, &new).map_err(|error| shown(&error))?;
 
@@ -211,7 +213,6 @@ fn date(text: &str) -> Result<Moment, &'static str> {
 }
 
 fn compare(old: &Source, new: &Source) -> Result<counterpart_build::Diff, String> {
-    let overlays = &new.overlays;
     let of_crate = [new, old].into_iter().find(|version| is_of_present_crate(&version.typed));
     let builds = [old.build_to_compare(new), new.build_to_compare(old)];
     let [old, new] = builds.map(|build| match of_crate {
@@ -220,7 +221,6 @@ fn compare(old: &Source, new: &Source) -> Result<counterpart_build::Diff, String
     });
     let released = InterfaceName::for_new_crate(new.language()?);
     let interface = if of_crate.is_some() { InterfaceName::PRESENT } else { released }.into();
-    let [old, new] =
-        [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
+    let [old, new] = [old, new].map(|build| build.interface(interface));
     Ok(new.diff(&old)?)
 }

@@ -82,6 +82,19 @@ impl Export {
         }
     }
 
+    /// An overlay as the revision has it. `None` if it was added later.
+    pub(super) fn overlay(&self, typed: &Path) -> Result<Option<PathBuf>, String> {
+        let Some(path) = self.in_repository(typed) else { return Ok(Some(typed.to_owned())) };
+        let Object::File(_) = self.copy(&path).map_err(|error| self.failure(&error))? else {
+            return Ok(None);
+        };
+
+        // `diff` recognises the actions that both versions share by the name of their file.
+        let copy = self.folder.path().join(path);
+        let is_unchanged = std::fs::read(&copy).ok() == std::fs::read(typed).ok();
+        Ok(Some(if is_unchanged { typed.to_owned() } else { copy }))
+    }
+
     /// The path in the repository. Like every other argument, it is relative to the current folder
     /// or to an include folder. If it is in neither, it is relative to the top, as for git.
     fn locate(&self, typed: &Path, includes: &[PathBuf]) -> io::Result<Option<PathBuf>> {

@@ -45,6 +45,8 @@ pub(crate) struct Source {
     pub(crate) typed: PathBuf,
     includes: Vec<PathBuf>,
     pub(crate) overlays: Vec<PathBuf>,
+    /// Whether the overlays are the project's, and so part of a revision, unlike typed ones.
+    has_saved_overlays: bool,
     copy: Option<TemporaryCopy>,
 }
 
@@ -58,12 +60,21 @@ struct TemporaryCopy {
 
 impl Source {
     pub(crate) fn find(location: Location<'_>) -> Result<Self, String> {
+        Self::find_with(location, false)
+    }
+
+    /// Finds an older version of this contract, which gets its overlays.
+    pub(crate) fn find_older(&self, location: Location<'_>) -> Result<Self, String> {
+        Self::find_with(Location { overlays: &self.overlays, ..location }, self.has_saved_overlays)
+    }
+
+    fn find_with(location: Location<'_>, has_saved_overlays: bool) -> Result<Self, String> {
         let Location { includes, overlays, .. } = location;
         let Some(argument) = location.document else { return Self::of_project(location) };
 
         if let Some((revision, path)) = revision_and_path(argument) {
             let other = location.other.filter(|other| !remote::is_url(other) && !is_pipe(other));
-            let source = match other {
+            let mut source = match other {
                 _ if !path.is_empty() => Self::new(Path::new(path), includes, overlays),
                 Some(other) => {
                     let path = revision_and_path(other).map_or(other, |(_, path)| Path::new(path));
@@ -71,9 +82,14 @@ impl Source {
                 }
                 None => Self::of_project(location)?,
             };
+            source.has_saved_overlays |= has_saved_overlays;
             return source.in_revision(revision);
         }
 
+        let is_included = |include: &PathBuf| {
+            Include::new(include).locate(argument).is_some_and(|path| path.exists())
+        };
+        let is_missing = !argument.exists() && !includes.iter().any(is_included);
         let mut source = Self::new(argument, includes, overlays);
         if let Some(url) = remote::url_of(argument)? {
             let folder = new_folder()?;
@@ -87,7 +103,7 @@ impl Source {
             let prefix = argument.with_file_name("").display().to_string();
             source.copy = Some(TemporaryCopy { folder, prefix, is_download: false });
         } else if let Some(name) =
-            argument.to_str().filter(|name| !argument.exists() && git::tree_of(name).is_some())
+            argument.to_str().filter(|name| is_missing && git::tree_of(name).is_some())
         {
             return Err(format!(
                 "`{name}` is no file; for the git revision, write `{name}:` or `{name}:PATH`"
@@ -103,11 +119,12 @@ impl Source {
         if self.copy.is_none() {
             return config::for_inspection(inputs);
         }
-        Ok(self.confined(config::for_inspection_of_copy(inputs, &self.typed)?))
+        let build = config::for_inspection_of_copy(inputs, &self.typed, self.has_saved_overlays)?;
+        Ok(self.confined(build))
     }
 
-    /// The build of one of two versions. With `-I old -I new`, each version only gets the folder that it
-    /// is in; otherwise both would take their imports from the first one.
+    /// The build of one of two versions. With `-I old -I new`, each version only gets the folder
+    /// that it is in; otherwise both would take their imports from the first one.
     pub(crate) fn build_to_compare(&self, other: &Self) -> Build {
         let contains = |folder: &Path, version: &Self| {
             let paths = Include::new(folder)
@@ -127,7 +144,7 @@ impl Source {
             .iter()
             .filter(|folder| !is_foreign(folder))
             .fold(Build::new(&self.input), Build::include);
-        self.confined(build)
+        self.confined(self.overlays.iter().fold(build, Build::overlay))
     }
 
     /// The input of `mock` and `conform`. They read a URL with [`remote::load`] instead, which also
@@ -156,6 +173,7 @@ impl Source {
             typed: path.to_owned(),
             includes: includes.to_vec(),
             overlays: overlays.to_vec(),
+            has_saved_overlays: false,
             copy: None,
         }
     }
@@ -177,7 +195,9 @@ impl Source {
             let Some(contract) = contract else { continue };
             for document in contract.build().inputs() {
                 let path = config::relative(&project::normalized(&document), Path::new("."))?;
-                let source = Self::new(Path::new(&path), &contract.includes, &contract.overlays);
+                let mut source =
+                    Self::new(Path::new(&path), &contract.includes, &contract.overlays);
+                source.has_saved_overlays = location.overlays.is_empty();
                 found.entry(path).or_insert(source);
             }
         }
@@ -190,7 +210,7 @@ impl Source {
         Ok(only.ok_or("name a document, or run this in a project from `counterpart init`")?)
     }
 
-    fn in_revision(self, revision: &str) -> Result<Self, String> {
+    fn in_revision(mut self, revision: &str) -> Result<Self, String> {
         let export = Export::new(revision, new_folder()?)?;
         let input = export.contract(&self.typed, &self.includes)?;
         let copied = |include: &PathBuf| {
@@ -198,6 +218,10 @@ impl Source {
             export.include(include.folder()).map(|folder| include.argument_for(&folder))
         };
         let includes = self.includes.iter().map(copied).collect::<Result<_, _>>()?;
+        if self.has_saved_overlays {
+            let copies = self.overlays.iter().filter_map(|path| export.overlay(path).transpose());
+            self.overlays = copies.collect::<Result<_, _>>()?;
+        }
 
         let prefix = format!("{revision}:");
         let copy = TemporaryCopy { folder: export.folder, prefix, is_download: false };

@@ -200,11 +200,15 @@ fn check_and_diff_read_a_url_with_its_references() {
         ["/v3/api-docs?key=hidden", "200 OK", &document("../all.yaml#/Pet")],
         ["/absolute", "200 OK", &document("/all.yaml#/Pet")],
         ["/local", "200 OK", &document(&on_disk)],
+        ["/api", "200 OK", &document("api/all.yaml#/Pet")],
+        ["/api/all.yaml", "200 OK", &schemas.replace("40 }", "9 }")],
+        ["/guarded", "200 OK", &document("secret.yaml#/Pet")],
+        ["/secret.yaml", "401 Unauthorized", ""],
         ["/all.yaml", "200 OK", &schemas.replace("40 }", "9, example: 7 }")],
     ]);
     let url = &site.url;
 
-    for target in ["/v3/api-docs?key=hidden", "/absolute"] {
+    for target in ["/v3/api-docs?key=hidden", "/absolute", "/api"] {
         let printed = run(&local, &format!("diff {url}{target} openapi.yaml"), 1);
         assert!(printed.contains("maximum length changed from 9 to 40"), "{printed}");
     }
@@ -214,6 +218,8 @@ fn check_and_diff_read_a_url_with_its_references() {
 
     let printed = run(&local, &format!("check {url}/local"), 1);
     assert!(printed.contains("does not exist"), "{printed}");
+    let printed = run(&local, &format!("check {url}/guarded"), 2);
+    assert!(printed.contains("secret.yaml` cannot be loaded: the server asks"), "{printed}");
 }
 
 #[test]

@@ -51,3 +51,37 @@ fn a_project_supplies_the_path_for_a_revision() {
     let printed = run(&folder, "mock --listen 0", 2);
     assert!(printed.contains("name one of `billing.yaml`, `openapi.yaml`"), "{printed}");
 }
+
+#[test]
+fn a_revision_has_its_own_overlays() {
+    let overlay = |length: u32| {
+        format!(
+            "overlay: 1.0.0\ninfo: {{ title: Limits, version: '1' }}\nactions:\n\
+             - {{ target: '$..properties.name', update: {{ maxLength: {length} }} }}\n"
+        )
+    };
+    let folder = repository(&[
+        ("Cargo.toml", "[package]\nname = 'shop'\n"),
+        ("openapi.yaml", &pets("1.0.0", 9)),
+        ("limits.yaml", &overlay(7)),
+    ]);
+    run(&folder, "init openapi.yaml --overlay limits.yaml", 0);
+    run(&folder, "diff main:", 0);
+
+    write(&folder, &[("limits.yaml", &overlay(3))]);
+    for line in ["diff main:", "diff main:openapi.yaml"] {
+        assert!(run(&folder, line, 1).contains("from 7 to 3"));
+    }
+    run(&folder, "diff main: --overlay limits.yaml", 0);
+
+    write(&folder, &[("limits.yaml", "overlay: 9")]);
+    run(&folder, "check main:", 0);
+}
+
+#[test]
+fn a_folder_below_an_include_wins_over_a_branch() {
+    let proto = "syntax = 'proto3';\npackage main;\nmessage Item { string name = 1; }\n";
+    let folder = repository(&[("protos/main/item.proto", proto)]);
+    run(&folder, "check main -I protos", 0);
+    assert!(run(&folder, "check main", 2).contains("`main` is no file"));
+}

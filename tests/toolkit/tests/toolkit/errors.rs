@@ -24,6 +24,7 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/grocery/mod.rs"));
 }
 
+#[derive(Clone)]
 struct App;
 
 impl Authenticator for App {

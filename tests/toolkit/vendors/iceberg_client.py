@@ -11,7 +11,9 @@ def main(url: str) -> None:
     catalog = RestCatalog("test", uri=url, token="test")
     # A text matches several variants of the `oneOf` for default values.
     state = NestedField(2, "state", StringType(), write_default="open")
-    table = catalog.create_table("shop.orders", Schema(NestedField(1, "id", LongType()), state))
+    table = catalog.create_table(
+        "shop.orders", Schema(NestedField(1, "id", LongType()), state)
+    )
     assert table.schema().find_field("state").write_default == "open"
     assert catalog.list_tables("shop") == [("shop", "orders")]
 

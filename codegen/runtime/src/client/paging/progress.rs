@@ -228,7 +228,9 @@ impl Progress {
             let is_guessed =
                 matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
                     && !self.is_announced();
-            let success_code = self.success_code.as_deref().filter(|_| !is_guessed);
+            let code = result_code(root, &self.paging).trim_matches('"').parse();
+            let is_beyond_end = is_guessed && code.is_ok_and(refuses_position);
+            let success_code = self.success_code.as_deref().filter(|_| !is_beyond_end);
             check_empty_page(root, &self.paging, success_code)
                 .map_err(|reason| no_page(&reason))?;
         } else {
@@ -330,8 +332,7 @@ impl Progress {
     /// Many servers refuse a position outside of their list. Beyond the total there may still be an
     /// item, so only such a refusal counts there, and no temporary failure.
     pub(crate) fn ends_despite(&self, status: Option<StatusCode>) -> bool {
-        let is_refusal =
-            status.is_some_and(|status| matches!(status.as_u16(), 400 | 404 | 416 | 422));
+        let is_refusal = status.is_some_and(|status| refuses_position(status.as_u16()));
         self.numbering
             .as_ref()
             .is_some_and(|it| it.is_checking_start() || it.is_optional() && is_refusal)
@@ -506,4 +507,9 @@ fn position(value: Value<'_>, path: Path) -> Option<Json> {
 /// A number of items or pages, which may be in a string.
 fn count(root: Value<'_>, path: Option<Path>) -> Option<u64> {
     text(&Json::decode(at(root, path?)?)?).parse().ok()
+}
+
+/// Returns true for a status with which servers refuse a position outside of their list.
+fn refuses_position(status: u16) -> bool {
+    matches!(status, 400 | 404 | 416 | 422)
 }

@@ -24,7 +24,7 @@
 //! | sends no complete header section | `header_timeout`, later `idle_timeout` | watchdog | close |
 //! | does not read, so the socket is full | `send_timeout` | watchdog | close |
 //! | does not read one stream of HTTP/2 | `send_timeout` | watchdog | reset |
-//! | is slow to send the body of a request | `body_timeout` of the service | `../receive.rs` | 408 |
+//! | is slow to send the body of a request | `body_timeout` of the service | `../content/receive.rs` | 408 |
 //! | has vanished, with HTTP/2 | `send_timeout` after a `ping.rs` | the kernel | close |
 //!
 //! `body_timeout` limits the whole arrival of a body, but only the pauses of streams and uploads,

@@ -58,6 +58,7 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "errors": [{}], "data": null }),
             json!({ "message": "busy" }),
         ];
+        failures.extend((length > 0).then(|| json!({ "code": 429, "msg": "busy" })));
         failures.extend((length == 0).then(|| json!({ "code": 0, "rows": [1] })));
         let mut ends = vec![
             json!({ "data": [] }),

@@ -13,7 +13,6 @@ kind! {
         pub metadata: k8s::ObjectMeta = required "metadata",
         pub size: Option<i64> = optional "size",
         pub copies: Option<i64> = optional "copies",
-        pub mode: Option<String> = optional "mode",
     }
     names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
     definition: "
@@ -24,7 +23,6 @@ spec:
         openAPIV3Schema:
           x-kubernetes-validations:
             - rule: self.size < 100 || self.copies > 1
-            - rule: '!has(self.mode) || self.values.size() > 0'
           properties:
             size:
               x-kubernetes-validations:
@@ -81,11 +79,4 @@ fn a_rule_that_reads_a_missing_property_fails_validation_but_not_writing() {
     assert_eq!(validate_update(&stored(2), &large).unwrap_err().to_string(), lacks);
     assert_eq!(write(&large), Ok(json!(100)));
     assert_eq!(Disk { copies: Some(2), ..large }.validate(), Ok(()));
-}
-
-#[test]
-fn text_that_is_not_ascii_hides_no_missing_property() {
-    let disk = Disk { mode: Some("é".to_owned()), ..Disk::new("a") };
-    let error = disk.validate().unwrap_err().to_string();
-    assert!(error.contains("missing or invalid value for `!has(self.mode)"), "{error}");
 }

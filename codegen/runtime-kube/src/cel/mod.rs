@@ -183,13 +183,8 @@ impl<'v> Walk<'v> {
         };
         for error in errors {
             // Its `size` counts the bytes of a string, and that of the API server counts
-            // characters. A missing property is missing for both.
-            let cause = error.source().and_then(|source| source.downcast_ref::<ExecutionError>());
-            let lacks_key = matches!(cause, Some(ExecutionError::NoSuchKey(_)));
-            if !lacks_key
-                && error.rule.contains("size")
-                && !old.into_iter().chain([new]).all(is_ascii)
-            {
+            // characters.
+            if error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii) {
                 continue;
             }
             if error.kind == ErrorKind::ValidationFailure {

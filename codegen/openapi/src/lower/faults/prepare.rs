@@ -367,10 +367,9 @@ pub(super) fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     let Type::Text(text) = ty else { return false };
     let fits_format = match text.format {
         None => true,
-        Some(format) => {
-            *value == FaultSource::Instance
-                && matches!(format, Format::UriReference | Format::IriReference)
-        }
+        Some(Format::UriReference | Format::IriReference) => *value == FaultSource::Instance,
+        Some(Format::JsonPointer) => *value == FaultSource::Pointer,
+        Some(_) => false,
     };
     let is_cut = matches!(value, FaultSource::DetailUpTo(_));
     let fits_length = text.min_length.is_none_or(|min| min <= 1)

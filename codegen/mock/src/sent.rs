@@ -17,7 +17,7 @@ pub(crate) struct Sent {
 pub(crate) struct SentBody {
     /// The index of the media type.
     pub(crate) media: usize,
-    /// A multipart body is an object without its files and repeated parts.
+    /// A multipart body is an object without its files.
     pub(crate) value: Value,
 }
 

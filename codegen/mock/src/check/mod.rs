@@ -129,7 +129,7 @@ fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
     )
 }
 
-/// Checks a part. Returns its value, unless it is a file or can be repeated.
+/// Checks a part. Returns its value, unless it is a file.
 fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> {
     let is_required = part.presence == Presence::Required;
     let Some(ty) = crate::values::content_type(&part.content) else {
@@ -142,13 +142,12 @@ fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> 
         return None;
     };
     with_types([ty.clone()], || {
-        if part.repeated {
-            drop(if is_required { reader.some(FIRST) } else { reader.repeated(FIRST) });
-            return None;
+        let checked = |value: Value<'_>| FIRST(value).map(|()| copy(value));
+        if !part.repeated {
+            return checked(if is_required { reader.required() } else { reader.optional() }?)?;
         }
-        let value = if is_required { reader.required() } else { reader.optional() }?;
-        FIRST(value);
-        copy(value)
+        let items = if is_required { reader.some(checked) } else { reader.repeated(checked) };
+        items.filter(|items| !items.is_empty())?.into_iter().collect()
     })
 }
 

@@ -154,12 +154,20 @@ impl Request<'_, '_> {
     }
 }
 
-/// The item with the same id. Positions say nothing, since a change may reorder a list.
+/// The item with the same id, or else the only one that has all that was sent. Positions say
+/// nothing, since a change may reorder a list.
 fn earlier_item<'o>(old: &'o [Value], item: &Value) -> Option<&'o Value> {
-    let (name, id) = item.as_object()?.iter().find(|(name, id)| {
+    let sent = item.as_object()?;
+    let id = sent.iter().find(|(name, id)| {
         !id.is_null() && ["id", "uuid", "guid", "uid"].contains(&words(name).concat().as_str())
-    })?;
-    old.iter().find(|old| old.get(name) == Some(id))
+    });
+    if let Some((name, id)) = id {
+        return old.iter().find(|old| old.get(name) == Some(id));
+    }
+
+    let has_all = |old: &&Value| sent.iter().all(|(name, value)| old.get(name) == Some(value));
+    let mut matching = old.iter().filter(has_all);
+    matching.next().filter(|_| matching.next().is_none())
 }
 
 /// Whether a property has the time at which a resource was written, such as `createdAt`.

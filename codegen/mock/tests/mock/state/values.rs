@@ -131,20 +131,23 @@ async fn a_property_named_data_is_no_envelope() {
 
 #[tokio::test]
 async fn forms_are_stored_too() {
+    let mut pet = pet();
+    pet["properties"]["tags"] = json!({ "type": "array", "items": { "type": "string" } });
+    let part = |(name, text): (&str, &str)| {
+        format!("--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{text}\r\n")
+    };
+    let parts = [("name", "Rex"), ("tags", "a"), ("tags", "b")].map(part).concat() + "--b--\r\n";
     for (media_type, parameter, body) in [
-        ("application/x-www-form-urlencoded", "", "name=Rex"),
-        (
-            "multipart/form-data",
-            "; boundary=b",
-            "--b\r\nContent-Disposition: form-data; name=\"name\"\r\n\r\nRex\r\n--b--\r\n",
-        ),
+        ("application/x-www-form-urlencoded", "", "name=Rex&tags=a&tags=b"),
+        ("multipart/form-data", "; boundary=b", parts.as_str()),
     ] {
-        let mut create = operation(&Value::Null, 201, &pet());
-        create["requestBody"] = json!({ "content": { media_type: { "schema": pet() } } });
+        let mut create = operation(&Value::Null, 201, &pet);
+        create["requestBody"] = json!({ "content": { media_type: { "schema": pet } } });
         let mock =
-            with_operations(json!({ "POST /pets": create, "GET /pets/{id}": reading(&pet()) }));
+            with_operations(json!({ "POST /pets": create, "GET /pets/{id}": reading(&pet) }));
         send(&mock, &format!("POST /pets\nContent-Type: {media_type}{parameter}\n\n{body}")).await;
-        assert_eq!(get(&mock, "/pets/1").await, json!({ "id": 1, "name": "Rex" }), "{media_type}");
+        let stored = json!({ "id": 1, "name": "Rex", "tags": ["a", "b"] });
+        assert_eq!(get(&mock, "/pets/1").await, stored, "{media_type}");
     }
 }
 
@@ -190,8 +193,9 @@ async fn a_change_keeps_the_values_that_responses_require() {
 }
 
 #[tokio::test]
-async fn a_change_keeps_the_required_values_of_items_with_the_same_id() {
-    let mut line = object(json!({ "id": { "type": "integer" }, "title": { "type": "string" } }));
+async fn a_change_keeps_the_required_values_of_the_same_items() {
+    let text = json!({ "type": "string" });
+    let mut line = object(json!({ "id": { "type": "integer" }, "sku": text, "title": text }));
     let change = object(json!({ "lines": { "type": "array", "items": line } }));
     line["required"] = json!(["title"]);
     let order = object(json!({ "lines": { "type": "array", "items": line } }));
@@ -204,4 +208,9 @@ async fn a_change_keeps_the_required_values_of_items_with_the_same_id() {
 
     let replaced = write(&mock, "PUT /orders/1", json!({ "lines": [{ "id": 5 }] })).await;
     assert_eq!(replaced.json()["lines"], json!([{ "id": 5, "title": "Milk" }]));
+
+    let lines = json!([{ "sku": "t", "title": "Tea" }, { "sku": "m", "title": "Milk" }]);
+    write(&mock, "POST /orders", json!({ "lines": lines })).await;
+    let replaced = write(&mock, "PUT /orders/2", json!({ "lines": [{ "sku": "m" }] })).await;
+    assert_eq!(replaced.json()["lines"], json!([{ "sku": "m", "title": "Milk" }]));
 }

@@ -20,6 +20,8 @@ fn only_an_extension_for_other_tools_may_have_what_json_lacks() {
         ("x-ms-paths: { /a: { x-aws: !Ref a } }", "CP0038"),
         ("get: &get { x-aws: !Ref a }", "CP0038"),
         ("x-shared: { Kind: &kind { enum: [!Ref a] } }", "CP0033"),
+        ("x-amazon-integration: &common { uri: !Sub a }", "CP0038"),
+        ("x-amazon-all: { a: !Sub a }\nx-amazon-one: { $ref: '#/x-amazon-all/a' }", "CP0038"),
         ("x-shared: &kind !Ref a", "CP0033"),
         ("x-shared: { Kind: !Ref a }\nb: { $ref: '#/x-shared/Kind' }", "CP0033"),
         ("x-enum-varnames: [!Ref a]", "CP0033"),

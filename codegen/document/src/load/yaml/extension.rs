@@ -43,7 +43,9 @@ impl Reader<'_> {
             let name = *names.get(parent + 1)?;
             let is_anchored =
                 self.has_anchor || self.open.iter().skip(parent + 1).any(|open| open.has_anchor);
-            (!is_anchored && !is_in_pointer(self.text, name)).then_some(name)
+            // AWS shares its integrations in both ways, but only among its own extensions.
+            let is_shared = is_anchored || is_in_pointer(self.text, name);
+            (name.starts_with("x-amazon-") || !is_shared).then_some(name)
         });
         let Some(extension) = extension else { return self.findings.push(error) };
 

@@ -73,13 +73,18 @@ impl Source {
         let Some(argument) = location.document else { return Self::of_project(location) };
 
         if let Some((revision, path)) = revision_and_path(argument) {
-            let other = location.other.filter(|other| !remote::is_url(other) && !is_pipe(other));
-            let mut source = match other {
-                _ if !path.is_empty() => Self::new(Path::new(path), includes, overlays),
-                Some(other) => {
-                    let path = revision_and_path(other).map_or(other, |(_, path)| Path::new(path));
-                    Self::new(path, includes, overlays)
-                }
+            let has_port =
+                path.split_once('/').is_some_and(|(port, _)| port.parse::<u16>().is_ok());
+            if has_port && git::tree_of(revision).is_none() {
+                let text = argument.display();
+                return Err(format!(
+                    "`{revision}` is no git revision; for a URL, write `http://{text}`"
+                ));
+            }
+
+            let path = Some(Path::new(path)).filter(|_| !path.is_empty());
+            let mut source = match path.or_else(|| path_in(location.other?)) {
+                Some(path) => Self::new(path, includes, overlays),
                 None => Self::of_project(location)?,
             };
             source.has_saved_overlays |= has_saved_overlays;
@@ -270,4 +275,11 @@ fn new_folder() -> Result<TempDir, String> {
         std::fs::create_dir(folder.path().join(".git")).map(|()| folder)
     };
     create().map_err(|error| format!("a temporary folder cannot be created: {error}"))
+}
+
+/// The path that an argument has in the project, whatever its revision.
+fn path_in(argument: &Path) -> Option<&Path> {
+    let path = revision_and_path(argument).map_or(argument, |(_, path)| Path::new(path));
+    let is_elsewhere = remote::is_url(argument) || is_pipe(argument);
+    (!is_elsewhere && !path.as_os_str().is_empty()).then_some(path)
 }

@@ -74,7 +74,8 @@ fn versions_that_cannot_be_compared_exit_with_two() {
         ("a.proto ok.yaml", "protos cannot be compared with OpenAPI documents"),
         ("ok.yaml ok.yaml -I .", "`-I` has no effect"),
         ("ok.yaml ok.yaml --accept missing.txt", "`missing.txt` cannot be read"),
-        ("ok.yaml", "<NEW>"),
+        ("ok.yaml", "name a document"),
+        ("localhost:8080/openapi.json ok.yaml", "`http://localhost:8080/openapi.json`"),
     ];
     for (arguments, expected) in cases {
         let printed = run(&folder, &format!("diff {arguments}"), 2);

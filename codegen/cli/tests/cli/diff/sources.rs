@@ -67,6 +67,7 @@ fn a_revision_has_its_own_overlays() {
     ]);
     run(&folder, "init openapi.yaml --overlay limits.yaml", 0);
     run(&folder, "diff main:", 0);
+    run(&folder, "diff main: HEAD:", 0);
 
     write(&folder, &[("limits.yaml", &overlay(3))]);
     for line in ["diff main:", "diff main:openapi.yaml"] {

@@ -64,6 +64,15 @@ paths:
       operationId: Import
       requestBody: { required: true, content: { application/json: *task, application/octet-stream: *bytes } }
       responses: *responses
+  /image:
+    put:
+      operationId: Draw
+      requestBody: { required: true, content: { image/png: *bytes } }
+      responses: *responses
+    post:
+      operationId: Convert
+      requestBody: { required: true, content: { image/*: *bytes } }
+      responses: *responses
   /lines:
     post:
       operationId: Feed

@@ -12,9 +12,10 @@ use counterpart::server::{Call, Service};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use futures_util::TryStreamExt;
 use generated::operations::{
-    ChangeRequest, ChangeResult, CreateBody, CreateRequest, CreateResult, FeedRequest, FeedResult,
-    FindRequest, FindResult, ImportRequest, ImportResult, StoreRequest, StoreResult, SubmitRequest,
-    SubmitResult, UploadRequest, UploadResult,
+    ChangeRequest, ChangeResult, ConvertRequest, ConvertResult, CreateBody, CreateRequest,
+    CreateResult, DrawRequest, DrawResult, FeedRequest, FeedResult, FindRequest, FindResult,
+    ImportRequest, ImportResult, StoreRequest, StoreResult, SubmitRequest, SubmitResult,
+    UploadRequest, UploadResult,
 };
 use generated::server::{Router, Tolerant};
 use generated::types::Meta;
@@ -80,6 +81,14 @@ impl Tolerant for Echo {
     }
 
     async fn import(&self, _: Call, _: ImportRequest) -> ImportResult {
+        Ok(echo(&[]))
+    }
+
+    async fn draw(&self, _: Call, _: DrawRequest) -> DrawResult {
+        Ok(echo(&[]))
+    }
+
+    async fn convert(&self, _: Call, _: ConvertRequest) -> ConvertResult {
         Ok(echo(&[]))
     }
 
@@ -235,6 +244,14 @@ async fn bytes_without_a_media_type() {
     check(other_type, &[("PUT /archive", json!("application/x-tar"))]).await;
     let empty = request("PUT /archive", None, in_chunks(&[]));
     assert_eq!(outcome(&strict().tolerant(), empty).await, Ok(json!([])));
+
+    // A range is no media type, and a required body has to be there.
+    for (line, body, is_accepted) in
+        [("PUT /image", "ab", true), ("PUT /image", "", false), ("POST /image", "ab", false)]
+    {
+        let outcome = outcome(&strict().tolerant(), request(line, None, body)).await;
+        assert_eq!(outcome.is_ok(), is_accepted, "{line} with {body:?}: {outcome:?}");
+    }
 }
 
 /// A value as a caller sends it, and as it has to be written for the strict service.

@@ -574,7 +574,8 @@ crate::code::codes! {
     /// The overlay in the help lists it as `{}`, which allows the same values as before, and gives
     /// a field of the type `Json`. Replace `{}` with a schema to get a more precise type. For
     /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
-    /// Next to `unevaluatedProperties`, both changes exempt the properties from that keyword.
+    /// Next to `unevaluatedProperties` or `additionalProperties: false`, both changes exempt the
+    /// properties from that keyword. In a multipart body, `{}` stands for a file, so name a type.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
     /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
     /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.

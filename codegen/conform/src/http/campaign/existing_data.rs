@@ -4,16 +4,18 @@
 //! run keeps the request that first showed each existing resource, and the module `damage` repeats
 //! it. A list may have another form of a resource than its own `GET`, so the two are kept apart.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
-use counterpart_model::Method;
+use counterpart_model::{Method, Operation};
 use counterpart_values::json::scalar;
+use counterpart_values::names::has_word;
 use counterpart_values::resources::{Address, item_paths, items_in, last_segment, lists_in};
 use serde_json::Value;
 
-use super::learning::pathless::has_pages;
+use super::Calls;
+use super::knowledge::Knowledge;
 use super::safety::keys::{Listing, distinct_properties};
-use super::{Calls, Campaign};
+use super::sender::Sender;
 use crate::http::client::Request;
 use crate::http::names::is_removal;
 use crate::http::resources::State;
@@ -23,6 +25,9 @@ use crate::http::success::Success;
 const MAX_READS: usize = 500;
 /// Maximum number of resources whose values are kept.
 const MAX_RECORDED: usize = 10_000;
+/// Words in the name of a parameter by which a list shows only a part of its items.
+const PAGING: [&str; 9] =
+    ["page", "limit", "offset", "cursor", "size", "top", "after", "max", "count"];
 
 #[derive(Default)]
 pub(super) struct ExistingData {
@@ -37,6 +42,8 @@ pub(super) struct ExistingData {
     /// Resources that the server has added to those of the run, such as the first team of a new
     /// organisation.
     side_effects: Vec<Address>,
+    /// By the operation that lists them.
+    whole_lists: HashMap<usize, WholeList>,
     /// Whether the run has sent a request that may change data.
     pub(super) has_written: bool,
 }
@@ -61,7 +68,164 @@ pub(super) struct Seen {
     pub(super) value: Value,
 }
 
+/// A list without pages, as it was before the run had written anything.
+struct WholeList {
+    request: Request,
+    length: usize,
+}
+
 impl ExistingData {
+    /// Takes note of the existing resources in the response to a valid request.
+    pub(super) fn note_existing(
+        &mut self,
+        known: &mut Knowledge<'_>,
+        at: usize,
+        request: &Request,
+        success: &Success<'_, '_>,
+    ) {
+        let operation = success.draft.layout.operation;
+        if known.plan.options.calls != Calls::All
+            || operation.method != Method::Get
+            || is_removal(last_segment(operation))
+            || success.response.status != 200
+        {
+            return;
+        }
+
+        let target = item_paths(operation).pop();
+        let target = target.map(|path| Address::new(&path, &success.draft.ids()));
+        let state = target.as_ref().and_then(|address| known.resources.state(address));
+        if matches!(state, Some(State::Own | State::Gone)) {
+            return;
+        }
+
+        let template = &known.operations[at].template;
+        let single = target.filter(|address| address.template == *template);
+        let length = single.is_none().then(|| items_in(&success.body).count());
+        let mut resources = match single {
+            Some(address) => {
+                let value = success.body.clone();
+                vec![Seen {
+                    label: address.path(),
+                    address: Some(address),
+                    keys: Vec::new(),
+                    value,
+                }]
+            }
+            None => self.items(known, request, success),
+        };
+
+        // What appears after the first write may be a result of it.
+        let follows_write = self.has_written;
+        resources.retain(|seen| known.is_existing(seen));
+        if follows_write {
+            resources.retain(|seen| !self.note_side_effect(known, seen));
+        }
+
+        if length.is_some() {
+            let kind = known.resources.kinds.collected_by(operation);
+            let existing: HashSet<&Value> = resources.iter().map(|seen| &seen.value).collect();
+            for list in lists_in(&success.body) {
+                let items: Vec<&Value> = list.iter().collect();
+                let mut old = items.clone();
+                old.retain(|item| existing.contains(item));
+                known.keys.note_list(&Listing {
+                    at,
+                    noun: kind.map(|kind| kind.noun.clone()),
+                    items: &items,
+                    existing: &old,
+                    may_have_pages: has_pages(operation) || !success.body.is_array(),
+                });
+            }
+        }
+        self.add(Read { at, request: request.clone(), length, follows_write, resources });
+    }
+
+    /// Keeps the length of a list, if its growth can show how many resources a `POST` has added.
+    pub(super) fn note_whole_list(
+        &mut self,
+        at: usize,
+        request: &Request,
+        success: &Success<'_, '_>,
+    ) {
+        let operation = success.draft.layout.operation;
+        let is_whole = operation.method == Method::Get && !has_pages(operation);
+        if let Some(items) = success.body.as_array().filter(|_| is_whole && !self.has_written) {
+            let list = WholeList { request: request.clone(), length: items.len() };
+            self.whole_lists.entry(at).or_insert(list);
+        }
+    }
+
+    /// The number of items that the list of an operation has gained. `None` if that is not known,
+    /// or if the list shows no new item at all, and so may hide them.
+    pub(super) fn growth_of_list(&self, sender: &mut Sender, at: usize) -> Option<usize> {
+        let list = self.whole_lists.get(&at)?;
+        let response = sender.read(at, &list.request)?;
+
+        let body = response.json().filter(|_| response.status == 200)?;
+        items_in(&body).count().checked_sub(list.length).filter(|growth| *growth > 0)
+    }
+
+    /// Returns true if a resource shows test data, or is below one that came with test data.
+    fn note_side_effect(&mut self, known: &Knowledge<'_>, seen: &Seen) -> bool {
+        let has_test_data = known.has_made_up_text(&seen.value);
+        let Some(address) = &seen.address else { return has_test_data };
+
+        let ExistingData { listed, read_singly, side_effects, .. } = &*self;
+        let is_below = side_effects.iter().any(|other| other.contains(address));
+        let was_seen = listed.contains(&seen.label) || read_singly.contains(&seen.label);
+        if has_test_data && !is_below && !was_seen {
+            self.add_side_effect(address);
+        }
+        has_test_data || is_below
+    }
+
+    /// The items of the lists in a response.
+    fn items(
+        &mut self,
+        known: &Knowledge<'_>,
+        request: &Request,
+        success: &Success<'_, '_>,
+    ) -> Vec<Seen> {
+        let path = request.path.split('?').next().unwrap_or_default();
+        let is_first = self.paths.insert(path.to_owned()) || !self.has_written;
+        let resources = &known.resources;
+        let kind = resources.kinds.collected_by(success.draft.layout.operation);
+        let parents = success.draft.ids();
+
+        let mut all = Vec::new();
+        for list in lists_in(&success.body) {
+            let distinct = distinct_properties(&list.iter().collect::<Vec<_>>());
+            for item in list {
+                let address = kind.and_then(|kind| resources.listed(kind, item, &parents));
+                let id = id_property(item, address.as_ref());
+                // Without an id, nothing tells the test data in a later response from older items.
+                let may_be_own =
+                    !is_first || scalar(item).is_some_and(|text| known.provenance.is_own_id(&text));
+                if address.is_none() && id.is_none() && may_be_own {
+                    continue;
+                }
+
+                // A property that the run only assumes the path to take may be the one to change.
+                let is_reliable = id.as_deref() == Some("id")
+                    || kind.is_some_and(|kind| {
+                        resources.has_key(kind)
+                            || resources.kinds.guessed(kind, item, &parents).is_some()
+                    });
+                let others = distinct.iter().filter(|_| !is_reliable).cloned();
+                let keys: Vec<String> = id.into_iter().chain(others).collect();
+
+                let label = match (&address, keys.first()) {
+                    (Some(address), _) => address.path(),
+                    (None, Some(key)) => format!("{path}, the item whose `{key}` is {}", item[key]),
+                    (None, None) => format!("{path}, item {}", all.len() + 1),
+                };
+                all.push(Seen { label, address, keys, value: item.clone() });
+            }
+        }
+        all
+    }
+
     fn add(&mut self, mut read: Read) {
         let (labels, in_other_form) = match read.length {
             Some(_) => (&mut self.listed, &self.read_singly),
@@ -92,149 +256,24 @@ impl ExistingData {
     }
 }
 
-impl<'c> Campaign<'c> {
-    /// Takes note of the existing resources in the response to a valid request.
-    pub(super) fn note_existing(
-        &mut self,
-        at: usize,
-        request: &Request,
-        success: &Success<'_, 'c>,
-    ) {
-        let operation = success.draft.layout.operation;
-        if self.plan.options.calls != Calls::All
-            || operation.method != Method::Get
-            || is_removal(last_segment(operation))
-            || success.response.status != 200
-        {
-            return;
-        }
-
-        let target = item_paths(operation).pop();
-        let target = target.map(|path| Address::new(&path, &success.draft.ids()));
-        let state = target.as_ref().and_then(|address| self.known.resources.state(address));
-        if matches!(state, Some(State::Own | State::Gone)) {
-            return;
-        }
-
-        let template = &self.known.operations[at].template;
-        let single = target.filter(|address| address.template == *template);
-        let length = single.is_none().then(|| items_in(&success.body).count());
-        let mut resources = match single {
-            Some(address) => {
-                let value = success.body.clone();
-                vec![Seen {
-                    label: address.path(),
-                    address: Some(address),
-                    keys: Vec::new(),
-                    value,
-                }]
-            }
-            None => self.listed(request, success),
-        };
-
-        // What appears after the first write may be a result of it.
-        let follows_write = self.existing.has_written;
-        resources.retain(|seen| self.is_existing(seen));
-        if follows_write {
-            resources.retain(|seen| !self.note_side_effect(seen));
-        }
-
-        if length.is_some() {
-            let kind = self.known.resources.kinds.collected_by(operation);
-            let existing: HashSet<&Value> = resources.iter().map(|seen| &seen.value).collect();
-            for list in lists_in(&success.body) {
-                let items: Vec<&Value> = list.iter().collect();
-                let mut old = items.clone();
-                old.retain(|item| existing.contains(item));
-                self.known.keys.note_list(&Listing {
-                    at,
-                    noun: kind.map(|kind| kind.noun.clone()),
-                    items: &items,
-                    existing: &old,
-                    may_have_pages: has_pages(operation) || !success.body.is_array(),
-                });
-            }
-        }
-        self.existing.add(Read { at, request: request.clone(), length, follows_write, resources });
-    }
-
-    /// Returns true if a resource shows test data, or is below one that came with test data.
-    fn note_side_effect(&mut self, seen: &Seen) -> bool {
-        let has_test_data = self.has_made_up_text(&seen.value);
-        let Some(address) = &seen.address else { return has_test_data };
-
-        let ExistingData { listed, read_singly, side_effects, .. } = &self.existing;
-        let is_below = side_effects.iter().any(|other| other.contains(address));
-        let was_seen = listed.contains(&seen.label) || read_singly.contains(&seen.label);
-        if has_test_data && !is_below && !was_seen {
-            self.existing.add_side_effect(address);
-        }
-        has_test_data || is_below
-    }
-
-    /// The items of the lists in a response.
-    fn listed(&mut self, request: &Request, success: &Success<'_, 'c>) -> Vec<Seen> {
-        let path = request.path.split('?').next().unwrap_or_default();
-        let is_first = self.existing.paths.insert(path.to_owned()) || !self.existing.has_written;
-        let resources = &self.known.resources;
-        let kind = resources.kinds.collected_by(success.draft.layout.operation);
-        let parents = success.draft.ids();
-
-        let mut all = Vec::new();
-        for list in lists_in(&success.body) {
-            let distinct = distinct_properties(&list.iter().collect::<Vec<_>>());
-            for item in list {
-                let address = kind.and_then(|kind| resources.listed(kind, item, &parents));
-                let id = id_property(item, address.as_ref());
-                // Without an id, nothing tells the test data in a later response from older items.
-                let may_be_own = !is_first
-                    || scalar(item).is_some_and(|text| self.known.provenance.is_own_id(&text));
-                if address.is_none() && id.is_none() && may_be_own {
-                    continue;
-                }
-
-                // A property that the run only assumes the path to take may be the one to change.
-                let is_reliable = id.as_deref() == Some("id")
-                    || kind.is_some_and(|kind| {
-                        resources.has_key(kind)
-                            || resources.kinds.guessed(kind, item, &parents).is_some()
-                    });
-                let others = distinct.iter().filter(|_| !is_reliable).cloned();
-                let keys: Vec<String> = id.into_iter().chain(others).collect();
-
-                let label = match (&address, keys.first()) {
-                    (Some(address), _) => address.path(),
-                    (None, Some(key)) => format!("{path}, the item whose `{key}` is {}", item[key]),
-                    (None, None) => format!("{path}, item {}", all.len() + 1),
-                };
-                all.push(Seen { label, address, keys, value: item.clone() });
-            }
-        }
-        all
-    }
-
+impl Knowledge<'_> {
     /// Returns false for a resource that the run may have created, or that the user has named.
     pub(super) fn is_existing(&self, seen: &Seen) -> bool {
         let Some(address) = &seen.address else { return true };
-        let is_named = self.known.resources.kinds.paths.iter().any(|kind| {
+        let is_named = self.resources.kinds.paths.iter().any(|kind| {
             let id = address.ids.get(kind.depth - 1).map(String::as_str);
             address.template.starts_with(&kind.template)
                 && id.is_some_and(|id| self.plan.value(&kind.parameter) == Some(id))
         });
         // The run only learns the addresses of the first items of a list.
-        matches!(self.known.resources.state(address), Some(State::Found) | None)
-            && !self.known.has_own_ancestor(address)
+        matches!(self.resources.state(address), Some(State::Found) | None)
+            && !self.has_own_ancestor(address)
             && !is_named
     }
+}
 
-    pub(super) fn has_made_up_text(&self, value: &Value) -> bool {
-        match value {
-            Value::String(text) => self.known.is_made_up(text),
-            Value::Array(items) => items.iter().any(|item| self.has_made_up_text(item)),
-            Value::Object(properties) => properties.values().any(|one| self.has_made_up_text(one)),
-            _ => false,
-        }
-    }
+fn has_pages(operation: &Operation) -> bool {
+    operation.parameters.iter().any(|one| has_word(&one.name.wire, &PAGING))
 }
 
 /// `id`, or else the property of an item whose value is in its path.

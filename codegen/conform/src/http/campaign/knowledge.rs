@@ -3,18 +3,27 @@
 //! Nothing here has a client, so every function of [`Knowledge`] can be tested without a server.
 
 use std::collections::{HashMap, HashSet};
+use std::hash::Hash;
+use std::rc::Rc;
 
-use counterpart_model::{Contract, Method, Operation};
-use counterpart_values::resources::{Address, ItemPath, declares_created, is_reading, template};
+use counterpart_model::{
+    Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind,
+};
+use counterpart_values::resources::{
+    Address, ItemPath, declares_created, is_reading, item_paths, match_path, template,
+};
+use serde_json::Value;
 
 use super::Plan;
+use super::probe::Edit;
 use super::safety::fields::{Role, Target};
 use super::safety::keys::Keys;
 use super::safety::path_keys::PathKey;
-use crate::http::draft::{Draft, Input, Spot};
+use crate::http::client::Request;
+use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::provenance::Provenance;
 use crate::http::resources::{Resources, State};
-use crate::http::values::{Leaf, collect_leaves};
+use crate::http::values::{Leaf, Recipe, collect_leaves};
 use crate::{Side, Validator};
 
 pub(super) struct Knowledge<'c> {
@@ -22,6 +31,7 @@ pub(super) struct Knowledge<'c> {
     pub(super) contract: &'c Contract,
     /// For the values of requests.
     pub(super) validator: Validator<'c>,
+    pub(super) responses: Validator<'c>,
     pub(super) resources: Resources,
     pub(super) provenance: Provenance,
     pub(super) keys: Keys,
@@ -40,6 +50,10 @@ pub(super) struct Facts<'c> {
     /// The reason for which the operation is not called.
     pub(super) skip: Option<String>,
     pub(super) target: Target,
+    pub(super) layouts: Vec<Rc<Layout<'c>>>,
+    pub(super) baseline: Option<Baseline<'c>>,
+    /// The number of attempts to build a baseline.
+    pub(super) attempts: usize,
     /// By the place of a field.
     pub(super) roles: HashMap<String, Role>,
     /// The places of the fields in which the server has refused unique values.
@@ -56,6 +70,29 @@ pub(super) struct Facts<'c> {
     /// The names and values of the references to existing resources without which the server has
     /// refused the operation.
     pub(super) needed_references: HashSet<(String, String)>,
+}
+
+/// The request from which the others for an operation are derived.
+#[derive(Debug, Clone)]
+pub(crate) struct Baseline<'c> {
+    pub(crate) draft: Draft<'c>,
+    pub(crate) recipe: Recipe,
+    /// False if no attempt has succeeded; `draft` is then the first one.
+    pub(crate) has_succeeded: bool,
+    /// Whether a request has succeeded since the resources in this one were chosen.
+    pub(crate) was_used: bool,
+    pub(crate) renewal: Renewal,
+    /// Ids of new resources that replace those in the query and the body.
+    pub(crate) references: Vec<(Spot, Value)>,
+}
+
+/// The parts that have to be new for a request to succeed again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Renewal {
+    Nothing,
+    Texts,
+    /// The texts, and the resources in the path, the query and the body.
+    Resources,
 }
 
 /// An address that has to be read before a request may be sent.
@@ -84,6 +121,9 @@ impl<'c> Knowledge<'c> {
             template: template(operation),
             skip: plan.reason_to_skip(operation),
             target: Target::new(&resources, operation),
+            layouts: Layout::all(operation, &plan.hints),
+            baseline: None,
+            attempts: 0,
             roles: HashMap::new(),
             verbatim: HashSet::new(),
             needs_unique_names: false,
@@ -98,6 +138,7 @@ impl<'c> Knowledge<'c> {
             plan,
             contract,
             validator: Validator::new(&contract.types, Side::Request),
+            responses: Validator::new(&contract.types, Side::Response),
             resources,
             provenance: Provenance::new(contract, &plan.hints),
             keys: Keys::default(),
@@ -105,6 +146,19 @@ impl<'c> Knowledge<'c> {
             creators: HashMap::new(),
             lookups: HashMap::new(),
         }
+    }
+
+    pub(super) fn operation(&self, at: usize) -> &'c Operation {
+        self.operations[at].operation
+    }
+
+    pub(super) fn baseline(&self, at: usize) -> Option<&Baseline<'c>> {
+        self.operations[at].baseline.as_ref()
+    }
+
+    /// Whether the baseline of an operation has succeeded.
+    pub(super) fn is_established(&self, at: usize) -> bool {
+        self.baseline(at).is_some_and(|baseline| baseline.has_succeeded)
     }
 
     /// The operation that is called with this method and path template.
@@ -146,15 +200,88 @@ impl<'c> Knowledge<'c> {
         })
     }
 
+    pub(super) fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
+        parent(draft).is_some_and(|parent| self.resources.state(&parent) == Some(State::Own))
+    }
+
+    /// Takes a resource for one of the run, which may change and delete it.
+    pub(super) fn adopt(&mut self, address: &Address) {
+        self.resources.set(address.clone(), State::Own);
+        let ids = address
+            .ids
+            .last()
+            .map(String::as_str)
+            .into_iter()
+            .chain(self.resources.id_for("id", address));
+        ids.for_each(|id| self.provenance.note_own_id(id));
+    }
+
     /// Returns true if the user has allowed an operation everything, or it changes nothing.
     pub(super) fn is_unrestricted(&self, operation: &Operation) -> bool {
         is_reading(operation) || self.plan.may_overwrite(operation)
+    }
+
+    /// Returns true if the server may route a request to an operation that is not selected, as
+    /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
+    /// case, the path without the parameter has priority.
+    pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
+        let intended = self.operation(at);
+        self.unselected(request).any(|other| {
+            other.method != intended.method
+                || match_path(&template(other), &template(intended)).is_none()
+        })
+    }
+
+    /// The operations that are not selected, and have the method and the path of a request.
+    pub(super) fn unselected(&self, request: &Request) -> impl Iterator<Item = &Operation> {
+        let path = request.path.split('?').next().unwrap_or_default();
+        self.contract.operations.iter().filter(move |operation| {
+            operation.method.as_str() == request.method
+                && !self.plan.selection.contains(operation)
+                && match_path(&template(operation), path).is_some()
+        })
+    }
+
+    /// Adds the user's API keys for the query.
+    pub(super) fn query_keys(&self, at: usize) -> Vec<Edit> {
+        let alternatives = &self.operation(at).security.alternatives;
+        let key = |scheme: &Scheme| {
+            let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
+            Some([
+                Edit::RemoveQuery(name.clone()),
+                Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned()),
+            ])
+        };
+
+        alternatives
+            .iter()
+            .flat_map(|alternative| self.schemes(alternative))
+            .filter_map(key)
+            .flatten()
+            .collect()
+    }
+
+    pub(super) fn schemes(&self, alternative: &Alternative) -> Vec<&'c Scheme> {
+        alternative
+            .schemes
+            .iter()
+            .filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize))
+            .collect()
     }
 
     /// Returns true for a name that the run has written, and that is too random to be that of
     /// another resource.
     pub(super) fn is_made_up(&self, name: &str) -> bool {
         self.provenance.was_written(name) && self.provenance.is_unique_name(name)
+    }
+
+    pub(super) fn has_made_up_text(&self, value: &Value) -> bool {
+        match value {
+            Value::String(text) => self.is_made_up(text),
+            Value::Array(items) => items.iter().any(|item| self.has_made_up_text(item)),
+            Value::Object(properties) => properties.values().any(|one| self.has_made_up_text(one)),
+            _ => false,
+        }
     }
 
     /// The strings and numbers of a request.
@@ -172,4 +299,9 @@ impl<'c> Knowledge<'c> {
         }
         all
     }
+}
+
+/// The resource at or below which a request writes.
+pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
+    item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
 }

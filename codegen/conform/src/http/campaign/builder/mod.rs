@@ -9,10 +9,9 @@ use std::rc::Rc;
 
 use counterpart_model::{Contract, Place, Type};
 use counterpart_values::names::{has_word, is_id, stem};
+use counterpart_values::resources::Address;
 
-use super::knowledge::Knowledge;
-use super::steps::baseline::Baseline;
-use super::steps::renewal::Renewal;
+use super::knowledge::{Knowledge, Renewal};
 use crate::http::client::Client;
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::provenance::is_unguessable;
@@ -94,6 +93,25 @@ impl<'c> RequestBuilder<'c> {
         Some(draft)
     }
 
+    /// The baseline of an operation, or else a valid request, for the resource at an address.
+    pub(super) fn draft_for(
+        &mut self,
+        known: &Knowledge<'c>,
+        at: usize,
+        address: &Address,
+    ) -> Option<Draft<'c>> {
+        let mut draft = match known.baseline(at) {
+            Some(baseline) => baseline.draft.clone(),
+            None => {
+                self.draft(known, at, known.operations[at].layouts.first()?, Recipe::default())?
+            }
+        };
+
+        draft.aim(&known.validator, &address.ids);
+        self.renew_texts(known, at, &mut draft, None);
+        Some(draft)
+    }
+
     /// Whether the client sends a parameter with each request.
     pub(super) fn is_supplied(&self, input: &Input<'_>) -> bool {
         self.supplied.iter().any(|(place, name)| input.is_in(*place) && name == input.name)
@@ -120,10 +138,11 @@ impl<'c> RequestBuilder<'c> {
         &mut self,
         known: &Knowledge<'c>,
         at: usize,
-        baseline: Option<&Baseline<'c>>,
+
         draft: &mut Draft<'c>,
         changed: Option<&Spot>,
     ) {
+        let baseline = known.baseline(at);
         let renews_all = baseline.is_some_and(|baseline| baseline.renewal >= Renewal::Texts);
         let recipe = baseline.map(|baseline| baseline.recipe).unwrap_or_default();
 

@@ -1,9 +1,7 @@
 //! Finds the values by which the server addresses a resource.
 //!
 //! `POST /teams` responds with `{"id": 3, "name": "red"}`, and `/teams/{team}` may take either. The
-//! run reads both paths, and keeps the key at which it finds the same resource. If another
-//! operation does not find the team there, it is tried with the other values, and gets a
-//! [`PathKey`].
+//! run reads both paths, and keeps the key at which it finds the same resource.
 //!
 //! If the names of the properties lead to nothing, all others are tried: `/students/{id}` takes
 //! `rollNo` if `/students/3` has the same student as the item with that number.
@@ -11,17 +9,13 @@
 use counterpart_model::Method;
 use counterpart_values::json::scalar;
 use counterpart_values::names::stem;
-use counterpart_values::resources::{
-    Address, Identity, ItemPath, find, item_paths, resource_in, serial_number, template,
-};
+use counterpart_values::resources::{Address, Identity, ItemPath, resource_in, serial_number};
 use serde_json::Value;
 
-use crate::http::campaign::Campaign;
+use super::Learner;
 use crate::http::campaign::safety::keys::distinct_properties;
-use crate::http::campaign::safety::path_keys::PathKey;
-use crate::http::campaign::sending::exchange::{Exchange, Probe};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Candidate, State};
+use crate::http::resources::Candidate;
 use crate::http::success::Success;
 
 /// Maximum number of paths that are read in search of one resource.
@@ -29,25 +23,15 @@ const MAX_CANDIDATES: usize = 6;
 /// The resources of an operation are no longer searched after this many searches without a result.
 const MAX_MISSES: usize = 3;
 
-/// A resource before its removal.
-struct Snapshot {
-    address: Address,
-    body: Vec<u8>,
-    /// The resources of the run at and below the address.
-    own: Vec<Address>,
-}
-
-impl<'c> Campaign<'c> {
+impl<'c> Learner<'_, 'c> {
     /// The address of a resource in a response. `guess` is the one that the names of the properties
     /// suggest.
-    pub(crate) fn locate(
+    pub(super) fn locate(
         &mut self,
-        at: usize,
         unlocated: &Unlocated<'_>,
         guess: Option<Address>,
     ) -> Option<Address> {
-        self.search(at, unlocated, guess)
-            .filter(|address| !self.may_be_another(at, address, unlocated))
+        self.search(unlocated, guess).filter(|address| !self.may_be_another(address, unlocated))
     }
 
     /// Returns true if a small number in an address leads to another resource.
@@ -56,7 +40,6 @@ impl<'c> Campaign<'c> {
     /// often equal for the first resources, so one success proves nothing, and each is read.
     fn may_be_another(
         &mut self,
-        at: usize,
         address: &Address,
         Unlocated { path, identity, .. }: &Unlocated<'_>,
     ) -> bool {
@@ -64,20 +47,15 @@ impl<'c> Campaign<'c> {
             return false;
         };
         let Some(read) = self.read_identity(address, path) else {
-            return self.progress[at].creations.has_led_to_another;
+            return self.creations.has_led_to_another;
         };
         let is_refuted = identity.is_refuted_by(&read, id);
-        self.progress[at].creations.has_led_to_another |= is_refuted;
+        self.creations.has_led_to_another |= is_refuted;
         is_refuted
     }
 
     /// Reads the addresses that a resource may have until one shows it, unless its key is known.
-    fn search(
-        &mut self,
-        at: usize,
-        unlocated: &Unlocated<'_>,
-        guess: Option<Address>,
-    ) -> Option<Address> {
+    fn search(&mut self, unlocated: &Unlocated<'_>, guess: Option<Address>) -> Option<Address> {
         let Unlocated { path, identity, parents } = *unlocated;
         let candidates = self.known.resources.candidates(path, identity, parents);
         let has_key = self.known.resources.has_key(path);
@@ -100,7 +78,7 @@ impl<'c> Campaign<'c> {
             return guess.or_else(|| addresses.into_iter().find(is_made_up));
         }
 
-        if self.progress[at].misses < MAX_MISSES && !addresses.is_empty() {
+        if self.creations.misses < MAX_MISSES && !addresses.is_empty() {
             let is_shown = |address: &&Address| {
                 self.shows(address, unlocated, guess.as_ref() == Some(*address))
             };
@@ -111,13 +89,13 @@ impl<'c> Campaign<'c> {
                 self.known.resources.set_keys(path, keys.collect());
                 return Some(found.clone());
             }
-            self.progress[at].misses += 1;
+            self.creations.misses += 1;
         }
         guess.filter(|guess| !has_key || addresses.contains(guess))
     }
 
     /// Learns the key of the resources in a list from the first of them.
-    pub(crate) fn locate_listed(&mut self, at: usize, success: &Success<'_, 'c>) {
+    pub(crate) fn locate_listed(&mut self, success: &Success<'_, 'c>) {
         let operation = success.draft.layout.operation;
         let path = self
             .known
@@ -131,16 +109,15 @@ impl<'c> Campaign<'c> {
         let parents = success.draft.ids();
         let guess = self.known.resources.kinds.guessed(&path, item, &parents);
         let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
-        if self.search(at, &unlocated, guess).is_none() {
-            self.learn_key(at, &path, &success.listed().collect::<Vec<_>>(), &parents);
+        if self.search(&unlocated, guess).is_none() {
+            self.learn_key(&path, &success.listed().collect::<Vec<_>>(), &parents);
         }
     }
 
     /// Reads a path with the values of the last item, unless its key is known. Returns true if one
     /// of them leads to that item.
-    pub(crate) fn learn_key(
+    pub(super) fn learn_key(
         &mut self,
-        at: usize,
         path: &ItemPath,
         items: &[&Value],
         parents: &[String],
@@ -151,10 +128,10 @@ impl<'c> Campaign<'c> {
             resources.has_key(path) || resources.kinds.guessed(path, item, parents).is_some();
         let has_parents =
             resources.kinds.leading(path).is_empty() && parents.len() + 1 >= path.depth;
-        if is_known || !has_parents || self.progress[at].key_searches >= MAX_MISSES {
+        if is_known || !has_parents || self.creations.key_searches >= MAX_MISSES {
             return false;
         }
-        self.progress[at].key_searches += 1;
+        self.creations.key_searches += 1;
 
         let names = distinct_properties(items).into_iter().take(2 * MAX_CANDIDATES);
         let names = names.filter(|name| self.is_found_by(name, item, path, parents));
@@ -185,7 +162,7 @@ impl<'c> Campaign<'c> {
         };
         let is_same = !item.as_object().into_iter().flatten().any(differs);
         read.get(name) == item.get(name)
-            && self.has_made_up_text(item) == self.has_made_up_text(read)
+            && self.known.has_made_up_text(item) == self.known.has_made_up_text(read)
             && (is_conclusive || is_same)
     }
 
@@ -212,110 +189,13 @@ impl<'c> Campaign<'c> {
         let body = response.json().unwrap_or_default();
         Some(self.known.resources.kinds.identity(path, resource_in(&body, path), &Value::Null))
     }
-
-    /// Sends a request. If it fails, it is sent with the other identifying values of the resource
-    /// in its path, and the operation keeps the key with which it finds the resource.
-    pub(crate) fn send_with_any_path_key(
-        &mut self,
-        at: usize,
-        probe: &Probe<'c>,
-    ) -> Option<Exchange> {
-        let former = self.known.operations[at].path_key.clone();
-        let mut others = self.known.other_path_keys(&probe.draft);
-        others.retain(|key| Some(key) != former.as_ref());
-
-        // If the `GET` takes the name as well as the id, it has shown which one the server prefers
-        // for this number.
-        let is_unclear = former.is_none() && self.known.may_misread_id(at, &probe.draft);
-        let by_name = others.first().filter(|_| is_unclear);
-        let status_by_name = by_name.and_then(|key| self.peek_as(probe, key));
-        self.known.operations[at].takes_ids |= status_by_name.is_some_and(|status| status < 300);
-        let took_ids = self.known.operations[at].takes_ids;
-
-        // An id that may be the name of another resource is only sent after the names have failed.
-        let is_still_unclear = is_unclear && self.known.may_misread_id(at, &probe.draft);
-        let usual = if is_still_unclear { others.len() } else { 0 };
-        let mut keys: Vec<Option<PathKey>> = others.into_iter().map(Some).collect();
-        keys.insert(usual, former.clone());
-
-        // Some servers fail when they cannot parse an id.
-        let is_miss = |exchange: &Exchange| {
-            let status = exchange.response.status;
-            exchange.is_absent()
-                || exchange.is_refused
-                || (status >= 500 && status_by_name == Some(status))
-        };
-        let mut failure = None;
-        for (index, key) in keys.into_iter().enumerate() {
-            self.known.operations[at].path_key = key;
-            let before = if index < usual { self.removed_by(probe) } else { None };
-            let Some(exchange) = self.send(at, probe) else { break };
-            if !is_miss(&exchange)
-                && !before.is_some_and(|before| self.restore_if_unchanged(before, &exchange))
-            {
-                return Some(exchange);
-            }
-
-            if index == usual {
-                failure = Some(exchange);
-            } else {
-                self.known.operations[at].takes_ids = true;
-            }
-        }
-
-        // If the id is refused too, the reason may be the rest of the request.
-        if failure.as_ref().is_some_and(|exchange| exchange.is_refused) {
-            self.known.operations[at].takes_ids = took_ids;
-        }
-        self.known.operations[at].path_key = former;
-        failure
-    }
-
-    /// The status of a `GET` for the resource of a request, with the value of another key.
-    fn peek_as(&mut self, probe: &Probe<'c>, PathKey { path, place }: &PathKey) -> Option<u16> {
-        let address = Address::new(path, &probe.draft.ids());
-        let name = find(self.known.resources.aliases(&address), place)?.text.clone();
-        Some(self.peek(&Address::below(path, &address.ids, name))?.status)
-    }
-
-    /// The resource that a `DELETE` is about to remove, if it can be read.
-    fn removed_by(&mut self, probe: &Probe<'c>) -> Option<Snapshot> {
-        let operation = probe.draft.layout.operation;
-        let path =
-            item_paths(operation).pop().filter(|path| path.template == template(operation))?;
-        let address = Address::new(&path, &probe.draft.ids());
-        if operation.method != Method::Delete {
-            return None;
-        }
-
-        let body = self.peek(&address).filter(|response| response.status == 200)?.body;
-        let own = self.known.resources.in_state(State::Own);
-        let own = own.filter(|other| address.contains(other)).cloned().collect();
-        Some(Snapshot { address, body, own })
-    }
-
-    /// Many servers confirm the removal of anything that they do not find. Returns true if this one
-    /// has done so.
-    fn restore_if_unchanged(&mut self, before: Snapshot, removal: &Exchange) -> bool {
-        let is_unchanged = matches!(removal.response.status, 200 | 204)
-            && self
-                .peek(&before.address)
-                .is_some_and(|after| after.status == 200 && after.body == before.body);
-        if is_unchanged {
-            before
-                .own
-                .into_iter()
-                .for_each(|address| self.known.resources.set(address, State::Own));
-        }
-        is_unchanged
-    }
 }
 
 /// A resource in a response, whose address is not known yet.
 #[derive(Clone, Copy)]
-pub(crate) struct Unlocated<'s> {
-    pub(crate) path: &'s ItemPath,
-    pub(crate) identity: &'s Identity,
+pub(super) struct Unlocated<'s> {
+    pub(super) path: &'s ItemPath,
+    pub(super) identity: &'s Identity,
     /// The ids in the path of the request.
-    pub(crate) parents: &'s [String],
+    pub(super) parents: &'s [String],
 }

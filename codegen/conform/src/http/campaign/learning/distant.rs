@@ -14,42 +14,38 @@ use counterpart_model::{Method, Operation};
 use counterpart_values::names::{has_word, stem, words};
 use counterpart_values::resources::{Address, ItemPath, last_segment, resource_in, template};
 
+use super::Learner;
 use super::addressing::Unlocated;
-use super::ownership::parent;
-use crate::http::campaign::Campaign;
+use crate::http::campaign::knowledge::parent;
 use crate::http::success::Success;
 
 /// Maximum number of kinds in which a resource is searched, with one request each.
 const MAX_KINDS: usize = 6;
 /// The responses of an operation are no longer searched after this many in a row without a result.
 const MAX_MISSES: usize = 8;
-pub(crate) const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
+pub(super) const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
 
 /// A resource whose id is in a response.
-pub(crate) struct Distant {
-    pub(crate) address: Address,
+pub(super) struct Distant {
+    pub(super) address: Address,
     /// Whether the path of the operation can only mean that it creates this resource.
-    pub(crate) is_announced: bool,
+    pub(super) is_announced: bool,
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Learner<'_, 'c> {
     /// The resource whose id is in a response, under the name of a path parameter.
-    pub(crate) fn distant_resource(
-        &mut self,
-        at: usize,
-        success: &Success<'_, 'c>,
-    ) -> Option<Distant> {
+    pub(super) fn distant_resource(&mut self, success: &Success<'_, 'c>) -> Option<Distant> {
         let operation = success.draft.layout.operation;
         let parents = success.draft.ids();
-        if self.progress[at].creations.distant_misses >= MAX_MISSES {
+        if self.creations.distant_misses >= MAX_MISSES {
             return None;
         }
-        self.progress[at].creations.distant_misses += 1;
+        self.creations.distant_misses += 1;
 
-        for (kind, guess) in self.distant_candidates(at, success).into_iter().take(MAX_KINDS) {
-            let has_created = self.known.creators.get(&kind.template) == Some(&at);
+        for (kind, guess) in self.distant_candidates(success).into_iter().take(MAX_KINDS) {
+            let has_created = self.known.creators.get(&kind.template) == Some(&self.at);
             // Not every request has a made-up text, but all that succeed do the same.
-            let mut earlier = self.progress[at].creations.unconfirmed.iter();
+            let mut earlier = self.creations.unconfirmed.iter();
             let has_written = earlier.any(|one| one.address.template == kind.template);
             let is_meant = has_created
                 || has_written
@@ -62,9 +58,9 @@ impl<'c> Campaign<'c> {
             let object = resource_in(&success.body, &kind);
             let identity = self.known.resources.kinds.identity(&kind, object, &success.sent());
             let unlocated = Unlocated { path: &kind, identity: &identity, parents: &parents };
-            let address = self.locate(at, &unlocated, Some(guess))?;
+            let address = self.locate(&unlocated, Some(guess))?;
             self.known.resources.set_aliases(&address, &identity);
-            self.progress[at].creations.distant_misses = 0;
+            self.creations.distant_misses = 0;
 
             // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
             let is_in_place = parent(success.draft).is_none_or(|parent| parent.contains(&address));
@@ -76,7 +72,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// The kinds for whose path a response has an id that its request lacks.
-    fn distant_candidates(&self, at: usize, success: &Success<'_, 'c>) -> Vec<(ItemPath, Address)> {
+    fn distant_candidates(&self, success: &Success<'_, 'c>) -> Vec<(ItemPath, Address)> {
         let operation = success.draft.layout.operation;
         let own = template(operation);
         let parents = success.draft.ids();
@@ -95,7 +91,7 @@ impl<'c> Campaign<'c> {
             }
         }
         candidates.sort_by_key(|(kind, _)| {
-            let has_created = self.known.creators.get(&kind.template) == Some(&at);
+            let has_created = self.known.creators.get(&kind.template) == Some(&self.at);
             (!has_created, !says_it_creates(operation, kind), self.has_other_creator(kind))
         });
         candidates
@@ -103,7 +99,7 @@ impl<'c> Campaign<'c> {
 
     fn has_other_creator(&self, kind: &ItemPath) -> bool {
         let kinds = &self.known.resources.kinds;
-        self.contract.operations.iter().any(|operation| {
+        self.known.contract.operations.iter().any(|operation| {
             operation.method == Method::Post && kinds.added_by(operation) == Some(kind)
         })
     }
@@ -129,7 +125,7 @@ impl<'c> Campaign<'c> {
 }
 
 /// Whether a path ends like `/jobs/create` or `/addJob`, but not like `/jobs/add-note`.
-pub(crate) fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
+pub(super) fn says_it_creates(operation: &Operation, kind: &ItemPath) -> bool {
     let last = last_segment(operation);
     let mut object = words(last);
     object.retain(|word| !CREATIONS.contains(&word.as_str()));

@@ -1,9 +1,77 @@
-//! What a successful request shows: whether it has created a resource, at which path that is, and
-//! by which fields the server selects one. `pathless` counts what cannot be removed.
+//! What a successful request shows: whether it has created a resource, and at which path that is.
+//!
+//! - `survey` reads what is in a collection before the first creation.
+//! - `addressing` finds the path of the resource in a response. `distant` does so if the path of
+//!   the request does not lead there, and `renaming` if the request has changed it.
+//! - `ownership` decides whether the resource is new, and `pathless` counts what has no path.
 
-pub(super) mod addressing;
-pub(super) mod distant;
-pub(super) mod ownership;
-pub(super) mod pathless;
-pub(super) mod renaming;
-pub(super) mod roles;
+mod addressing;
+mod distant;
+mod ownership;
+mod pathless;
+mod renaming;
+mod survey;
+
+use counterpart_values::resources::Address;
+use serde_json::Value;
+
+use super::builder::RequestBuilder;
+use super::knowledge::Knowledge;
+use super::peek::peek;
+use super::sender::Sender;
+use crate::http::client::Response;
+use pathless::Pathless;
+use survey::Survey;
+
+/// Learns from the responses of one operation. It may read to do so, but cannot write.
+pub(super) struct Learner<'l, 'c> {
+    pub(super) known: &'l mut Knowledge<'c>,
+    pub(super) builder: &'l mut RequestBuilder<'c>,
+    pub(super) sender: &'l mut Sender,
+    pub(super) at: usize,
+    pub(super) creations: &'l mut Creations,
+}
+
+/// What is known about the resources in the responses of an operation.
+#[derive(Debug, Default)]
+pub(super) struct Creations {
+    /// Whether the operation has shown that it adds resources.
+    is_proven: bool,
+    /// True if the id in a response has led to another resource, so that no id is trusted unread.
+    has_led_to_another: bool,
+    /// Resources that may be new, and are not touched.
+    unconfirmed: Vec<Unconfirmed>,
+    /// The requests that have created resources below those of the run, in the form of
+    /// [`Unconfirmed::request`].
+    below_own: Vec<Vec<Option<Value>>>,
+    /// Creations whose responses lead to no path.
+    pathless: Vec<Pathless>,
+    /// The number of resources that were searched in vain.
+    misses: usize,
+    /// The number of resources whose properties were all tried in a path.
+    key_searches: usize,
+    /// The number of responses in a row whose ids were tried at other paths in vain.
+    distant_misses: usize,
+    survey: Survey,
+}
+
+/// A resource in a response that may be new, or may have existed before.
+#[derive(Debug)]
+struct Unconfirmed {
+    address: Address,
+    /// The values of the request, without those that cannot select an existing resource.
+    request: Vec<Option<Value>>,
+}
+
+impl Creations {
+    /// The resources that may be new, and that the run has left as they are.
+    pub(super) fn unconfirmed(&self) -> impl Iterator<Item = &Address> {
+        self.unconfirmed.iter().map(|one| &one.address)
+    }
+}
+
+impl Learner<'_, '_> {
+    fn peek(&mut self, address: &Address) -> Option<Response> {
+        peek(self.known, self.builder, self.sender, address)
+    }
+}

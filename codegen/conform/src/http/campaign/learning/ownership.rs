@@ -15,43 +15,16 @@ use counterpart_values::resources::{
 };
 use serde_json::Value;
 
+use super::Learner;
+use super::Unconfirmed;
 use super::addressing::Unlocated;
 use super::distant::Distant;
-use super::pathless::Pathless;
-use crate::http::campaign::Campaign;
+use super::survey::precedes;
 use crate::http::campaign::safety::fields::{Kind, Role};
-use crate::http::campaign::sending::survey::{Survey, precedes};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
 use crate::http::resources::State;
 use crate::http::success::Success;
-
-/// What is known about the resources in the responses of a `POST`.
-#[derive(Debug, Default)]
-pub(crate) struct Creations {
-    /// Whether the operation has shown that it adds resources.
-    is_proven: bool,
-    /// True if the id in a response has led to another resource, so that no id is trusted unread.
-    pub(crate) has_led_to_another: bool,
-    /// Resources that may be new, and are not touched.
-    pub(crate) unconfirmed: Vec<Unconfirmed>,
-    /// The requests that have created resources below those of the run, in the form of
-    /// [`Unconfirmed::request`].
-    below_own: Vec<Vec<Option<Value>>>,
-    /// Creations whose responses lead to no path.
-    pub(crate) pathless: Vec<Pathless>,
-    /// The number of responses in a row whose ids were tried at other paths in vain.
-    pub(crate) distant_misses: usize,
-    pub(crate) survey: Survey,
-}
-
-/// A resource in a response that may be new, or may have existed before.
-#[derive(Debug)]
-pub(crate) struct Unconfirmed {
-    pub(crate) address: Address,
-    /// The values of the request, without those that cannot select an existing resource.
-    request: Vec<Option<Value>>,
-}
 
 #[derive(Debug, Default)]
 pub(crate) struct Written {
@@ -61,11 +34,10 @@ pub(crate) struct Written {
     pub(crate) created: Option<Address>,
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Learner<'_, 'c> {
     /// Takes note of what a successful request has written.
     pub(crate) fn learn_written(
         &mut self,
-        at: usize,
         success: &Success<'_, 'c>,
         links: &[(&Link, &Operation)],
     ) -> Written {
@@ -76,9 +48,9 @@ impl<'c> Campaign<'c> {
             return Written::default();
         }
 
-        self.learn_renamed(at, success);
+        self.learn_renamed(success);
         match (operation.method, target.and_then(|path| self.learn_created_at(success, &path))) {
-            (Method::Post, None) => self.learn_posted(at, success, links),
+            (Method::Post, None) => self.learn_posted(success, links),
             (_, created) => Written { addressed: None, created },
         }
     }
@@ -86,7 +58,6 @@ impl<'c> Campaign<'c> {
     /// Finds the resource with which a `POST` responds, and decides whether it is new.
     fn learn_posted(
         &mut self,
-        at: usize,
         success: &Success<'_, 'c>,
         links: &[(&Link, &Operation)],
     ) -> Written {
@@ -94,34 +65,33 @@ impl<'c> Campaign<'c> {
         let is_created = success.response.status == 201;
         let is_creator = is_created || self.known.resources.kinds.is_creator(operation);
         let linked = self.known.resources.linked_by(success, links);
-        let addressed =
-            if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
+        let addressed = if is_creator { linked.or_else(|| self.addressed(success)) } else { None };
         if let Some(address) = addressed {
-            let is_own = self.claim(at, success, &address);
+            let is_own = self.claim(success, &address);
             return Written { created: is_own.then(|| address.clone()), addressed: Some(address) };
         }
 
         let related =
-            if self.looks_like_creation(success) { self.related_in(at, success) } else { None };
+            if self.looks_like_creation(success) { self.related_in(success) } else { None };
         if let Some(address) = related {
-            self.claim_related(at, success, &address);
+            self.claim_related(success, &address);
             return Written::default();
         }
 
-        let Some(distant) = self.distant_resource(at, success) else {
-            self.note_pathless(at, success);
+        let Some(distant) = self.distant_resource(success) else {
+            self.note_pathless(success);
             return Written::default();
         };
-        let is_own = self.claim_distant(at, success, &distant);
+        let is_own = self.claim_distant(success, &distant);
         let address = distant.address;
         Written { created: is_own.then(|| address.clone()), addressed: Some(address) }
     }
 
     /// Like [`claim`](Self::claim), but status 201 is no proof: it may be about another resource
     /// than the one whose id the response has.
-    fn claim_distant(&mut self, at: usize, success: &Success<'_, 'c>, distant: &Distant) -> bool {
+    fn claim_distant(&mut self, success: &Success<'_, 'c>, distant: &Distant) -> bool {
         let address = &distant.address;
-        if self.has_existed(at, address) {
+        if self.has_existed(address) {
             return false;
         }
 
@@ -131,13 +101,13 @@ impl<'c> Campaign<'c> {
             _ if success.may_have_replaced => false,
             // A database may use the number of a deleted row again.
             Some(State::Gone) => true,
-            None if self.was_known(at, success, address) => false,
-            None if distant.is_announced => self.is_new_despite_status(at, success.draft, address),
-            None => self.is_new_by_number(at, address),
+            None if self.was_known(success, address) => false,
+            None if distant.is_announced => self.is_new_despite_status(success.draft, address),
+            None => self.is_new_by_number(address),
         };
 
         if is_own {
-            self.adopt(address);
+            self.known.adopt(address);
         } else {
             self.known.resources.add_found(address.clone());
         }
@@ -148,43 +118,43 @@ impl<'c> Campaign<'c> {
     ///
     /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
     /// each time, and writes the name of the worker into it.
-    fn is_new_by_number(&mut self, at: usize, address: &Address) -> bool {
-        if self.progress[at].creations.is_proven {
+    fn is_new_by_number(&mut self, address: &Address) -> bool {
+        if self.creations.is_proven {
             return !self.known.resources.precedes_run(address);
         }
 
-        if self.fills_vacancy(at, address) {
-            self.progress[at].creations.is_proven = true;
+        if self.fills_vacancy(address) {
+            self.creations.is_proven = true;
             return true;
         }
-        self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request: Vec::new() });
+        self.leave_unconfirmed(Unconfirmed { address: address.clone(), request: Vec::new() });
         false
     }
 
     /// Returns true if a resource can be read where nothing was before the request.
-    fn fills_vacancy(&mut self, at: usize, address: &Address) -> bool {
-        self.progress[at].creations.survey.was_vacant(address)
+    fn fills_vacancy(&mut self, address: &Address) -> bool {
+        self.creations.survey.was_vacant(address)
             && self.peek(address).is_some_and(|response| response.status < 300)
     }
 
     /// Returns true if the survey shows that the resource in a response is not new.
-    fn has_existed(&mut self, at: usize, address: &Address) -> bool {
+    fn has_existed(&mut self, address: &Address) -> bool {
         let is_of_run =
             matches!(self.known.resources.state(address), Some(State::Own | State::Gone));
-        let has_existed = !is_of_run && self.progress[at].creations.survey.recognise(address);
+        let has_existed = !is_of_run && self.creations.survey.recognise(address);
         if has_existed {
             self.known.resources.add_found(address.clone());
         }
         has_existed
     }
 
-    fn leave_unconfirmed(&mut self, at: usize, resource: Unconfirmed) {
-        self.survey_after(at, &resource.address);
-        self.progress[at].creations.unconfirmed.push(resource);
+    fn leave_unconfirmed(&mut self, resource: Unconfirmed) {
+        self.survey_after(&resource.address);
+        self.creations.unconfirmed.push(resource);
     }
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
-    fn addressed(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+    fn addressed(&mut self, success: &Success<'_, 'c>) -> Option<Address> {
         let located = self.known.resources.located(success.response);
         let Some(path) =
             self.known.resources.kinds.added_by(success.draft.layout.operation).cloned()
@@ -202,11 +172,11 @@ impl<'c> Campaign<'c> {
         let guess = in_body.or_else(|| self.known.resources.kinds.guessed(&path, &sent, &parents));
         let identity = self.known.resources.kinds.identity(&path, object, &sent);
         let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
-        let Some(address) = self.locate(at, &unlocated, guess) else {
+        let Some(address) = self.locate(&unlocated, guess) else {
             // Only a made-up text shows that the resource at a path is that of this request.
-            let new = [object, &sent].into_iter().find(|one| self.has_made_up_text(one))?;
-            let has_learned = self.learn_key(at, &path, &[new], &parents);
-            return if has_learned { self.addressed(at, success) } else { None };
+            let new = [object, &sent].into_iter().find(|one| self.known.has_made_up_text(one))?;
+            let has_learned = self.learn_key(&path, &[new], &parents);
+            return if has_learned { self.addressed(success) } else { None };
         };
         self.known.resources.set_aliases(&address, &identity);
         Some(address)
@@ -214,18 +184,18 @@ impl<'c> Campaign<'c> {
 
     /// The resource with which a `POST` such as `/repos/{owner}/{repo}/forks` responds, according
     /// to its schema.
-    fn related_in(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+    fn related_in(&mut self, success: &Success<'_, 'c>) -> Option<Address> {
         let path = self
             .known
             .resources
             .kinds
-            .returned_by(self.contract, success.draft.layout.operation)?
+            .returned_by(self.known.contract, success.draft.layout.operation)?
             .clone();
         let object = resource_in(&success.body, &path);
         let identity = self.known.resources.kinds.identity(&path, object, &Value::Null);
         let guess = self.known.resources.kinds.guessed(&path, object, &[]);
         let address =
-            self.locate(at, &Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
+            self.locate(&Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
         self.known
             .resources
             .state(&address)
@@ -235,19 +205,18 @@ impl<'c> Campaign<'c> {
 
     /// Takes the resource from [`related_in`](Self::related_in) for the run's own if its path has a
     /// name that this request has made up. Otherwise it may be the original, and not a new fork.
-    fn claim_related(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) {
-        self.known.operations[at].needs_unique_names = true;
+    fn claim_related(&mut self, success: &Success<'_, 'c>, address: &Address) {
+        self.known.operations[self.at].needs_unique_names = true;
         let is_chosen = |id: &String| {
-            self.known.fields(at, success.draft).iter().any(|field| field.text() == *id)
+            self.known.fields(self.at, success.draft).iter().any(|field| field.text() == *id)
         };
         if address.ids.last().is_some_and(|id| is_chosen(id) && self.known.is_made_up(id))
             && !success.may_have_replaced
         {
-            self.adopt(address);
+            self.known.adopt(address);
         } else {
             self.known.resources.add_found(address.clone());
-            self.progress[at]
-                .creations
+            self.creations
                 .unconfirmed
                 .push(Unconfirmed { address: address.clone(), request: Vec::new() });
         }
@@ -262,8 +231,8 @@ impl<'c> Campaign<'c> {
             Method::Put => is_created || !success.may_have_replaced,
             // `POST /pets/7` may also add something to the pet.
             Method::Post => {
-                let is_named = self.plan.value(&path.parameter).is_some()
-                    || self.plan.may_overwrite(operation);
+                let is_named = self.known.plan.value(&path.parameter).is_some()
+                    || self.known.plan.may_overwrite(operation);
                 let located = self.known.resources.located(success.response);
                 let is_made_up =
                     address.ids.last().is_some_and(|id| self.known.provenance.is_unique_name(id));
@@ -275,12 +244,12 @@ impl<'c> Campaign<'c> {
             _ => false,
         };
         let is_unknown = matches!(self.known.resources.state(&address), Some(State::Gone) | None);
-        (is_new && is_unknown).then_some(address).inspect(|address| self.adopt(address))
+        (is_new && is_unknown).then_some(address).inspect(|address| self.known.adopt(address))
     }
 
     /// Returns true if the resource in the response to a `POST` belongs to the run.
-    fn claim(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
-        if self.has_existed(at, address) {
+    fn claim(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
+        if self.has_existed(address) {
             return false;
         }
 
@@ -289,7 +258,7 @@ impl<'c> Campaign<'c> {
         // If an operation has 201 for a new resource, another status means an existing one.
         let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
         let is_known =
-            self.known.resources.state(address).is_none() && self.was_known(at, success, address);
+            self.known.resources.state(address).is_none() && self.was_known(success, address);
         // A known name may be that of a resource below another parent. If the request has chosen
         // it, this resource may be new, and is listed as unconfirmed.
         let is_chosen_name = || {
@@ -304,10 +273,9 @@ impl<'c> Campaign<'c> {
             Some(State::Own | State::Gone) => status == 201 || may_be_new,
             None if is_known && !is_chosen_name() => false,
             None if !is_known && status == 201 && !success.may_have_replaced => true,
-            None if !is_known && may_be_new => self.is_new_despite_status(at, draft, address),
+            None if !is_known && may_be_new => self.is_new_despite_status(draft, address),
             None => {
-                self.progress[at]
-                    .creations
+                self.creations
                     .unconfirmed
                     .push(Unconfirmed { address: address.clone(), request: Vec::new() });
                 false
@@ -315,29 +283,17 @@ impl<'c> Campaign<'c> {
         };
 
         if is_own {
-            self.adopt(address);
+            self.known.adopt(address);
         } else {
             self.known.resources.add_found(address.clone());
         }
         is_own
     }
 
-    /// Takes a resource for one of the run, which may change and delete it.
-    pub(crate) fn adopt(&mut self, address: &Address) {
-        self.known.resources.set(address.clone(), State::Own);
-        let ids = address
-            .ids
-            .last()
-            .map(String::as_str)
-            .into_iter()
-            .chain(self.known.resources.id_for("id", address));
-        ids.for_each(|id| self.known.provenance.note_own_id(id));
-    }
-
     /// Whether an earlier response has shown the resource, or the request refers to it.
-    fn was_known(&self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+    fn was_known(&self, success: &Success<'_, 'c>, address: &Address) -> bool {
         let draft = success.draft;
-        let roles = &self.known.operations[at].roles;
+        let roles = &self.known.operations[self.at].roles;
         let refuses_duplicates =
             !roles.is_empty() && roles.values().all(|role| *role == Role::DoesNotSelect);
         let operation = draft.layout.operation;
@@ -351,7 +307,7 @@ impl<'c> Campaign<'c> {
             .is_some_and(|collection| is_same_collection(collection, &template(operation)));
         let is_referred = || {
             let mut ids =
-                self.known.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
+                self.known.fields(self.at, draft).into_iter().filter(|field| is_id(&field.name));
             !is_collection
                 && !self.known.provenance.is_unique_id(id)
                 && ids.any(|field| field.text() == *id)
@@ -360,7 +316,7 @@ impl<'c> Campaign<'c> {
         // Resources of different kinds may have the same small number, and those of different
         // parents the same name.
         let has_local_name = is_collection
-            && (self.has_own_parent(draft)
+            && (self.known.has_own_parent(draft)
                 || (refuses_duplicates && success.response.status == 201))
             && self
                 .known
@@ -375,14 +331,10 @@ impl<'c> Campaign<'c> {
             || is_referred()
     }
 
-    pub(crate) fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
-        parent(draft).is_some_and(|parent| self.known.resources.state(&parent) == Some(State::Own))
-    }
-
     /// Returns true if the resource in a response without status 201 is new.
-    fn is_new_despite_status(&mut self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
+    fn is_new_despite_status(&mut self, draft: &Draft<'c>, address: &Address) -> bool {
         // The guard has checked that nothing had this id.
-        let has_chosen_id = self.known.fields(at, draft).iter().any(|field| {
+        let has_chosen_id = self.known.fields(self.at, draft).iter().any(|field| {
             field.kind == Kind::Id
                 && address.ids.last() == Some(&field.text())
                 && !self.known.is_intended(draft, field)
@@ -391,13 +343,13 @@ impl<'c> Campaign<'c> {
             return true;
         }
 
-        if self.progress[at].creations.is_proven {
+        if self.creations.is_proven {
             return !self.known.resources.precedes_run(address);
         }
 
-        let request = self.selective_values(at, draft);
-        if self.has_own_parent(draft) {
-            let creations = &mut self.progress[at].creations;
+        let request = self.selective_values(draft);
+        if self.known.has_own_parent(draft) {
+            let creations = &mut self.creations;
             creations.is_proven = creations.below_own.contains(&request);
             creations.below_own.push(request);
             return !self.known.resources.precedes_run(address);
@@ -405,43 +357,43 @@ impl<'c> Campaign<'c> {
 
         // An operation that goes through the existing resources has different ones too, but their
         // numbers are not above all others.
-        let creations = &self.progress[at].creations;
+        let creations = &self.creations;
         let earlier = creations.unconfirmed.iter().position(|one| one.request == request);
         let is_low = creations.survey.is_below_vacancy(address)
             || creations.unconfirmed.iter().any(|one| precedes(address, &one.address));
         let is_second = earlier.is_some() && !is_low;
-        if !is_second && !self.fills_vacancy(at, address) {
-            self.leave_unconfirmed(at, Unconfirmed { address: address.clone(), request });
+        if !is_second && !self.fills_vacancy(address) {
+            self.leave_unconfirmed(Unconfirmed { address: address.clone(), request });
             return false;
         }
 
-        self.progress[at].creations.is_proven = true;
+        self.creations.is_proven = true;
         if let Some(index) = earlier {
-            self.confirm_if_new(at, index);
+            self.confirm_if_new(index);
         }
         !self.known.resources.precedes_run(address)
     }
 
     /// Takes an unconfirmed resource for one of the run, if it cannot have existed before. That the
     /// operation has created another one since does not show this.
-    fn confirm_if_new(&mut self, at: usize, index: usize) {
-        let address = self.progress[at].creations.unconfirmed[index].address.clone();
+    fn confirm_if_new(&mut self, index: usize) {
+        let address = self.creations.unconfirmed[index].address.clone();
         let has_made_up_name = address.ids.last().is_some_and(|id| self.known.is_made_up(id));
-        if has_made_up_name || self.has_list_gained(at, &address) {
-            self.progress[at].creations.unconfirmed.remove(index);
-            self.adopt(&address);
+        if has_made_up_name || self.has_list_gained(&address) {
+            self.creations.unconfirmed.remove(index);
+            self.known.adopt(&address);
         }
     }
 
     /// The values of a request, with `null` for those that cannot select an existing resource.
-    fn selective_values(&self, at: usize, draft: &Draft<'c>) -> Vec<Option<Value>> {
+    fn selective_values(&self, draft: &Draft<'c>) -> Vec<Option<Value>> {
         let mut rest = draft.clone();
-        for field in self.known.fields(at, draft) {
+        for field in self.known.fields(self.at, draft) {
             let text = field.text();
             let is_made_up = field.ty.is_some()
                 && (text.is_empty() || self.known.provenance.is_unique_name(&text));
             let is_unique = is_made_up || self.known.provenance.is_replacement(&text);
-            if self.plan.value(&field.name) != Some(&text)
+            if self.known.plan.value(&field.name) != Some(&text)
                 && (is_unique || self.known.provenance.is_own_id(&text))
             {
                 rest.insert(&field.spot, Value::Null);
@@ -449,11 +401,6 @@ impl<'c> Campaign<'c> {
         }
         rest.values
     }
-}
-
-/// The resource at or below which a request writes.
-pub(crate) fn parent(draft: &Draft<'_>) -> Option<Address> {
-    item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
 }
 
 /// Whether two paths are equal, or differ as `/silence` and `/silences` do.

@@ -7,14 +7,14 @@ use counterpart_values::resources::{
 };
 use serde_json::Value;
 
-use crate::http::campaign::Campaign;
+use super::Learner;
 use crate::http::campaign::safety::fields::{Field, Kind};
 use crate::http::resources::State;
 use crate::http::success::Success;
 
-impl<'c> Campaign<'c> {
+impl<'c> Learner<'_, 'c> {
     /// Takes note of the new address, if a successful request has renamed the resource in its path.
-    pub(crate) fn learn_renamed(&mut self, at: usize, success: &Success<'_, 'c>) {
+    pub(super) fn learn_renamed(&mut self, success: &Success<'_, 'c>) {
         let operation = success.draft.layout.operation;
         let Some(path) = item_paths(operation).pop() else { return };
         let old = Address::new(&path, &success.draft.ids());
@@ -33,8 +33,8 @@ impl<'c> Campaign<'c> {
                 );
                 self.known.resources.update_aliases(&old, &identity);
             }
-            Some(new) => self.learn_shown_name(at, success, &path, &old, new),
-            None => self.search_new_name(at, success, &path, &old),
+            Some(new) => self.learn_shown_name(success, &path, &old, new),
+            None => self.search_new_name(success, &path, &old),
         }
     }
 
@@ -58,7 +58,6 @@ impl<'c> Campaign<'c> {
     /// Follows a resource to the address that the response to its update suggests.
     fn learn_shown_name(
         &mut self,
-        at: usize,
         success: &Success<'_, 'c>,
         path: &ItemPath,
         old: &Address,
@@ -85,7 +84,7 @@ impl<'c> Campaign<'c> {
             |field: &Field| field.kind != Kind::Other && field.text().trim() == id.as_str();
         let is_unrelated = !is_same
             && serial_number(id).is_some()
-            && !self.known.fields(at, success.draft).iter().any(is_sent);
+            && !self.known.fields(self.at, success.draft).iter().any(is_sent);
         if is_unrelated || self.known.resources.state(new) == Some(State::Found) {
             return;
         }
@@ -97,19 +96,13 @@ impl<'c> Campaign<'c> {
         {
             // Servers rarely change an id, so another one in the response only counts if the
             // request has made it up.
-            self.adopt(new);
+            self.known.adopt(new);
         }
     }
 
     /// Looks for the resource under the names in a request such as
     /// `POST /teams/red/rename {"newName": "blue"}`.
-    fn search_new_name(
-        &mut self,
-        at: usize,
-        success: &Success<'_, 'c>,
-        path: &ItemPath,
-        old: &Address,
-    ) {
+    fn search_new_name(&mut self, success: &Success<'_, 'c>, path: &ItemPath, old: &Address) {
         let draft = success.draft;
         let Some((name, parents)) = old.ids.split_last() else { return };
         let is_post = draft.layout.operation.method == Method::Post;
@@ -127,12 +120,12 @@ impl<'c> Campaign<'c> {
             return;
         }
 
-        let mut fields = self.known.fields(at, draft);
+        let mut fields = self.known.fields(self.at, draft);
         fields.retain(is_new_name);
         // Unique names come first. A short one may be just the title of this resource, and the
         // address of another one.
         fields.sort_by_key(|field| !self.known.is_unique(draft, field));
-        self.known.operations[at].needs_unique_names |= is_post && !fields.is_empty();
+        self.known.operations[self.at].needs_unique_names |= is_post && !fields.is_empty();
 
         for field in fields {
             let new = Address::below(path, parents, field.text());
@@ -145,7 +138,7 @@ impl<'c> Campaign<'c> {
                     return self.rename(old, &new);
                 }
                 // Nothing can be read, so the run deletes both in the end.
-                (None, true) if self.known.is_unique(draft, &field) => self.adopt(&new),
+                (None, true) if self.known.is_unique(draft, &field) => self.known.adopt(&new),
                 _ => {}
             }
         }
@@ -194,7 +187,7 @@ impl<'c> Campaign<'c> {
         for (from, to) in renamed {
             if self.known.resources.state(&to) != Some(State::Found) {
                 self.known.resources.move_to(&from, &to);
-                self.adopt(&to);
+                self.known.adopt(&to);
             }
         }
     }

@@ -28,7 +28,7 @@ use super::fields::{Field, Kind};
 use super::references::readings;
 use crate::http::campaign::Calls;
 use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
-use crate::http::campaign::sending::exchange::{Edit, Probe};
+use crate::http::campaign::probe::{Edit, Probe};
 use crate::http::draft::Draft;
 use crate::http::names::{is_destructive, is_removal, is_update};
 use crate::http::provenance::is_unguessable;

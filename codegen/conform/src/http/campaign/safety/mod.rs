@@ -1,6 +1,6 @@
 //! Keeps requests away from existing data. These files send nothing, and only answer questions:
 //!
-//! - `guard` decides whether a request may be sent. The replacements in `sending` only help a
+//! - `guard` decides whether a request may be sent. The replacements in `session` only help a
 //!   request to pass.
 //! - `fields` finds the values that name the resource which a request writes.
 //! - `keys` has the values that tell the existing items apart, whatever their names are.

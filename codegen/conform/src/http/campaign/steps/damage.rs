@@ -11,8 +11,13 @@ use counterpart_values::names::{has_word, is_id};
 use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
-use crate::http::campaign::Campaign;
-use crate::http::campaign::existing_data::{Read, Seen};
+use crate::http::campaign::builder::RequestBuilder;
+use crate::http::campaign::existing_data::{ExistingData, Read, Seen};
+use crate::http::campaign::findings::Record;
+use crate::http::campaign::knowledge::Knowledge;
+use crate::http::campaign::peek::peek;
+use crate::http::campaign::sender::Sender;
+use crate::http::campaign::session::Session;
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
 use crate::http::resources::State;
@@ -47,17 +52,29 @@ struct ChangedPart<'v> {
     now: Option<&'v Value>,
 }
 
-impl Campaign<'_> {
+pub(crate) struct DamageCheck<'s, 'c> {
+    known: &'s Knowledge<'c>,
+    builder: &'s mut RequestBuilder<'c>,
+    sender: &'s mut Sender,
+    records: &'s [Record],
+}
+
+impl<'s, 'c> DamageCheck<'s, 'c> {
     /// It follows the clean-up, whose removals can cascade.
-    pub(crate) fn find_changes(&mut self) -> Changes {
+    pub(crate) fn run(session: &'s mut Session<'c>) -> Changes {
+        let Session { known, builder, sender, records, existing, .. } = session;
+        Self { known, builder, sender, records }.find_changes(existing)
+    }
+
+    fn find_changes(&mut self, existing: &mut ExistingData) -> Changes {
         let mut changes = Changes::default();
-        if !self.existing.has_written {
+        if !existing.has_written {
             return changes;
         }
 
-        let mut reads = std::mem::take(&mut self.existing.reads);
+        let mut reads = std::mem::take(&mut existing.reads);
         for read in &mut reads {
-            read.resources.retain(|seen| self.is_existing(seen));
+            read.resources.retain(|seen| self.known.is_existing(seen));
         }
         reads.retain(|read| !read.resources.is_empty());
 
@@ -84,7 +101,7 @@ impl Campaign<'_> {
             }
         }
 
-        let unrecorded = self.existing.unrecorded.iter().filter(|seen| self.is_existing(seen));
+        let unrecorded = existing.unrecorded.iter().filter(|seen| self.known.is_existing(seen));
         changes.add_unrecorded(unrecorded.map(|seen| self.sender.client.redact(&seen.label)));
         changes
     }
@@ -173,7 +190,7 @@ impl Campaign<'_> {
         // A `GET` that has never succeeded may take other ids than the run assumes.
         let is_readable = |address: &&Address| {
             let reader = self.known.find(Method::Get, &address.template);
-            reader.is_some_and(|at| self.progress[at].reach.has_succeeded)
+            reader.is_some_and(|at| self.records[at].reach.has_succeeded)
         };
         let Some(address) = seen.address.as_ref().filter(is_readable) else {
             // A page with fewer items than before is the last one.
@@ -185,7 +202,7 @@ impl Campaign<'_> {
             });
         };
 
-        match self.peek(address).map(|response| response.status) {
+        match peek(self.known, self.builder, self.sender, address).map(|response| response.status) {
             Some(200..300) => None,
             Some(404 | 410) => Some(Change::Gone),
             _ => Some(Change::Unknown(Obstacle::Unreadable)),
@@ -194,7 +211,7 @@ impl Campaign<'_> {
 
     /// Waits, unless that would leave no time to read again.
     fn wait_for_clocks(&self) {
-        if self.sender.now() + 2 * TICK <= self.plan.options.time {
+        if self.sender.now() + 2 * TICK <= self.known.plan.options.time {
             std::thread::sleep(TICK);
         }
     }

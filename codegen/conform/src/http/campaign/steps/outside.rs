@@ -4,18 +4,20 @@
 use std::collections::HashSet;
 use std::rc::Rc;
 
-use counterpart_model::{Method, Operation, Outside, PathPart, Server};
-use counterpart_values::resources::{Address, item_paths, last_segment, match_path, template};
+use counterpart_model::{Method, Outside, PathPart, Server};
+use counterpart_values::resources::{item_paths, last_segment, match_path, template};
 
+use crate::http::campaign::Calls;
+use crate::http::campaign::builder::RequestBuilder;
 use crate::http::campaign::findings::check;
-use crate::http::campaign::sending::sender::is_postponement;
-use crate::http::campaign::{Calls, Campaign};
+use crate::http::campaign::knowledge::Knowledge;
+use crate::http::campaign::sender::{Sender, is_postponement};
+use crate::http::campaign::session::Session;
 use crate::http::client::{Failure, Request, Response, SendError};
 use crate::http::excerpt::Excerpt;
 use crate::http::id::Key;
 use crate::http::names::is_removal;
 use crate::http::report::{Check, Outcome};
-use crate::http::resources::State;
 use crate::http::response::compare;
 use crate::http::symptom::{Kind, Symptom};
 use crate::http::trial_count::Hindrance;
@@ -33,36 +35,49 @@ struct Judgement {
     message: String,
 }
 
-impl Campaign<'_> {
+pub(crate) struct OutsideCheck<'s, 'c> {
+    known: &'s Knowledge<'c>,
+    builder: &'s mut RequestBuilder<'c>,
+    sender: &'s mut Sender,
+}
+
+impl<'s, 'c> OutsideCheck<'s, 'c> {
+    pub(crate) fn new(Session { known, builder, sender, .. }: &'s mut Session<'c>) -> Self {
+        Self { known, builder, sender }
+    }
+
     /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found
     /// there. Hosts are ignored.
     pub(crate) fn find_base_path(&mut self) -> Result<(), SendError> {
         let mut prefixes: Vec<String> =
-            self.contract.servers.iter().filter_map(base_path).collect();
+            self.known.contract.servers.iter().filter_map(base_path).collect();
         prefixes.dedup();
         if prefixes.is_empty() || self.sender.client.base().matches('/').count() > 2 {
             return Ok(());
         }
 
-        let mut order: Vec<usize> = (0..self.progress.len()).collect();
+        let mut order: Vec<usize> = (0..self.known.operations.len()).collect();
         order.sort_by_key(|at| {
-            (self.operation(*at).method != Method::Get, item_paths(self.operation(*at)).len())
+            (
+                self.known.operation(*at).method != Method::Get,
+                item_paths(self.known.operation(*at)).len(),
+            )
         });
         let mut samples = Vec::new();
         order.retain(|at| {
-            let operation = self.operation(*at);
-            self.plan.selection.contains(operation) && !is_removal(last_segment(operation))
+            let operation = self.known.operation(*at);
+            self.known.plan.selection.contains(operation) && !is_removal(last_segment(operation))
         });
 
         for at in order.into_iter().take(SAMPLES) {
-            let layout = self.progress[at].layouts.first().map(Rc::clone);
+            let layout = self.known.operations[at].layouts.first().map(Rc::clone);
             let path = layout.and_then(|layout| {
-                wire::path(&self.builder.draft(&self.known, at, &layout, Recipe::default())?)
+                wire::path(&self.builder.draft(self.known, at, &layout, Recipe::default())?)
             });
             samples.extend(path.map(|path| (at, Request::new("GET", path))));
         }
 
-        samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
+        samples.retain(|(at, request)| !self.known.reaches_unselected(*at, request));
         let given = self.sender.client.clone();
         let mut best = self.count_found(&samples)?;
         let mut chosen = given.clone();
@@ -92,10 +107,14 @@ impl Campaign<'_> {
                 }
                 Some(Err(_)) | None => continue,
             };
-            let is_declared =
-                compare(self.contract, &self.responses, self.operation(*at), &response)
-                    .mismatches
-                    .is_empty();
+            let is_declared = compare(
+                self.known.contract,
+                &self.known.responses,
+                self.known.operation(*at),
+                &response,
+            )
+            .mismatches
+            .is_empty();
             count += match response.status {
                 404 => usize::from(is_declared),
                 _ => 2 + usize::from(is_declared),
@@ -108,11 +127,11 @@ impl Campaign<'_> {
     ///
     /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract
     /// declares a response.
-    pub(crate) fn undeclared_path(&mut self) -> Result<(), SendError> {
+    pub(crate) fn undeclared_path(&mut self) -> Result<Option<Symptom>, SendError> {
         let request =
             Request::new("GET", format!("/undeclared-{:x}", self.builder.random().number()));
-        if self.unselected(&request).next().is_some() {
-            return Ok(());
+        if self.known.unselected(&request).next().is_some() {
+            return Ok(None);
         }
 
         let response = match self.send_outside(&request) {
@@ -120,44 +139,40 @@ impl Campaign<'_> {
                 return Err(error);
             }
             Some(response) => response,
-            None => return Ok(()),
+            None => return Ok(None),
         };
-        if !self.is_passed_through(&request) && !self.is_declared(&request) {
-            let judgement = self.judge_outside(Outside::NoPath, &response);
-            let rule = "A path that the document does not declare is not found.";
-            self.report_outside(("undeclared path", rule), judgement, &request, &response);
+        if self.is_passed_through(&request) || self.is_declared(&request) {
+            return Ok(None);
         }
-        Ok(())
+
+        let judgement = self.judge_outside(Outside::NoPath, &response);
+        let rule = "A path that the document does not declare is not found.";
+        Ok(Some(self.symptom(("undeclared path", rule), judgement, &request, &response)))
     }
 
     /// Sends the methods that a path does not declare, and reports the first that is not refused
     /// properly.
-    pub(crate) fn undeclared_methods(&mut self) {
+    pub(crate) fn undeclared_methods(&mut self) -> Vec<Symptom> {
+        let mut symptoms = Vec::new();
         let mut seen = HashSet::new();
-        for at in 0..self.progress.len() {
-            let progress = &self.progress[at];
-            let text = &self.contract.operations[at].path.text;
-            let Some(baseline) =
-                progress.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
+        for facts in &self.known.operations {
+            let text = &facts.operation.path.text;
+            let Some(baseline) = facts.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
             else {
                 continue;
             };
             let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else {
                 continue;
             };
-            let address = item_paths(progress.operation)
-                .pop()
-                .map(|path| Address::new(&path, &baseline.draft.ids()));
-            let is_own = address
-                .is_some_and(|address| self.known.resources.state(&address) == Some(State::Own));
-            let changing: &[&str] = if is_own && self.plan.options.calls == Calls::All {
+            let is_own = self.known.has_own_parent(&baseline.draft);
+            let changing: &[&str] = if is_own && self.known.plan.options.calls == Calls::All {
                 &["POST", "PUT", "PATCH", "DELETE"]
             } else {
                 &[]
             };
             for method in ["GET", "TRACE"].iter().chain(changing) {
                 let request = Request::new(method, &*path);
-                if self.has_ended()
+                if self.sender.have_tests_ended()
                     || self.is_passed_through(&request)
                     || self.is_declared(&request)
                 {
@@ -168,16 +183,13 @@ impl Campaign<'_> {
                 let judgement = self.judge_outside(Outside::NoMethod, &response);
                 if judgement.is_some() {
                     let rule = "A method that the document does not declare is refused.";
-                    self.report_outside(
-                        (&format!("{method} {text}"), rule),
-                        judgement,
-                        &request,
-                        &response,
-                    );
+                    let id = format!("{method} {text}");
+                    symptoms.push(self.symptom((&id, rule), judgement, &request, &response));
                     break;
                 }
             }
         }
+        symptoms
     }
 
     /// Returns `None` if the server is too busy to look at the request.
@@ -191,29 +203,9 @@ impl Campaign<'_> {
         }
     }
 
-    /// Returns true if the server may route a request to an operation that is not selected, as
-    /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
-    /// case, the path without the parameter has priority.
-    pub(crate) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
-        let intended = self.operation(at);
-        self.unselected(request).any(|other| {
-            other.method != intended.method
-                || match_path(&template(other), &template(intended)).is_none()
-        })
-    }
-
-    /// The operations that are not selected, and have the method and the path of a request.
-    fn unselected(&self, request: &Request) -> impl Iterator<Item = &Operation> {
-        let path = request.path.split('?').next().unwrap_or_default();
-        self.contract.operations.iter().filter(move |operation| {
-            operation.method.as_str() == request.method
-                && !self.plan.selection.contains(operation)
-                && match_path(&template(operation), path).is_some()
-        })
-    }
-
     fn is_declared(&self, request: &Request) -> bool {
         let mut operations = self
+            .known
             .contract
             .operations
             .iter()
@@ -224,6 +216,7 @@ impl Campaign<'_> {
     /// Whether a pass-through operation may take a request that no other operation takes.
     fn is_passed_through(&self, request: &Request) -> bool {
         let mut passing = self
+            .known
             .contract
             .operations
             .iter()
@@ -255,8 +248,9 @@ impl Campaign<'_> {
             }
         };
 
-        let declared = self.contract.outside.iter().find(|answer| answer.outside == kind);
-        let declared = declared.and_then(|one| self.contract.answers.get(one.answer.0 as usize));
+        let declared = self.known.contract.outside.iter().find(|answer| answer.outside == kind);
+        let declared =
+            declared.and_then(|one| self.known.contract.answers.get(one.answer.0 as usize));
         match (response.status, declared) {
             (status, Some(declared)) if status != declared.status => judgement(
                 Outcome::Fail,
@@ -286,16 +280,16 @@ impl Campaign<'_> {
         }
     }
 
-    fn report_outside(
-        &mut self,
+    fn symptom(
+        &self,
         (id, rule): (&str, &str),
         judgement: Option<Judgement>,
         request: &Request,
         response: &Result<Response, Failure>,
-    ) {
+    ) -> Symptom {
         let check =
             |outcome, message| Check { rule: rule.to_owned(), ..check(id, outcome, message) };
-        let symptom = match judgement {
+        match judgement {
             Some(Judgement { outcome, kind, key, message }) => {
                 let check = Check {
                     curl: Some(self.sender.client.curl(request)),
@@ -310,8 +304,7 @@ impl Campaign<'_> {
                 check(Outcome::Pass, String::new()),
                 "an undeclared request is refused",
             ),
-        };
-        self.outside.push(symptom);
+        }
     }
 }
 

@@ -5,9 +5,10 @@ use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 use counterpart_values::names::is_secret;
 use counterpart_values::resources::percent_encoded;
 
+use crate::http::campaign::Topic;
 use crate::http::campaign::findings::{Cause, check};
-use crate::http::campaign::sending::exchange::{Edit, Exchange, Probe, Purpose};
-use crate::http::campaign::{Campaign, Progress, Topic};
+use crate::http::campaign::probe::{Edit, Exchange, Probe, Purpose};
+use crate::http::campaign::session::Session;
 use crate::http::client::Client;
 use crate::http::id::{Case, Key};
 use crate::http::report::{Check, Outcome};
@@ -47,52 +48,39 @@ enum Flaw {
     Malformed,
 }
 
-impl<'c> Campaign<'c> {
-    /// Adds the user's API keys for the query.
-    pub(crate) fn query_keys(&self, at: usize) -> Vec<Edit> {
-        let alternatives = &self.operation(at).security.alternatives;
-        let key = |scheme: &Scheme| {
-            let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
-            Some([
-                Edit::RemoveQuery(name.clone()),
-                Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned()),
-            ])
-        };
+pub(crate) struct SecurityCheck<'s, 'c> {
+    session: &'s mut Session<'c>,
+    at: usize,
+}
 
-        alternatives
-            .iter()
-            .flat_map(|alternative| self.schemes(alternative))
-            .filter_map(key)
-            .flatten()
-            .collect()
+impl<'s, 'c> SecurityCheck<'s, 'c> {
+    pub(crate) fn run(session: &'s mut Session<'c>, at: usize) {
+        Self { session, at }.check();
     }
 
-    fn schemes(&self, alternative: &Alternative) -> Vec<&'c Scheme> {
-        alternative
-            .schemes
+    fn check(&mut self) {
+        let alternatives = &self.session.known.operation(self.at).security.alternatives;
+        let alternatives: Vec<Vec<&Scheme>> = alternatives
             .iter()
-            .filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize))
-            .collect()
-    }
-
-    pub(crate) fn check_security(&mut self, at: usize) {
-        let alternatives = &self.operation(at).security.alternatives;
-        let alternatives: Vec<Vec<&Scheme>> =
-            alternatives.iter().map(|alternative| self.schemes(alternative)).collect();
+            .map(|alternative| self.session.known.schemes(alternative))
+            .collect();
         // A proxy in front of the server may present the certificate.
         let is_testable =
             alternatives.iter().flatten().all(|scheme| scheme.kind != SchemeKind::MutualTls);
-        if !self.plan.checks(Topic::Security) || !is_testable || self.contract.schemes.is_empty() {
+        if !self.session.plan.checks(Topic::Security)
+            || !is_testable
+            || self.session.known.contract.schemes.is_empty()
+        {
             return;
         }
 
         if alternatives.is_empty() || alternatives.iter().any(Vec::is_empty) {
-            return self.check_anonymous_access(at);
+            return self.check_anonymous_access();
         }
 
-        self.check_each_alternative(at, &alternatives);
+        self.check_each_alternative(&alternatives);
         // Wrong credentials are not the reason if the operation needs none.
-        if self.try_credentials(at, ANONYMOUS, Case::anonymous(), self.keeping_only(&[])) {
+        if self.try_credentials(ANONYMOUS, Case::anonymous(), self.keeping_only(&[])) {
             return;
         }
 
@@ -113,7 +101,7 @@ impl<'c> Campaign<'c> {
                 if !others.is_empty() {
                     let description = format!("`{name}` is missing");
                     let case = Case::missing_credential(name);
-                    self.try_credentials(at, &description, case, without.clone());
+                    self.try_credentials(&description, case, without.clone());
                 }
                 for (flaw, edit) in self.wrong_credentials(scheme) {
                     let (adjective, case) = match flaw {
@@ -121,34 +109,28 @@ impl<'c> Campaign<'c> {
                         Flaw::Malformed => ("malformed", Case::malformed_credential(name)),
                     };
                     let edits = [without.clone(), vec![edit]].concat();
-                    self.try_credentials(at, &format!("`{name}` is {adjective}"), case, edits);
+                    self.try_credentials(&format!("`{name}` is {adjective}"), case, edits);
                 }
             }
         }
     }
 
     /// Sends a request that the server must refuse. Returns true, and reports it, if it succeeds.
-    fn try_credentials(
-        &mut self,
-        at: usize,
-        description: &str,
-        case: Case,
-        edits: Vec<Edit>,
-    ) -> bool {
-        let exchange = self.send_with(at, description, edits);
+    fn try_credentials(&mut self, description: &str, case: Case, edits: Vec<Edit>) -> bool {
+        let exchange = self.send_with(description, edits);
         let Some(exchange) = exchange.filter(|exchange| exchange.response.status < 300) else {
             return false;
         };
 
         let heading = Heading::AcceptedWithoutCredentials;
         let key = Key::List(heading, case);
-        self.report_case(at, (Outcome::Fail, heading), (description, key), &exchange);
+        self.session.report_case(self.at, (Outcome::Fail, heading), (description, key), &exchange);
         true
     }
 
     /// Each alternative for which the user has given credentials must be enough.
-    fn check_each_alternative(&mut self, at: usize, alternatives: &[Vec<&Scheme>]) {
-        if alternatives.len() < 2 || !self.progress[at].is_established() {
+    fn check_each_alternative(&mut self, alternatives: &[Vec<&Scheme>]) {
+        if alternatives.len() < 2 || !self.session.known.is_established(self.at) {
             return;
         }
 
@@ -159,11 +141,16 @@ impl<'c> Campaign<'c> {
 
             let names: Vec<&str> = schemes.iter().map(|scheme| scheme.name.wire.as_str()).collect();
             let description = format!("there is only `{}`", names.join("` with `"));
-            let exchange = self.send_with(at, &description, self.keeping_only(schemes));
+            let exchange = self.send_with(&description, self.keeping_only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
                 let heading = Heading::CredentialsRefused;
                 let key = Key::List(heading, Case::only_credentials(&names));
-                self.report_case(at, (Outcome::Fail, heading), (&description, key), &exchange);
+                self.session.report_case(
+                    self.at,
+                    (Outcome::Fail, heading),
+                    (&description, key),
+                    &exchange,
+                );
             }
         }
     }
@@ -171,62 +158,32 @@ impl<'c> Campaign<'c> {
     /// Whether the user's credentials for a scheme are valid: an operation that always needs them
     /// has succeeded.
     fn has_valid_credentials(&self, scheme: &Scheme) -> bool {
-        let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
-        let mut established = self.progress.iter().filter(|progress| progress.is_established());
-        self.is_given(scheme)
-            && established.any(|progress| {
-                let alternatives = &progress.operation.security.alternatives;
+        let needs_it =
+            |alternative: &Alternative| self.session.known.schemes(alternative).contains(&scheme);
+        let known = &self.session.known;
+        let mut established =
+            (0..known.operations.len()).filter(|other| known.is_established(*other));
+        is_given(self.session, scheme)
+            && established.any(|other| {
+                let alternatives = &known.operation(other).security.alternatives;
                 !alternatives.is_empty() && alternatives.iter().all(needs_it)
             })
     }
 
-    fn is_given(&self, scheme: &Scheme) -> bool {
-        match removal(scheme) {
-            Edit::RemoveHeader(name) => self.sender.client.header(&name).is_some(),
-            Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
-            _ => false,
-        }
-    }
-
-    /// The failure of a run whose credentials are never accepted. The public operations would let
-    /// it pass.
-    pub(crate) fn refused_credentials(&self) -> Option<Check> {
-        let needs_them = |progress: &&Progress<'_>| {
-            let alternatives = &progress.operation.security.alternatives;
-            alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
-                && alternatives
-                    .iter()
-                    .any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
-        };
-        let statuses: Vec<&u16> = self
-            .progress
-            .iter()
-            .filter(needs_them)
-            .flat_map(|progress| progress.reach.responses.keys())
-            .collect();
-        // Some frameworks respond with 403 to the requests without credentials.
-        let is_refused =
-            statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
-        let message = "every operation that needs credentials has refused the given ones; check \
-                       that they are valid";
-        (is_refused && self.plan.checks(Topic::Security))
-            .then(|| check("run", Outcome::Fail, message.to_owned()))
-    }
-
-    fn check_anonymous_access(&mut self, at: usize) {
-        if !self.progress[at].is_established() {
+    fn check_anonymous_access(&mut self) {
+        if !self.session.known.is_established(self.at) {
             return;
         }
 
-        let security = &self.operation(at).security;
+        let security = &self.session.known.operation(self.at).security;
         // Without `security`, the document may just have forgotten it.
         let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
-        let exchange = self.send_with(at, ANONYMOUS, self.keeping_only(&[]));
+        let exchange = self.send_with(ANONYMOUS, self.keeping_only(&[]));
         if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
             let message = "a request without credentials gets status 401, although the document \
                            requires none";
-            self.report(
-                at,
+            self.session.report(
+                self.at,
                 (Cause::NeedsCredentials, Key::NeedsCredentials),
                 (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
                 &exchange,
@@ -234,11 +191,12 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn send_with(&mut self, at: usize, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
-        self.progress[at].baseline.as_ref()?;
-        self.count_trial(at, |campaign| {
-            let valid = Probe::valid(campaign.usual(at)?, description);
-            campaign.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..valid })
+    fn send_with(&mut self, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
+        self.session.known.baseline(self.at)?;
+        let at = self.at;
+        self.session.count_trial(at, |session| {
+            let valid = Probe::valid(session.usual(at)?, description);
+            session.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..valid })
         })
     }
 
@@ -246,7 +204,9 @@ impl<'c> Campaign<'c> {
     fn keeping_only(&self, kept: &[&Scheme]) -> Vec<Edit> {
         let kept: Vec<Edit> = kept.iter().map(|scheme| removal(scheme)).collect();
         let usual = ["authorization", "cookie"].map(|name| Edit::RemoveHeader(name.to_owned()));
-        self.contract
+        self.session
+            .known
+            .contract
             .schemes
             .iter()
             .map(removal)
@@ -273,6 +233,7 @@ impl<'c> Campaign<'c> {
             SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
                 // Some keys follow a word, as in `Token 123`.
                 let word = self
+                    .session
                     .sender
                     .client
                     .header(name)
@@ -297,6 +258,37 @@ impl<'c> Campaign<'c> {
             }
             SchemeKind::MutualTls => Vec::new(),
         }
+    }
+}
+
+/// The failure of a run whose credentials are never accepted. The public operations would let
+/// it pass.
+pub(crate) fn refused_credentials(session: &Session<'_>) -> Option<Check> {
+    let needs_them = |at: &usize| {
+        let alternatives = &session.known.operation(*at).security.alternatives;
+        alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
+            && alternatives.iter().any(|one| {
+                session.known.schemes(one).iter().all(|scheme| is_given(session, scheme))
+            })
+    };
+    let statuses: Vec<&u16> = (0..session.records.len())
+        .filter(needs_them)
+        .flat_map(|at| session.records[at].reach.responses.keys())
+        .collect();
+    // Some frameworks respond with 403 to the requests without credentials.
+    let is_refused =
+        statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
+    let message = "every operation that needs credentials has refused the given ones; check \
+                       that they are valid";
+    (is_refused && session.plan.checks(Topic::Security))
+        .then(|| check("run", Outcome::Fail, message.to_owned()))
+}
+
+fn is_given(session: &Session<'_>, scheme: &Scheme) -> bool {
+    match removal(scheme) {
+        Edit::RemoveHeader(name) => session.sender.client.header(&name).is_some(),
+        Edit::RemoveQuery(name) => session.plan.value(&name).is_some(),
+        _ => false,
     }
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{Decision, Risk};
 use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
-use crate::http::campaign::sending::exchange::{Edit, Probe};
+use crate::http::campaign::probe::{Edit, Probe};
 use crate::http::draft::{Draft, Layout};
 use crate::http::resources::State;
 use crate::http::{Calls, Document, Options, Plan};

@@ -1,4 +1,4 @@
-//! Sends the requests of a run within its time, and waits when the server asks for that.
+//! Sends the requests of a run within its limits, and waits when the server asks for that.
 //!
 //! The sender knows nothing about resources or schemas. It tells operations apart only by their
 //! index, so that one which is busy or silent does not hold up the others.
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 
-use crate::http::campaign::{Calls, Plan};
+use super::{Calls, Plan};
 use crate::http::client::{Client, Failure, Request, Response, SendError};
 use crate::http::trial_count::Hindrance;
 
@@ -33,6 +33,8 @@ pub(crate) struct Sender {
     /// The end of the tests, and then that of the clean-up.
     end_of_phase: Duration,
     sent: u32,
+    /// Maximum number of counted requests to each operation.
+    limit: usize,
     interruption: Arc<AtomicBool>,
     /// Set once no operation can get another request.
     stop: Option<Hindrance>,
@@ -42,6 +44,9 @@ pub(crate) struct Sender {
 
 #[derive(Clone, Copy, Default)]
 struct OperationState {
+    counted: usize,
+    /// The part of the limit that only a life cycle may use.
+    kept: usize,
     unanswered: usize,
     postponed: usize,
     /// The server has asked for no request before this time.
@@ -67,6 +72,7 @@ impl Sender {
             end_of_tests,
             end_of_phase: end_of_tests,
             sent: 0,
+            limit: options.requests,
             interruption: Arc::clone(&plan.interruption),
             stop: None,
             states: HashMap::new(),
@@ -125,6 +131,41 @@ impl Sender {
         } else {
             (self.now() > self.end).then_some(Hindrance::Time)
         }
+    }
+
+    /// The reason for which an operation can get no further trial.
+    pub(crate) fn hindrance_to_trial(&self, at: usize) -> Option<Hindrance> {
+        match self.hindrance(Some(at)) {
+            None if self.is_interrupted() => Some(Hindrance::Interruption),
+            None if self.have_tests_ended() => Some(Hindrance::Time),
+            None if self.requests_left(at) == 0 => Some(Hindrance::Requests),
+            other => other,
+        }
+    }
+
+    /// Returns true if an operation may get a request that does not count towards its limit: one
+    /// that finds or removes test data, or reads existing data again.
+    pub(crate) fn may_send_uncounted(&self, at: usize) -> bool {
+        self.hindrance(Some(at)).is_none()
+    }
+
+    /// Counts a request towards the limit of its operation.
+    pub(crate) fn count(&mut self, at: usize) {
+        self.states.entry(Some(at)).or_default().counted += 1;
+    }
+
+    pub(crate) fn counted(&self, at: usize) -> usize {
+        self.state(Some(at)).counted
+    }
+
+    /// Holds back some requests of an operation, until this is called with 0.
+    pub(crate) fn keep(&mut self, at: usize, count: usize) {
+        self.states.entry(Some(at)).or_default().kept = count;
+    }
+
+    pub(crate) fn requests_left(&self, at: usize) -> usize {
+        let state = self.state(Some(at));
+        self.limit.saturating_sub(state.counted + state.kept)
     }
 
     /// Sends a request without some of the client's header fields, and repeats it while the server

@@ -13,8 +13,8 @@ use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, ItemPath, percent_decoded, percent_encoded};
 use serde_json::Value;
 
-use super::exchange::{Exchange, Probe, Purpose};
-use crate::http::campaign::Campaign;
+use super::Session;
+use crate::http::campaign::probe::{Exchange, Probe, Purpose};
 use crate::http::campaign::safety::guard::{Decision, Risk};
 use crate::http::campaign::safety::references::{Reference, Referent};
 use crate::http::draft::{Draft, Spot};
@@ -32,7 +32,7 @@ enum Replacement {
     Omission,
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Session<'c> {
     /// Sends a request, with the run's own references and with unique values if it writes. Returns
     /// `None` if it is not sent, or gets no response.
     pub(crate) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
@@ -43,7 +43,7 @@ impl<'c> Campaign<'c> {
         let forbidden = self.look_up_all_forbidden(at, &probe.draft);
         let exchange = self.send_without_references(at, probe, &forbidden);
         let has_failed = exchange.as_ref().is_none_or(|exchange| !exchange.is_success);
-        if !has_failed || probe.purpose != Purpose::Valid || self.progress[at].is_established() {
+        if !has_failed || probe.purpose != Purpose::Valid || self.known.is_established(at) {
             return exchange;
         }
 
@@ -71,11 +71,11 @@ impl<'c> Campaign<'c> {
         forbidden: &[Reference],
         failure: Option<&Exchange>,
     ) {
-        let progress = &mut self.progress[at];
-        let may_explain = failure.is_some() || progress.withheld == Some(Risk::Reference);
-        if may_explain && progress.missing_reference.is_none() {
+        let record = &mut self.records[at];
+        let may_explain = failure.is_some() || record.withheld == Some(Risk::Reference);
+        if may_explain && record.missing_reference.is_none() {
             let mut names = forbidden.iter().map(|reference| &reference.name);
-            progress.missing_reference = names.find(|name| !name.is_empty()).cloned();
+            record.missing_reference = names.find(|name| !name.is_empty()).cloned();
         }
     }
 
@@ -238,7 +238,9 @@ impl<'c> Campaign<'c> {
 
         // A request with an unknown id is wasted if the run will soon have a resource for it.
         let can_wait = reference.kinds().iter().any(|kind| self.known.can_create(kind));
-        self.progress[at].lacks_own_reference |= can_wait && own.is_empty();
+        if can_wait && own.is_empty() {
+            self.waiting.insert(at);
+        }
         if let Some(ty) = reference.ty.as_ref().filter(|_| !can_wait) {
             let unknown =
                 self.builder.values(&self.known, at, Recipe::default()).invented("id", ty);
@@ -247,7 +249,7 @@ impl<'c> Campaign<'c> {
 
         // Only the server knows the kind, so each attempt at a baseline begins with another one.
         if is_any {
-            let first = self.progress[at].attempts.saturating_sub(1) % replacements.len();
+            let first = self.known.operations[at].attempts.saturating_sub(1) % replacements.len();
             replacements.rotate_left(first);
         }
         replacements
@@ -273,7 +275,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// The values by which a reference can name a resource, first those of the form that it has.
-    pub(crate) fn values_for(&self, reference: &Reference, address: &Address) -> Vec<Value> {
+    pub(super) fn values_for(&self, reference: &Reference, address: &Address) -> Vec<Value> {
         let old = scalar(&reference.value).unwrap_or_default();
         if let Referent::Url(_, former) = &reference.referent {
             return vec![with_ids(&old, &former.ids, &address.ids).into()];
@@ -296,7 +298,7 @@ impl<'c> Campaign<'c> {
         texts.into_iter().filter_map(value).collect()
     }
 
-    pub(crate) fn with_value(
+    pub(super) fn with_value(
         &mut self,
         at: usize,
         draft: &Draft<'c>,

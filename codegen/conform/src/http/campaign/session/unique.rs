@@ -6,9 +6,9 @@
 //! `{"name": "nightlyqhzvke", "cron": "0 0 * * *wbdmxa"}` and then
 //! `{"name": "nightlyuuprcf", "cron": "0 0 * * *"}`.
 
-use super::exchange::{Exchange, Probe, Purpose};
-use crate::http::campaign::Campaign;
+use super::Session;
 use crate::http::campaign::builder::Rewritten;
+use crate::http::campaign::probe::{Exchange, Probe, Purpose};
 use crate::http::campaign::safety::guard::{Risk, stores_values};
 use crate::http::draft::Draft;
 
@@ -19,10 +19,10 @@ const MAX_ATTEMPTS: usize = 32;
 /// them.
 const MAX_TAKEN: usize = 200;
 
-impl<'c> Campaign<'c> {
+impl<'c> Session<'c> {
     /// Sends a request, with unique values if it writes. Returns `None` if it is not sent, or gets
     /// no response.
-    pub(crate) fn send_with_unique_values(
+    pub(super) fn send_with_unique_values(
         &mut self,
         at: usize,
         probe: &Probe<'c>,
@@ -30,8 +30,8 @@ impl<'c> Campaign<'c> {
         let operation = probe.draft.layout.operation;
         let writes = stores_values(operation);
         // The values that the request must avoid are among the results.
-        if self.hindrance(at).is_none() {
-            self.survey(at, &probe.draft);
+        if self.sender.hindrance_to_trial(at).is_none() && !self.records[at].reach.has_succeeded {
+            self.learner(at).survey(&probe.draft);
         }
 
         // Even a creation that may overwrite is tried with unique values first, since only then can
@@ -39,7 +39,7 @@ impl<'c> Campaign<'c> {
         let may_overwrite = self.plan.may_overwrite(operation);
         if !writes
             || (may_overwrite && !self.known.resources.kinds.is_creator(operation))
-            || self.has_ended()
+            || self.sender.have_tests_ended()
         {
             return self.send_unchanged(at, probe);
         }
@@ -47,7 +47,7 @@ impl<'c> Campaign<'c> {
         let Rewritten { draft, places } = self.with_free_names(at, &probe.draft, &[])?;
         let mut last = self.send_instead(at, probe, draft)?;
         // The server may insist on some of the original values.
-        for kept in choices(&places, MAX_ATTEMPTS.min(self.requests_left(at) / 4)) {
+        for kept in choices(&places, MAX_ATTEMPTS.min(self.sender.requests_left(at) / 4)) {
             let may_miss_value =
                 !last.is_success && !matches!(last.response.status, 401 | 405 | 429);
             if probe.purpose != Purpose::Valid || !may_miss_value {
@@ -95,7 +95,7 @@ impl<'c> Campaign<'c> {
                 return Some(rewritten);
             }
         }
-        self.progress[at].note_withheld(Risk::Name);
+        self.records[at].note_withheld(Risk::Name);
         None
     }
 }

@@ -6,9 +6,9 @@
 use counterpart_values::resources::is_reading;
 use serde_json::Value;
 
-use super::trials::Trial;
-use crate::http::campaign::Campaign;
-use crate::http::campaign::sending::exchange::{Exchange, Probe};
+use super::Tester;
+use super::variants::Trial;
+use crate::http::campaign::probe::{Exchange, Probe};
 
 /// Longer random texts are hardly ever equal.
 const LONGEST_TEXT: usize = 3;
@@ -24,15 +24,15 @@ const PHRASES: [&str; 7] = [
     "unique set",
 ];
 
-impl<'c> Campaign<'c> {
+impl<'c> Tester<'_, 'c> {
     /// Whether the server accepts the short text of a refused trial with another last letter.
-    pub(crate) fn accepts_similar_text(&mut self, at: usize, trial: &Trial<'c>) -> bool {
+    pub(super) fn accepts_similar_text(&mut self, trial: &Trial<'c>) -> bool {
         let draft = &trial.probe.draft;
         let Some(spot) = &trial.spot else { return false };
         let Some(text) = draft.at(spot).and_then(Value::as_str) else { return false };
 
         // The values of an enumeration are no leaves, and each of them must be accepted.
-        let is_free = self.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
+        let is_free = self.session.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
         if is_reading(draft.layout.operation) || !is_free {
             return false;
         }
@@ -43,14 +43,14 @@ impl<'c> Campaign<'c> {
             let Some(draft) = self.with_value_from(&other, spot, draft) else { return false };
 
             let probe = Probe { draft, ..trial.probe.clone() };
-            let exchange = self.send_renewed(at, probe, Some(spot));
+            let exchange = self.send_renewed(probe, Some(spot));
             exchange.is_some_and(|exchange| exchange.is_success && exchange.rewritten.is_none())
         })
     }
 }
 
 /// Whether the response to a trial of a string or a number says that a value is taken.
-pub(crate) fn says_value_is_taken(trial: &Trial<'_>, exchange: &Exchange) -> bool {
+pub(super) fn says_value_is_taken(trial: &Trial<'_>, exchange: &Exchange) -> bool {
     let value = trial.spot.as_ref().and_then(|spot| trial.probe.draft.at(spot));
     let body = String::from_utf8_lossy(&exchange.response.body).to_lowercase();
     value.is_some_and(|value| value.is_string() || value.is_number())

@@ -7,15 +7,15 @@ use counterpart_values::fault::Rule;
 use counterpart_values::names::has_word;
 use serde_json::Value;
 
-use super::trials::{Expectation, Trial};
-use crate::http::campaign::Campaign;
+use super::Tester;
+use super::variants::{Expectation, Trial};
 use crate::http::draft::Input;
 use crate::http::report::Outcome;
 
-impl<'c> Campaign<'c> {
+impl<'c> Tester<'_, 'c> {
     /// Lets those trials of an input pass with any declared response.
-    pub(crate) fn relax_for_protos(&self, input: &Input<'c>, trials: &mut [Trial<'c>]) {
-        if !self.plan.hints.is_from_protos {
+    pub(super) fn relax_for_protos(&self, input: &Input<'c>, trials: &mut [Trial<'c>]) {
+        if !self.session.plan.hints.is_from_protos {
             return;
         }
         for trial in trials {
@@ -36,7 +36,7 @@ impl<'c> Campaign<'c> {
     fn has_unknown_enum_name(&self, input: &Input<'c>, trial: &Trial<'c>) -> bool {
         let value = trial.spot.as_ref().and_then(|spot| trial.probe.draft.value(spot.input));
         let Some(body) = value.filter(|_| !input.is_parameter()) else { return false };
-        self.known.validator.find_fault(&input.ty, body).is_err_and(|fault| {
+        self.session.known.validator.find_fault(&input.ty, body).is_err_and(|fault| {
             matches!(*fault.rule, Rule::Enum(_))
                 && body.pointer(&fault.pointer).is_some_and(Value::is_string)
         })

@@ -3,14 +3,12 @@
 //! The removal of a test author may take the book with it that a baseline uses. Each later trial
 //! would then be refused for that book, and test nothing.
 
-use std::collections::HashSet;
-
 use counterpart_model::Method;
 use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, ItemPath, is_reading};
 
-use crate::http::campaign::Campaign;
-use crate::http::campaign::learning::ownership::parent;
+use super::Session;
+use crate::http::campaign::knowledge::parent;
 use crate::http::campaign::safety::references::Reference;
 use crate::http::draft::{Draft, Spot};
 use crate::http::resources::State;
@@ -19,20 +17,17 @@ use crate::http::resources::State;
 /// removal may take dozens with it.
 const MAX_CANDIDATES: usize = 100;
 
-/// The resources that were read since the last removal. `None` before the first removal.
-pub(crate) type Survivors = Option<HashSet<Address>>;
-
-impl<'c> Campaign<'c> {
+impl<'c> Session<'c> {
     /// Marks the resource in the path of an operation's baseline as gone, if it is.
-    pub(crate) fn check_target_of_baseline(&mut self, at: usize) {
-        let baseline = self.progress[at].baseline.as_ref();
+    pub(super) fn check_target_of_baseline(&mut self, at: usize) {
+        let baseline = self.known.baseline(at);
         if let Some(address) = baseline.and_then(|baseline| parent(&baseline.draft)) {
             self.forget_if_deleted(&address);
         }
     }
 
     /// Points the path of a request at a resource that no removal has taken with it.
-    pub(crate) fn aim_at_survivor(&mut self, at: usize, draft: &mut Draft<'c>) {
+    pub(super) fn aim_at_survivor(&mut self, at: usize, draft: &mut Draft<'c>) {
         for _ in 0..MAX_CANDIDATES {
             self.aim(at, draft, 0);
             let Some(address) = parent(draft) else { return };
@@ -46,7 +41,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// Points the references to deleted resources at others, except within the `changed` part.
-    pub(crate) fn replace_deleted_referents(
+    pub(super) fn replace_deleted_referents(
         &mut self,
         at: usize,
         mut draft: Draft<'c>,

@@ -6,11 +6,10 @@ use std::rc::Rc;
 
 use counterpart_model::Method;
 
-use super::trials::Trial;
-use super::verdict::Series;
-use crate::http::campaign::Campaign;
-use crate::http::campaign::agenda::Task;
-use crate::http::campaign::sending::exchange::Probe;
+use super::variants::Trial;
+use super::{Task, Tester};
+use crate::http::campaign::probe::Probe;
+use crate::http::campaign::session::Session;
 use crate::http::draft::{Draft, Spot};
 
 /// Maximum number of requests of each kind.
@@ -24,7 +23,7 @@ struct Step<'c> {
 }
 
 /// A request with several changes, or with many optional parts.
-pub(crate) struct Combination<'c> {
+pub(super) struct Combination<'c> {
     draft: Draft<'c>,
     steps: Vec<Step<'c>>,
     /// For a request without steps.
@@ -32,7 +31,7 @@ pub(crate) struct Combination<'c> {
 }
 
 /// Two requests that change a property from one of its values to another.
-pub(crate) struct Transition<'c> {
+pub(super) struct Transition<'c> {
     from: Step<'c>,
     to: Step<'c>,
 }
@@ -60,16 +59,17 @@ impl<'c> Combination<'c> {
     }
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Tester<'_, 'c> {
     /// The tasks that follow the trials of a series.
-    pub(crate) fn combinations(&mut self, at: usize, series: &Series<'c>) -> Vec<Task<'c>> {
-        let Some(full) = series.full.as_ref().filter(|_| !series.accepted.is_empty()) else {
+    pub(super) fn combinations(&mut self) -> Vec<Task<'c>> {
+        let Some(full) = &self.series.full.clone().filter(|_| !self.series.accepted.is_empty())
+        else {
             return Vec::new();
         };
         let step = |trial: &Rc<Trial<'c>>| {
             Some(Step { spot: trial.spot.clone()?, trial: Rc::clone(trial) })
         };
-        let steps: Vec<Step<'c>> = series.accepted.iter().filter_map(step).collect();
+        let steps: Vec<Step<'c>> = self.series.accepted.iter().filter_map(step).collect();
         let choices: Vec<Step<'c>> =
             steps.iter().filter(|step| self.is_choice(step)).cloned().collect();
 
@@ -78,9 +78,9 @@ impl<'c> Campaign<'c> {
         combinations.extend(self.without_each(full, &steps));
         combinations.extend(self.pairs(full, &choices));
         combinations.extend(self.random_combinations(full, &steps));
-        combinations.truncate(self.requests_left(at) / 2);
+        combinations.truncate(self.session.sender.requests_left(self.at) / 2);
 
-        let left = self.requests_left(at) - combinations.len();
+        let left = self.session.sender.requests_left(self.at) - combinations.len();
         let mut tasks: Vec<_> = combinations.into_iter().map(Task::Combination).collect();
         if matches!(full.layout.operation.method, Method::Put | Method::Patch) {
             tasks.extend(transitions(&choices).take(MOST.min(left / 4)).map(Task::Transition));
@@ -89,35 +89,26 @@ impl<'c> Campaign<'c> {
     }
 
     /// Returns true if the request causes a server error.
-    pub(crate) fn send_combination(
-        &mut self,
-        at: usize,
-        combination: Combination<'c>,
-        series: &Series<'c>,
-    ) -> bool {
-        let start = self.progress[at].findings.end();
-        let send = |campaign: &mut Self| campaign.send_renewed(at, combination.probe(), None);
-        let has_failed = self.count_trial(at, send).is_some_and(|one| one.response.status >= 500);
+    pub(super) fn send_combination(&mut self, combination: Combination<'c>) -> bool {
+        let start = self.record().findings.end();
+        let send =
+            |session: &mut Session<'c>| session.send_renewed(self.at, combination.probe(), None);
+        let has_failed =
+            self.session.count_trial(self.at, send).is_some_and(|one| one.response.status >= 500);
 
-        if let Some(full) = series.full.as_ref().filter(|_| has_failed) {
-            self.reduce(at, combination, full, start);
+        if let Some(full) = &self.series.full.clone().filter(|_| has_failed) {
+            self.reduce(combination, full, start);
         }
         has_failed
     }
 
-    fn causes_server_error(&mut self, at: usize, probe: Probe<'c>) -> bool {
-        self.send_renewed(at, probe, None).is_some_and(|exchange| exchange.response.status >= 500)
+    fn causes_server_error(&mut self, probe: Probe<'c>) -> bool {
+        self.send_renewed(probe, None).is_some_and(|exchange| exchange.response.status >= 500)
     }
 
     /// Takes back each change without which a request still causes a server error. The smallest
     /// such request replaces the finding at the position `start`.
-    fn reduce(
-        &mut self,
-        at: usize,
-        mut combination: Combination<'c>,
-        full: &Draft<'c>,
-        start: usize,
-    ) {
+    fn reduce(&mut self, mut combination: Combination<'c>, full: &Draft<'c>, start: usize) {
         for step in combination.steps.clone() {
             let reverted = self.with_value_from(full, &step.spot, &combination.draft);
             let reverted = reverted.filter(|draft| draft.values != combination.draft.values);
@@ -128,27 +119,27 @@ impl<'c> Campaign<'c> {
             let steps =
                 combination.steps.iter().filter(|other| other.spot != step.spot).cloned().collect();
             let smaller = Combination { steps, ..Combination::new(draft) };
-            let end = self.progress[at].findings.end();
+            let end = self.record().findings.end();
 
             // A declared 503 is no finding, so it cannot take the place of one.
-            if self.causes_server_error(at, smaller.probe())
-                && self.progress[at].findings.end() > end
-            {
-                self.progress[at].findings.retract_server_errors(start..end);
+            if self.causes_server_error(smaller.probe()) && self.record().findings.end() > end {
+                self.record().findings.retract_server_errors(start..end);
                 combination = smaller;
             }
         }
     }
 
     fn is_valid_draft(&self, draft: &Draft<'c>) -> bool {
-        draft.present().all(|(input, value)| self.known.validator.check(&input.ty, value).is_ok())
+        draft
+            .present()
+            .all(|(input, value)| self.session.known.validator.check(&input.ty, value).is_ok())
     }
 
     /// Whether a change selects one of a few values: those of an enumeration, a boolean, or `null`.
     fn is_choice(&self, Step { spot, trial }: &Step<'c>) -> bool {
         let draft = &trial.probe.draft;
         draft.at(spot).is_some_and(|value| {
-            let is_free = || self.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
+            let is_free = || self.session.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
             value.is_null() || !(value.is_array() || value.is_object() || is_free())
         })
     }
@@ -226,8 +217,8 @@ impl<'c> Campaign<'c> {
         for _ in 0..MOST.min(steps.len() / 2) {
             let mut combination = Combination::new(full.clone());
 
-            for _ in 0..self.builder.random().within(2, 8) {
-                if let Some(step) = self.builder.random().pick(steps) {
+            for _ in 0..self.session.builder.random().within(2, 8) {
+                if let Some(step) = self.session.builder.random().pick(steps) {
                     self.add_step(&mut combination, step);
                 }
             }
@@ -236,14 +227,14 @@ impl<'c> Campaign<'c> {
         combinations
     }
 
-    pub(crate) fn send_transition(&mut self, at: usize, Transition { from, to }: &Transition<'c>) {
+    pub(super) fn send_transition(&mut self, Transition { from, to }: &Transition<'c>) {
         let first = from.trial.probe.clone();
         let mut second = to.trial.probe.clone();
         second.description += &format!(", after a request in which {}", first.description);
 
-        self.count_trial(at, |campaign| {
-            campaign.send_renewed(at, first, Some(&from.spot));
-            campaign.send_renewed(at, second, Some(&to.spot))
+        self.session.count_trial(self.at, |session| {
+            session.send_renewed(self.at, first, Some(&from.spot));
+            session.send_renewed(self.at, second, Some(&to.spot))
         });
     }
 }

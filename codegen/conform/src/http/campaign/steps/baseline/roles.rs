@@ -6,20 +6,18 @@
 
 use counterpart_values::resources::Address;
 
-use crate::http::campaign::Campaign;
+use super::{BaselineSearch, TWICE};
+use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::campaign::safety::fields::{Kind, Role};
-use crate::http::campaign::sending::exchange::{Exchange, Probe};
-use crate::http::campaign::steps::baseline::USUAL;
-use crate::http::campaign::steps::renewal::TWICE;
 use crate::http::draft::Draft;
 use crate::http::resources::State;
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;
 
-impl<'c> Campaign<'c> {
+impl<'c> BaselineSearch<'_, 'c> {
     /// `first` is the resource in the response to `draft`, and `again` the second exchange.
-    pub(crate) fn learn_roles(
+    pub(super) fn learn_roles(
         &mut self,
         at: usize,
         draft: &Draft<'c>,
@@ -27,11 +25,12 @@ impl<'c> Campaign<'c> {
         again: &Exchange,
     ) {
         // The first response may have had an existing resource, whatever the request was.
-        let is_own = |address: &Address| self.known.resources.state(address) == Some(State::Own);
+        let is_own =
+            |address: &Address| self.session.known.resources.state(address) == Some(State::Own);
         if let Some(second) = &again.created
             && first.is_some_and(|first| !is_own(first))
         {
-            let third = self.send(at, &Probe::valid(draft.clone(), TWICE));
+            let third = self.session.send(at, &Probe::valid(draft.clone(), TWICE));
             if let Some(third) = third.filter(|third| third.rewritten.is_none()) {
                 self.compare_repetition(at, draft, Some(second), &third);
             }
@@ -47,29 +46,29 @@ impl<'c> Campaign<'c> {
         first: Option<&Address>,
         again: &Exchange,
     ) {
-        let mut fields = self.known.fields(at, draft);
+        let mut fields = self.session.known.fields(at, draft);
         let is_refused = matches!(again.response.status, 400 | 409 | 412 | 422);
         let addresses = first.zip(again.addressed.as_ref());
         if is_refused || addresses.is_some_and(|(first, second)| first != second) {
             let roles = fields.into_iter().map(|field| (field.place, Role::DoesNotSelect));
-            self.known.operations[at].roles.extend(roles);
+            self.session.known.operations[at].roles.extend(roles);
             return;
         }
         let Some((first, _)) = addresses else { return };
 
         // Names and ids come first, since they are the likeliest to select.
-        fields.retain(|field| !self.known.is_intended(draft, field));
+        fields.retain(|field| !self.session.known.is_intended(draft, field));
         fields.sort_by_key(|field| field.kind == Kind::Other);
         for field in fields.into_iter().take(MAX_TESTED) {
             let mut other = draft.clone();
-            if !self.builder.replace(&mut self.known, &mut other, &field) {
+            if !self.session.builder.replace(&mut self.session.known, &mut other, &field) {
                 continue;
             }
 
-            let exchange = self.send(at, &Probe::valid(other, USUAL));
+            let exchange = self.session.send(at, &Probe::valid(other, USUAL));
             if let Some(address) = exchange.and_then(|exchange| exchange.addressed) {
                 let role = if address == *first { Role::DoesNotSelect } else { Role::Selects };
-                self.known.operations[at].roles.insert(field.place, role);
+                self.session.known.operations[at].roles.insert(field.place, role);
             }
         }
     }

@@ -7,12 +7,14 @@ use counterpart_model::Type;
 use counterpart_values::names::is_id;
 use serde_json::Value;
 
-use super::baseline::USUAL;
+use super::Tester;
 use super::duplicates::says_value_is_taken;
-use super::trials::{Expectation, Trial};
-use crate::http::campaign::findings::Cause;
-use crate::http::campaign::sending::exchange::{Exchange, Probe, Purpose};
-use crate::http::campaign::{Campaign, Topic};
+use super::variants::{Expectation, Trial};
+use crate::http::campaign::Topic;
+use crate::http::campaign::findings::{Cause, Findings};
+use crate::http::campaign::knowledge::Baseline;
+use crate::http::campaign::probe::{Exchange, Probe, Purpose, USUAL};
+use crate::http::campaign::session::Session;
 use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::id::{Case, Key};
 use crate::http::report::Outcome;
@@ -33,28 +35,41 @@ const MAX_SINGLE_ITEMS: usize = 3;
 
 /// A valid request that was sent, and with which later ones are compared.
 #[derive(Clone)]
-pub(crate) struct Control<'c> {
-    pub(crate) draft: Draft<'c>,
+pub(super) struct Control<'c> {
+    pub(super) draft: Draft<'c>,
     /// `None` for the request from which the trials are derived.
     spot: Option<Spot>,
     reply: Reply,
 }
 
 /// The results so far of an operation's trials in one media type.
-pub(crate) struct Series<'c> {
+pub(super) struct Series<'c> {
     /// The request from which the trials are derived comes first.
     controls: Vec<Control<'c>>,
     /// The request with all optional parts.
-    pub(crate) full: Option<Draft<'c>>,
+    pub(super) full: Option<Draft<'c>>,
     refused_parts: Vec<Spot>,
-    pub(crate) accepted: Vec<Rc<Trial<'c>>>,
+    pub(super) accepted: Vec<Rc<Trial<'c>>>,
     /// The statuses of the refusals since the last success. The reason may not be their trials, but
     /// a token that has expired, or a resource that is gone.
     unconfirmed: Vec<u16>,
 }
 
+impl<'c> Control<'c> {
+    pub(super) fn from_baseline(baseline: &Baseline<'c>, findings: &Findings) -> Self {
+        let reply = if baseline.has_succeeded {
+            Reply::Success
+        } else if findings.has(&Cause::List(Heading::ServerError)) {
+            Reply::ServerError
+        } else {
+            Reply::Other
+        };
+        Self { draft: baseline.draft.clone(), spot: None, reply }
+    }
+}
+
 impl<'c> Series<'c> {
-    pub(crate) fn new(base: Control<'c>, full: Option<Draft<'c>>) -> Self {
+    pub(super) fn new(base: Control<'c>, full: Option<Draft<'c>>) -> Self {
         Self {
             controls: vec![base],
             full,
@@ -65,29 +80,15 @@ impl<'c> Series<'c> {
     }
 }
 
-impl<'c> Campaign<'c> {
-    pub(crate) fn baseline_control(&self, at: usize) -> Option<Control<'c>> {
-        let progress = &self.progress[at];
-        let baseline = progress.baseline.as_ref()?;
-        let reply = if baseline.has_succeeded {
-            Reply::Success
-        } else if progress.findings.has(&Cause::List(Heading::ServerError)) {
-            Reply::ServerError
-        } else {
-            Reply::Other
-        };
-        Some(Control { draft: baseline.draft.clone(), spot: None, reply })
-    }
-
+impl<'c> Tester<'_, 'c> {
     /// Sends the baseline in another media type. Returns that request, and its variants.
-    pub(crate) fn change_media_type(
+    pub(super) fn change_media_type(
         &mut self,
-        at: usize,
         baseline: &Control<'c>,
         layout: &Rc<Layout<'c>>,
     ) -> Option<(Control<'c>, Vec<Trial<'c>>)> {
-        let recipe = self.progress[at].baseline.as_ref()?.recipe;
-        let mut draft = self.builder.draft(&self.known, at, layout, recipe)?;
+        let recipe = self.session.known.baseline(self.at)?.recipe;
+        let mut draft = self.session.builder.draft(&self.session.known, self.at, layout, recipe)?;
         let parameters = layout.operation.parameters.len();
         (0..parameters).for_each(|input| draft.set(input, baseline.draft.value(input).cloned()));
 
@@ -98,93 +99,90 @@ impl<'c> Campaign<'c> {
         let description = format!("the body is `{}`", layout.media?.media_type);
         let probe = Probe::valid(draft.clone(), &description);
         let trial = Trial::new(probe, Expectation::Accepted(outcome), Case::other_media_type());
-        let reply = self.run_trial(at, &trial, &mut Series::new(baseline.clone(), None));
+        let series = &mut Series::new(baseline.clone(), None);
+        let reply = Tester { session: self.session, at: self.at, series }.run_trial(&trial);
 
         // Valid variants of a refused request prove nothing. If nothing can be sent, they are
         // missing.
-        let mut trials = self.trials(at, &draft, parameters);
-        if reply != Reply::Success && self.hindrance(at).is_none() {
+        let mut trials = self.trials(&draft, parameters);
+        if reply != Reply::Success && self.session.sender.hindrance_to_trial(self.at).is_none() {
             trials.retain(|trial| trial.probe.purpose != Purpose::Valid);
         }
         Some((Control { draft, spot: None, reply }, trials))
     }
 
     /// Sends and judges a trial, and keeps what later ones are compared with.
-    pub(crate) fn run_in_series(
-        &mut self,
-        at: usize,
-        series: &mut Series<'c>,
-        mut trial: Trial<'c>,
-    ) {
+    pub(super) fn run_in_series(&mut self, mut trial: Trial<'c>) {
         let is_in_refused_part =
-            |spot: &Spot| series.refused_parts.iter().any(|outer| outer.contains(spot));
+            |spot: &Spot| self.series.refused_parts.iter().any(|outer| outer.contains(spot));
         let is_promised = matches!(trial.expectation, Expectation::Accepted(_));
         if is_promised && trial.spot.as_ref().is_some_and(is_in_refused_part) {
             trial.expectation = Expectation::Declared;
         }
 
-        let reply = self.run_trial(at, &trial, series);
+        let reply = self.run_trial(&trial);
         if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
             let draft = trial.probe.draft.clone();
-            series.controls.push(Control { draft, spot: trial.spot.clone(), reply });
+            self.series.controls.push(Control { draft, spot: trial.spot.clone(), reply });
         }
 
         if reply == Reply::Success && is_promised {
-            series.accepted.push(Rc::new(trial));
+            self.series.accepted.push(Rc::new(trial));
         } else if reply != Reply::Success && trial.is_addition {
-            series.refused_parts.extend(trial.spot);
+            self.series.refused_parts.extend(trial.spot);
         }
     }
 
     /// Sends the valid request again. If it now gets the status of the last refusals, these have
     /// tested nothing.
-    pub(crate) fn confirm_refusals(&mut self, at: usize, series: &Series<'c>) {
-        let base = series.controls.first().filter(|base| base.reply == Reply::Success);
-        let Some(base) = base.filter(|_| !series.unconfirmed.is_empty()) else { return };
-        if self.hindrance(at).is_some() {
+    pub(super) fn confirm_refusals(&mut self) {
+        let base = self.series.controls.first().filter(|base| base.reply == Reply::Success);
+        let Some(base) = base.filter(|_| !self.series.unconfirmed.is_empty()) else { return };
+        if self.session.sender.hindrance_to_trial(self.at).is_some() {
             return;
         }
 
         let probe = Probe::valid(base.draft.clone(), USUAL);
-        if let Some(exchange) = self.send_renewed(at, probe, None) {
+        if let Some(exchange) = self.send_renewed(probe, None) {
             let status = exchange.response.status;
-            let count = series.unconfirmed.iter().filter(|other| **other == status).count();
-            self.progress[at].reach.trials.retract(count, Hindrance::BaselineFails);
+            let count = self.series.unconfirmed.iter().filter(|other| **other == status).count();
+            self.record().reach.trials.retract(count, Hindrance::BaselineFails);
         }
     }
 
     /// The request with all optional parts.
-    pub(crate) fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
-        let recipe = self.progress[at].baseline.as_ref()?.recipe;
-        let mut full = self.builder.draft(
-            &self.known,
-            at,
+    pub(super) fn full(&mut self, base: &Draft<'c>) -> Option<Draft<'c>> {
+        let recipe = self.session.known.baseline(self.at)?.recipe;
+        let mut full = self.session.builder.draft(
+            &self.session.known,
+            self.at,
             &base.layout,
             Recipe { fill: Fill::Most, ..recipe },
         )?;
-        full.aim(&self.known.validator, &base.ids());
+        full.aim(&self.session.known.validator, &base.ids());
         Some(full)
     }
 
     /// Sends a trial, and reports it if the server's response is not the expected one.
-    fn run_trial(&mut self, at: usize, trial: &Trial<'c>, series: &mut Series<'c>) -> Reply {
-        let start = self.progress[at].findings.end();
-        let Some(exchange) = self.count_trial(at, |campaign| campaign.send_trial(at, trial)) else {
-            self.note_untested(at, trial);
+    fn run_trial(&mut self, trial: &Trial<'c>) -> Reply {
+        let start = self.record().findings.end();
+        let send = |session: &mut Session<'c>| send_trial(session, self.at, trial);
+        let Some(exchange) = self.session.count_trial(self.at, send) else {
+            self.note_untested(trial);
             return Reply::Other;
         };
         if exchange.is_success {
-            series.unconfirmed.clear();
+            self.series.unconfirmed.clear();
         } else if exchange.response.status < 500 {
-            series.unconfirmed.push(exchange.response.status);
+            self.series.unconfirmed.push(exchange.response.status);
         }
 
         // A server error is not blamed on the trial if the request fails without its change too. A
         // declared 503 adds no finding, and does not count.
-        let end = self.progress[at].findings.end();
+        let end = self.record().findings.end();
         if exchange.response.status >= 500 && end > start {
-            if reply_without_change(trial, &series.controls) == Reply::ServerError {
-                self.progress[at].findings.retract_server_errors(start..end);
+            if reply_without_change(trial, &self.series.controls) == Reply::ServerError {
+                self.record().findings.retract_server_errors(start..end);
             }
             return Reply::ServerError;
         }
@@ -193,19 +191,24 @@ impl<'c> Campaign<'c> {
             Expectation::Refused(outcome) if exchange.is_success => {
                 let heading = acceptance_heading(outcome);
                 let key = Key::List(heading, trial.case.clone());
-                self.report_case(at, (outcome, heading), (description, key), &exchange);
+                self.session.report_case(
+                    self.at,
+                    (outcome, heading),
+                    (description, key),
+                    &exchange,
+                );
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
             Expectation::Accepted(outcome)
                 if exchange.is_refused
-                    && reply_without_change(trial, &series.controls) == Reply::Success =>
+                    && reply_without_change(trial, &self.series.controls) == Reply::Success =>
             {
-                if self.is_refused_for_its_change(at, trial, series.full.as_ref()) {
-                    self.report_refusal(at, trial, outcome, &exchange);
-                } else if let Some(hindrance) = self.hindrance(at) {
+                if self.is_refused_for_its_change(trial) {
+                    self.report_refusal(trial, outcome, &exchange);
+                } else if let Some(hindrance) = self.session.sender.hindrance_to_trial(self.at) {
                     // The requests that would have confirmed the refusal were not sent.
-                    self.progress[at].reach.trials.retract(1, hindrance);
+                    self.record().reach.trials.retract(1, hindrance);
                 }
             }
             _ => {}
@@ -213,17 +216,11 @@ impl<'c> Campaign<'c> {
         if exchange.is_success { Reply::Success } else { Reply::Other }
     }
 
-    fn report_refusal(
-        &mut self,
-        at: usize,
-        trial: &Trial<'c>,
-        outcome: Outcome,
-        exchange: &Exchange,
-    ) {
+    fn report_refusal(&mut self, trial: &Trial<'c>, outcome: Outcome, exchange: &Exchange) {
         let is_failure = outcome == Outcome::Fail
             && !says_value_is_taken(trial, exchange)
-            && !self.may_break_hidden_rule(at, trial)
-            && !self.may_name_unknown_data(at, trial);
+            && !self.may_break_hidden_rule(trial)
+            && !self.may_name_unknown_data(trial);
         let (outcome, heading) = if is_failure {
             (Outcome::Fail, Heading::ValidRefused)
         } else {
@@ -232,41 +229,11 @@ impl<'c> Campaign<'c> {
 
         let case = format!("{} (status {})", trial.probe.description, exchange.response.status);
         let key = Key::List(heading, trial.case.clone());
-        self.report_case(at, (outcome, heading), (&case, key), exchange);
-    }
-
-    /// Returns `None` if no response tells whether the server accepts the value of the trial.
-    fn send_trial(&mut self, at: usize, trial: &Trial<'c>) -> Option<Exchange> {
-        let draft = &trial.probe.draft;
-        let spot = trial.spot.as_ref();
-        let changed = spot.filter(|_| !trial.is_addition);
-        let Some(reference) = changed.and_then(|spot| self.look_up_forbidden_at(at, draft, spot))
-        else {
-            return self.send_renewed(at, trial.probe.clone(), spot);
-        };
-
-        // A trial for the value 1 would test nothing with another id, but one for its type does.
-        let drafts = match trial.expectation {
-            Expectation::Refused(_) => self.with_own_id_in_wrong_type(at, draft, &reference),
-            _ => Vec::new(),
-        };
-
-        // An id of the wrong kind is refused whatever its type is, so the others are tried too.
-        let mut refusal = None;
-        for draft in drafts {
-            let exchange = self.send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)?;
-            if exchange.is_success || exchange.is_inconclusive || exchange.response.status >= 500 {
-                return Some(exchange);
-            }
-            if exchange.is_refused {
-                refusal = Some(exchange);
-            }
-        }
-        refusal
+        self.session.report_case(self.at, (outcome, heading), (&case, key), exchange);
     }
 
     /// The differences that a trial without a result could have shown may still exist.
-    fn note_untested(&mut self, at: usize, trial: &Trial<'c>) {
+    fn note_untested(&mut self, trial: &Trial<'c>) {
         let possible = match trial.expectation {
             Expectation::Refused(outcome) => vec![(outcome, acceptance_heading(outcome))],
             Expectation::Accepted(_) => vec![
@@ -276,39 +243,27 @@ impl<'c> Campaign<'c> {
             Expectation::Declared => Vec::new(),
         };
         for finding in possible {
-            self.note_untested_case(at, finding, &trial.case);
+            self.session.note_untested_case(self.at, finding, &trial.case);
         }
-    }
-
-    pub(crate) fn send_renewed(
-        &mut self,
-        at: usize,
-        probe: Probe<'c>,
-        changed: Option<&Spot>,
-    ) -> Option<Exchange> {
-        let draft = self.renewed(at, probe.draft, changed);
-        self.send(at, &Probe { draft, ..probe })
     }
 
     /// Rules out other reasons for a refusal: the value is taken, it needs another one next to it,
     /// or the server's state has changed.
-    fn is_refused_for_its_change(
-        &mut self,
-        at: usize,
-        trial: &Trial<'c>,
-        full: Option<&Draft<'c>>,
-    ) -> bool {
-        if !self.plan.checks(Topic::Acceptance) || !self.progress[at].is_established() {
+    fn is_refused_for_its_change(&mut self, trial: &Trial<'c>) -> bool {
+        if !self.session.plan.checks(Topic::Acceptance)
+            || !self.session.known.is_established(self.at)
+        {
             return false;
         }
-        if self.accepts_similar_text(at, trial) {
+        if self.accepts_similar_text(trial) {
             return false;
         }
 
         let draft = &trial.probe.draft;
         let spot = trial.spot.as_ref();
-        let with_all =
-            spot.zip(full).and_then(|(spot, full)| self.with_value_from(draft, spot, full));
+        let with_all = spot
+            .zip(self.series.full.as_ref())
+            .and_then(|(spot, full)| self.with_value_from(draft, spot, full));
         let equalised =
             spot.and_then(|spot| self.with_equal_numbers(with_all.as_ref().unwrap_or(draft), spot));
         for draft in with_all
@@ -318,21 +273,22 @@ impl<'c> Campaign<'c> {
             .collect::<Vec<_>>()
         {
             if self
-                .send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)
+                .send_renewed(Probe { draft, ..trial.probe.clone() }, spot)
                 .is_some_and(|exchange| exchange.is_success)
             {
                 return false;
             }
         }
-        self.send_usual(at).is_some_and(|exchange| exchange.is_success)
+        self.session.send_usual(self.at).is_some_and(|exchange| exchange.is_success)
     }
 
     /// Whether the trial has invented text where the server may expect a currency, a time zone or
     /// the like.
-    fn may_break_hidden_rule(&self, at: usize, trial: &Trial<'c>) -> bool {
-        let needs_examples = self.progress[at]
-            .baseline
-            .as_ref()
+    fn may_break_hidden_rule(&self, trial: &Trial<'c>) -> bool {
+        let needs_examples = self
+            .session
+            .known
+            .baseline(self.at)
             .is_some_and(|baseline| baseline.recipe.uses_examples);
         let Some(changed) = &trial.spot else { return false };
         let is_container = trial.probe.draft.at(changed).is_some_and(|value| {
@@ -340,20 +296,20 @@ impl<'c> Campaign<'c> {
         });
 
         let is_free = |ty: &Type| matches!(ty, Type::Text(text) if text.format.is_none() && text.patterns.is_empty());
-        let mut leaves = self.known.leaves(&trial.probe.draft).into_iter();
+        let mut leaves = self.session.known.leaves(&trial.probe.draft).into_iter();
         (trial.is_addition || is_container || needs_examples)
             && leaves.any(|(spot, leaf)| changed.contains(&spot) && is_free(leaf.ty))
     }
 
     /// Whether the server may have refused a trial because it has nothing with an id or a name in
     /// it. No schema can list those.
-    fn may_name_unknown_data(&mut self, at: usize, trial: &Trial<'c>) -> bool {
+    fn may_name_unknown_data(&mut self, trial: &Trial<'c>) -> bool {
         let Some(changed) = &trial.spot else { return false };
         let draft = &trial.probe.draft;
 
         let singles = self.with_single_items(draft, changed);
         if singles.is_empty() {
-            let references = self.known.references(at, draft);
+            let references = self.session.known.references(self.at, draft);
             return references
                 .iter()
                 .any(|one| one.default.is_none() && changed.contains(&one.spot));
@@ -362,7 +318,7 @@ impl<'c> Campaign<'c> {
         // If each item is accepted alone, the reason is the length of the array.
         singles.into_iter().any(|draft| {
             let probe = Probe { draft, ..trial.probe.clone() };
-            let exchange = self.send_renewed(at, probe, Some(changed));
+            let exchange = self.send_renewed(probe, Some(changed));
             exchange.is_none_or(|exchange| !exchange.is_success || exchange.rewritten.is_some())
         })
     }
@@ -380,7 +336,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// A request with the value that another one has at a spot, if that is valid.
-    pub(crate) fn with_value_from(
+    pub(super) fn with_value_from(
         &self,
         from: &Draft<'c>,
         spot: &Spot,
@@ -389,7 +345,7 @@ impl<'c> Campaign<'c> {
         let mut draft = into.clone();
         draft.at_mut(spot)?.clone_from(from.at(spot)?);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
-        self.known.validator.check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
+        self.session.known.validator.check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
     }
 
     /// A request in which all numbers are equal to one of them where they can, so that no minimum
@@ -397,13 +353,43 @@ impl<'c> Campaign<'c> {
     fn with_equal_numbers(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
         let number = draft.at(changed).filter(|value| value.is_number())?;
         let mut equalised = draft.clone();
-        for (spot, leaf) in self.known.leaves(draft) {
-            if !is_id(leaf.name) && self.known.validator.check(leaf.ty, number).is_ok() {
+        for (spot, leaf) in self.session.known.leaves(draft) {
+            if !is_id(leaf.name) && self.session.known.validator.check(leaf.ty, number).is_ok() {
                 equalised.at_mut(&spot)?.clone_from(number);
             }
         }
         Some(equalised)
     }
+}
+
+/// Returns `None` if no response tells whether the server accepts the value of the trial.
+fn send_trial<'c>(session: &mut Session<'c>, at: usize, trial: &Trial<'c>) -> Option<Exchange> {
+    let draft = &trial.probe.draft;
+    let spot = trial.spot.as_ref();
+    let changed = spot.filter(|_| !trial.is_addition);
+    let Some(reference) = changed.and_then(|spot| session.look_up_forbidden_at(at, draft, spot))
+    else {
+        return session.send_renewed(at, trial.probe.clone(), spot);
+    };
+
+    // A trial for the value 1 would test nothing with another id, but one for its type does.
+    let drafts = match trial.expectation {
+        Expectation::Refused(_) => session.with_own_id_in_wrong_type(at, draft, &reference),
+        _ => Vec::new(),
+    };
+
+    // An id of the wrong kind is refused whatever its type is, so the others are tried too.
+    let mut refusal = None;
+    for draft in drafts {
+        let exchange = session.send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)?;
+        if exchange.is_success || exchange.is_inconclusive || exchange.response.status >= 500 {
+            return Some(exchange);
+        }
+        if exchange.is_refused {
+            refusal = Some(exchange);
+        }
+    }
+    refusal
 }
 
 /// The heading for an invalid request that the server has accepted.

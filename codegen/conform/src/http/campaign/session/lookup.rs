@@ -3,18 +3,18 @@
 use counterpart_model::Method;
 use counterpart_values::resources::Address;
 
-use super::exchange::{Probe, Sent};
-use crate::http::campaign::Campaign;
+use super::Session;
 use crate::http::campaign::knowledge::Existence::{self, Absent, Possible};
 use crate::http::campaign::knowledge::Lookup;
+use crate::http::campaign::peek::peek;
+use crate::http::campaign::probe::{Probe, READ_BY_ID};
 use crate::http::campaign::safety::guard::{Decision, Risk};
-use crate::http::campaign::steps::life_cycle::READ_BY_ID;
 use crate::http::client::Response;
 use crate::http::draft::Draft;
 
-impl<'c> Campaign<'c> {
+impl<'c> Session<'c> {
     /// The reason for which the guard refuses a request, after the lookups that it has asked for.
-    pub(crate) fn risk(&mut self, at: usize, probe: &Probe<'c>) -> Option<Risk> {
+    pub(super) fn risk(&mut self, at: usize, probe: &Probe<'c>) -> Option<Risk> {
         let mut targets = Vec::new();
         let risk = loop {
             match self.known.decide(at, probe) {
@@ -37,13 +37,13 @@ impl<'c> Campaign<'c> {
     }
 
     /// Returns true if the server has a resource under a made-up name in a request.
-    pub(crate) fn has_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
+    pub(super) fn has_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
         let mut addresses = self.known.addresses_of_made_up_names(at, draft).into_iter();
         addresses.any(|address| self.look_up(&Lookup::Name(address)) == Possible)
     }
 
     /// Reads an address, unless the result is known.
-    pub(crate) fn look_up(&mut self, lookup: &Lookup) -> Existence {
+    pub(super) fn look_up(&mut self, lookup: &Lookup) -> Existence {
         if let Some(existence) = self.known.lookups.get(lookup) {
             return *existence;
         }
@@ -60,7 +60,7 @@ impl<'c> Campaign<'c> {
     fn look_up_target(&mut self, address: &Address) -> Existence {
         let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
         // An operation that has never succeeded may refuse every request.
-        let is_reliable = self.progress[reader].is_established();
+        let is_reliable = self.known.is_established(reader);
 
         // An invalid id is looked up too, since a faulty server may accept it.
         let Some(draft) = self.draft_for(reader, address) else { return Possible };
@@ -74,7 +74,7 @@ impl<'c> Campaign<'c> {
         let Some(reader) = self.known.find(Method::Get, &address.template) else { return Possible };
         match self.peek(address).map(|response| response.status) {
             Some(404 | 410) => Absent,
-            Some(400 | 422) if self.progress[reader].is_established() => Absent,
+            Some(400 | 422) if self.known.is_established(reader) => Absent,
             _ => Possible,
         }
     }
@@ -89,7 +89,7 @@ impl<'c> Campaign<'c> {
         // A mock finds a resource under any name, so the success only counts if the operation can
         // also fail.
         let reader = self.known.find(Method::Get, &address.template);
-        let mut can_fail = reader.is_some_and(|at| self.progress[at].has_reported_absence);
+        let mut can_fail = reader.is_some_and(|at| self.records[at].has_reported_absence);
         if !can_fail {
             let mut other = address.clone();
             other.ids.pop();
@@ -109,23 +109,7 @@ impl<'c> Campaign<'c> {
         self.peek(address).is_some_and(|response| matches!(response.status, 404 | 410))
     }
 
-    /// Reads a resource without learning from the response, which would make it one that has
-    /// existed before. The request does not count towards the limit of its operation.
-    pub(crate) fn peek(&mut self, address: &Address) -> Option<Response> {
-        let reader = self.known.find(Method::Get, &address.template)?;
-        if !self.may_send_uncounted(reader) {
-            return None;
-        }
-
-        let probe = Probe::valid(self.valid_draft_for(reader, address)?, READ_BY_ID);
-        let mut sent = Sent::new(self.known.write_request(reader, &probe.draft)?);
-        self.query_keys(reader).iter().for_each(|edit| sent.apply(edit));
-        if self.reaches_unselected(reader, &sent.request)
-            || self.known.decide(reader, &probe) != Decision::Send
-        {
-            return None;
-        }
-
-        self.sender.read(reader, &sent.request)
+    pub(super) fn peek(&mut self, address: &Address) -> Option<Response> {
+        peek(&self.known, &mut self.builder, &mut self.sender, address)
     }
 }

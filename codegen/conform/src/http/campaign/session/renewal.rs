@@ -6,72 +6,37 @@
 
 use counterpart_model::Method;
 use counterpart_values::names::stem;
-use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths};
+use counterpart_values::resources::{Address, ItemPath, item_paths};
 use serde_json::Value;
 
-use super::baseline::USUAL;
-use crate::http::campaign::Campaign;
-use crate::http::campaign::safety::fields::Role;
-use crate::http::campaign::sending::exchange::{Exchange, Probe};
+use super::Session;
+use crate::http::campaign::knowledge::Renewal;
+use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::draft::{Draft, Spot};
 use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::typed;
 
-pub(crate) const TWICE: &str = "the same request is sent twice";
-
-/// The parts that have to be new for a request to succeed again.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Renewal {
-    Nothing,
-    Texts,
-    /// The texts, and the resources in the path, the query and the body.
-    Resources,
-}
-
-impl<'c> Campaign<'c> {
-    /// Finds out which parts of a successful request have to be new each time. `first` is the
-    /// resource in its response.
-    pub(crate) fn learn_renewal(&mut self, at: usize, first: Option<&Address>) {
-        let Some(baseline) = &self.progress[at].baseline else { return };
-        let mut draft = baseline.draft.clone();
-        if is_reading(draft.layout.operation) {
-            return;
-        }
-
-        self.renew_texts(at, &mut draft, None);
-        let again = self.send(at, &Probe::valid(draft.clone(), TWICE));
-        if let Some(again) = again.as_ref().filter(|again| again.rewritten.is_none())
-            && draft.layout.operation.method == Method::Post
-        {
-            self.learn_roles(at, &draft, first, again);
-        }
-
-        // A request that replaces the resource of the one before creates nothing.
-        let replaces = self.known.operations[at].roles.values().any(|role| *role == Role::Selects);
-        if !replaces && again.is_some_and(|exchange| exchange.is_success) {
-            return;
-        }
-
-        for renewal in [Renewal::Texts, Renewal::Resources] {
-            if let Some(baseline) = &mut self.progress[at].baseline {
-                baseline.renewal = renewal;
-            }
-            if self.send_usual(at).is_some_and(|exchange| exchange.is_success) {
-                return;
-            }
-        }
-    }
-
+impl<'c> Session<'c> {
     /// The baseline, ready to be sent again.
     pub(crate) fn usual(&mut self, at: usize) -> Option<Draft<'c>> {
-        let draft = self.progress[at].baseline.as_ref()?.draft.clone();
+        let draft = self.known.baseline(at)?.draft.clone();
         Some(self.renewed(at, draft, None))
     }
 
     pub(crate) fn send_usual(&mut self, at: usize) -> Option<Exchange> {
         let draft = self.usual(at)?;
         self.send(at, &Probe::valid(draft, USUAL))
+    }
+
+    pub(crate) fn send_renewed(
+        &mut self,
+        at: usize,
+        probe: Probe<'c>,
+        changed: Option<&Spot>,
+    ) -> Option<Exchange> {
+        let draft = self.renewed(at, probe.draft, changed);
+        self.send(at, &Probe { draft, ..probe })
     }
 
     /// Gives a variant of the baseline the new parts that it needs to succeed. The changed part is
@@ -88,7 +53,7 @@ impl<'c> Campaign<'c> {
             self.renew_resources(at);
         }
 
-        if let Some(baseline) = &self.progress[at].baseline {
+        if let Some(baseline) = self.known.baseline(at) {
             let in_path = baseline.draft.layout.path.iter().filter_map(|input| {
                 let spot = Spot { input: *input, pointer: String::new() };
                 Some((spot, baseline.draft.value(*input)?.clone()))
@@ -102,15 +67,15 @@ impl<'c> Campaign<'c> {
         }
 
         let mut draft = self.replace_deleted_referents(at, draft, changed);
-        self.renew_texts(at, &mut draft, changed);
+        self.builder.renew_texts(&self.known, at, &mut draft, changed);
         self.align(at, &mut draft, changed);
         draft
     }
 
     /// Points the baseline at other resources, if its own are deleted or can only be used once.
     fn renew_resources(&mut self, at: usize) {
-        let Some(mut baseline) = self.progress[at].baseline.clone() else { return };
-        let operation = self.operation(at);
+        let Some(mut baseline) = self.known.operations[at].baseline.clone() else { return };
+        let operation = self.known.operation(at);
         let paths = item_paths(operation);
 
         // `POST /variables/{name}` creates the resource in its path, so each needs a new name.
@@ -119,7 +84,7 @@ impl<'c> Campaign<'c> {
         if creates_at_path {
             self.builder.invent_target(&self.known, at, &mut baseline.draft);
             baseline.was_used = false;
-            self.progress[at].baseline = Some(baseline.clone());
+            self.known.operations[at].baseline = Some(baseline.clone());
         }
 
         let ids = baseline.draft.ids();
@@ -143,7 +108,7 @@ impl<'c> Campaign<'c> {
         baseline.references =
             if is_used_up { self.create_referents(at, &baseline.draft) } else { Vec::new() };
         baseline.was_used = false;
-        self.progress[at].baseline = Some(baseline);
+        self.known.operations[at].baseline = Some(baseline);
     }
 
     /// Creates a resource for each id in the query and the body, and returns the new ids.
@@ -175,11 +140,5 @@ impl<'c> Campaign<'c> {
             }
         }
         references
-    }
-
-    /// Gives a request the new texts that the baseline of its operation needs.
-    pub(crate) fn renew_texts(&mut self, at: usize, draft: &mut Draft<'c>, changed: Option<&Spot>) {
-        let baseline = self.progress[at].baseline.as_ref();
-        self.builder.renew_texts(&self.known, at, baseline, draft, changed);
     }
 }

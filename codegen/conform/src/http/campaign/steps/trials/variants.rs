@@ -8,8 +8,8 @@ use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, is_reading, item_paths};
 use serde_json::Value;
 
-use crate::http::campaign::Campaign;
-use crate::http::campaign::sending::exchange::{Edit, Probe, Purpose};
+use super::Tester;
+use crate::http::campaign::probe::{Edit, Probe, Purpose};
 use crate::http::client::Client;
 use crate::http::draft::{Carrier, Draft, Encoding, Input, Spot};
 use crate::http::id::Case;
@@ -29,7 +29,7 @@ const RESOURCES: usize = 20;
 const REFUSED: Expectation = Expectation::Refused(Outcome::Fail);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Expectation {
+pub(super) enum Expectation {
     /// The server must accept the request. The outcome is reported if it refuses.
     Accepted(Outcome),
     /// The server must refuse the request. The outcome is reported if it accepts.
@@ -39,20 +39,20 @@ pub(crate) enum Expectation {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Trial<'c> {
-    pub(crate) probe: Probe<'c>,
-    pub(crate) expectation: Expectation,
+pub(super) struct Trial<'c> {
+    pub(super) probe: Probe<'c>,
+    pub(super) expectation: Expectation,
     /// Selects the id of the difference, if the response is not as expected.
-    pub(crate) case: Case,
+    pub(super) case: Case,
     /// The part in which the request differs from the baseline.
-    pub(crate) spot: Option<Spot>,
+    pub(super) spot: Option<Spot>,
     /// Whether the trial adds an optional part. If that fails, the changes within the part prove
     /// nothing.
-    pub(crate) is_addition: bool,
+    pub(super) is_addition: bool,
 }
 
 impl<'c> Trial<'c> {
-    pub(crate) fn new(probe: Probe<'c>, expectation: Expectation, case: Case) -> Self {
+    pub(super) fn new(probe: Probe<'c>, expectation: Expectation, case: Case) -> Self {
         Self { probe, expectation, case, spot: None, is_addition: false }
     }
 
@@ -71,14 +71,14 @@ fn edited<'c>(
     Probe { purpose, edits, ..Probe::valid(draft.clone(), description) }
 }
 
-impl<'c> Campaign<'c> {
+impl<'c> Tester<'_, 'c> {
     /// The variants of a request in one media type. The inputs before `first` are not varied, so
     /// that the parameters are only tested with one media type.
-    pub(crate) fn trials(&mut self, at: usize, base: &Draft<'c>, first: usize) -> Vec<Trial<'c>> {
+    pub(super) fn trials(&mut self, base: &Draft<'c>, first: usize) -> Vec<Trial<'c>> {
         let mut trials = Vec::new();
         for (index, input) in base.layout.inputs.iter().enumerate().skip(first) {
-            if !self.builder.is_supplied(input) {
-                trials.extend(self.input_trials(at, base, index, input));
+            if !self.session.builder.is_supplied(input) {
+                trials.extend(self.input_trials(base, index, input));
             } else if input.is_required && input.is_in(Place::Header) {
                 let description = format!("{} is missing", input.subject(""));
                 let edit = Edit::RemoveHeader(input.name.to_owned());
@@ -98,17 +98,23 @@ impl<'c> Campaign<'c> {
 
     fn input_trials(
         &mut self,
-        at: usize,
         base: &Draft<'c>,
         index: usize,
         input: &Input<'c>,
     ) -> Vec<Trial<'c>> {
-        let recipe =
-            self.progress[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+        let recipe = self
+            .session
+            .known
+            .baseline(self.at)
+            .map(|baseline| baseline.recipe)
+            .unwrap_or_default();
         let examples =
-            input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
-        let mut builder =
-            self.builder.values(&self.known, at, Recipe { fill: Fill::Least, ..recipe });
+            input.origin.map(|origin| self.session.plan.hints.examples(origin)).unwrap_or_default();
+        let mut builder = self.session.builder.values(
+            &self.session.known,
+            self.at,
+            Recipe { fill: Fill::Least, ..recipe },
+        );
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
             return Vec::new();
         };
@@ -129,7 +135,7 @@ impl<'c> Campaign<'c> {
             .into_iter()
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
-        if !is_empty_when_omitted(&self.known.validator, input) {
+        if !is_empty_when_omitted(&self.session.known.validator, input) {
             trials.extend(omission(base, index, input));
         }
         self.relax_for_protos(input, &mut trials);
@@ -154,7 +160,7 @@ impl<'c> Campaign<'c> {
         change: Change,
     ) -> Option<Trial<'c>> {
         let Change { value, pointer, intent, is_opaque } = change;
-        let validator = &self.known.validator;
+        let validator = &self.session.known.validator;
         let part = value.pointer(&pointer);
         let is_text = input.encoding() == Encoding::Text;
 
@@ -166,8 +172,10 @@ impl<'c> Campaign<'c> {
         // A server may read an array in a repeated part as several items.
         let is_list_in_part = matches!(input.carrier, Carrier::Part(own) if own.takes_lists(validator.types()))
             && value.as_array().is_some_and(|items| items.iter().any(Value::is_array));
-        let shown =
-            part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.sender.client));
+        let shown = part.map_or_else(
+            || "omitted".to_owned(),
+            |part| described(part, &self.session.sender.client),
+        );
         let mut description = format!("{} is {shown}", input.subject(&pointer));
         let mut case = Case::valid(input, &pointer, part);
         let expectation = match (validator.find_fault(&input.ty, &value), intent) {
@@ -208,7 +216,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// Requests for other resources and for other media types of the response.
-    pub(crate) fn further_reads(&mut self, at: usize, base: &Draft<'c>) -> Vec<Probe<'c>> {
+    pub(super) fn further_reads(&mut self, base: &Draft<'c>) -> Vec<Probe<'c>> {
         let operation = base.layout.operation;
         let mut probes = Vec::new();
         for media in operation
@@ -218,7 +226,7 @@ impl<'c> Campaign<'c> {
             .flat_map(|response| &response.media)
         {
             let edits = vec![Edit::AddHeader("Accept".to_owned(), media.media_type.clone())];
-            let draft = self.renewed(at, base.clone(), None);
+            let draft = self.session.renewed(self.at, base.clone(), None);
             probes.push(Probe {
                 edits,
                 ..Probe::valid(draft, &format!("`Accept` is `{}`", media.media_type))
@@ -228,10 +236,11 @@ impl<'c> Campaign<'c> {
         if let Some(path) = item_paths(operation).pop().filter(|_| is_reading(operation)) {
             let known = [State::Found, State::Own]
                 .into_iter()
-                .flat_map(|state| self.known.resources.at(&path, state).take(RESOURCES));
+                .flat_map(|state| self.session.known.resources.at(&path, state).take(RESOURCES));
             for address in known.cloned().collect::<Vec<Address>>() {
                 probes.extend(
-                    self.valid_draft_for(at, &address)
+                    self.session
+                        .valid_draft_for(self.at, &address)
                         .map(|draft| Probe::valid(draft, "an existing resource is read")),
                 );
             }

@@ -11,9 +11,9 @@ use counterpart_model::Method;
 use counterpart_values::resources::{Address, ItemPath, items_in, resource_in, serial_number};
 use serde_json::Value;
 
-use super::exchange::has_string;
-use crate::http::campaign::Campaign;
-use crate::http::campaign::learning::distant::says_it_creates;
+use super::Learner;
+use super::distant::says_it_creates;
+use crate::http::campaign::probe::has_string;
 use crate::http::campaign::safety::keys::Listing;
 use crate::http::draft::Draft;
 
@@ -22,7 +22,7 @@ const MAX_STEP: u32 = 1 << 20;
 
 /// What was in a collection before an operation has first succeeded.
 #[derive(Debug, Default)]
-pub(crate) struct Survey {
+pub(super) struct Survey {
     /// The ids in the path of the request. `None` if the run has not looked yet.
     parents: Option<Vec<String>>,
     list: Option<List>,
@@ -42,12 +42,12 @@ struct List {
 }
 
 impl Survey {
-    pub(crate) fn was_vacant(&self, address: &Address) -> bool {
+    pub(super) fn was_vacant(&self, address: &Address) -> bool {
         self.vacancy.as_ref() == Some(address)
     }
 
     /// Returns true if a counter has passed the number in an address, so it would not assign it.
-    pub(crate) fn is_below_vacancy(&self, address: &Address) -> bool {
+    pub(super) fn is_below_vacancy(&self, address: &Address) -> bool {
         self.vacancy.as_ref().is_some_and(|vacancy| precedes(address, vacancy))
     }
 
@@ -55,29 +55,28 @@ impl Survey {
     ///
     /// Some servers assign random numbers, so a low one is only suspect once the operation has
     /// responded with a resource that the run has seen.
-    pub(crate) fn recognise(&mut self, address: &Address) -> bool {
+    pub(super) fn recognise(&mut self, address: &Address) -> bool {
         self.has_reused |= self.taken.contains(address);
         self.taken.contains(address) || (self.has_reused && self.is_below_vacancy(address))
     }
 }
 
-impl<'c> Campaign<'c> {
-    /// Looks at the collection of a request, if that may be the first to add to it.
-    pub(crate) fn survey(&mut self, at: usize, draft: &Draft<'c>) {
-        let progress = &self.progress[at];
-        if progress.operation.method != Method::Post || progress.reach.has_succeeded {
+impl<'c> Learner<'_, 'c> {
+    /// Looks at the collection of a request to an operation that has not succeeded yet.
+    pub(crate) fn survey(&mut self, draft: &Draft<'c>) {
+        if draft.layout.operation.method != Method::Post {
             return;
         }
 
         // Nothing has existed below a resource of the run.
         let parents = draft.ids();
-        let has_looked = progress.creations.survey.parents.as_ref() == Some(&parents);
-        if has_looked || self.has_own_parent(draft) {
+        let has_looked = self.creations.survey.parents.as_ref() == Some(&parents);
+        if has_looked || self.known.has_own_parent(draft) {
             return;
         }
-        let Some(kind) = self.expected_kind(at) else { return };
+        let Some(kind) = self.expected_kind() else { return };
 
-        let list = self.read_list(at, &kind, &parents);
+        let list = self.read_list(&kind, &parents);
         let items = list.iter().flat_map(|list| &list.items);
         let listed = items.filter_map(|item| self.known.resources.listed(&kind, item, &parents));
         let taken: HashSet<Address> = listed.filter(|one| number_of(one).is_some()).collect();
@@ -87,9 +86,9 @@ impl<'c> Campaign<'c> {
         let has_parents = parents.len() + 1 >= kind.depth;
         let start = Address::below(&kind, &parents, highest.to_string());
         let listed = list.as_ref().map(|list| list.items.clone()).filter(|all| !all.is_empty());
-        self.progress[at].creations.survey =
+        self.creations.survey =
             Survey { parents: Some(parents.clone()), list, taken, ..Survey::default() };
-        let found = if has_parents { self.search_vacancy(at, &start, highest) } else { Vec::new() };
+        let found = if has_parents { self.search_vacancy(&start, highest) } else { Vec::new() };
 
         // Without a list, the resources that the search has read show the keys.
         let may_have_pages = listed.is_none();
@@ -97,23 +96,24 @@ impl<'c> Campaign<'c> {
         let items: Vec<&Value> =
             listed.as_ref().map_or_else(|| found.collect(), |all| all.iter().collect());
         let mut existing = items.clone();
-        existing.retain(|item| !self.has_made_up_text(item));
+        existing.retain(|item| !self.known.has_made_up_text(item));
 
         let noun = Some(kind.noun.clone());
-        let listing = Listing { at, noun, items: &items, existing: &existing, may_have_pages };
+        let listing =
+            Listing { at: self.at, noun, items: &items, existing: &existing, may_have_pages };
         self.known.keys.note_list(&listing);
         if may_have_pages {
-            self.learn_key(at, &kind, &existing, &parents);
+            self.learn_key(&kind, &existing, &parents);
         }
     }
 
     /// Searches for the address that the next new resource will have, after a response with a
     /// resource that may have existed.
-    pub(crate) fn survey_after(&mut self, at: usize, address: &Address) {
+    pub(super) fn survey_after(&mut self, address: &Address) {
         if let Some(number) = number_of(address)
-            && !self.progress[at].creations.survey.is_below_vacancy(address)
+            && !self.creations.survey.is_below_vacancy(address)
         {
-            self.search_vacancy(at, address, number);
+            self.search_vacancy(address, number);
         }
     }
 
@@ -121,12 +121,12 @@ impl<'c> Campaign<'c> {
     ///
     /// The list must have grown too. A full page may not have shown an existing resource, which a
     /// change then moves to the top.
-    pub(crate) fn has_list_gained(&mut self, at: usize, address: &Address) -> bool {
-        let survey = &self.progress[at].creations.survey;
+    pub(super) fn has_list_gained(&mut self, address: &Address) -> bool {
+        let survey = &self.creations.survey;
         let Some(reader) = survey.list.as_ref().map(|list| list.reader) else { return false };
         let Some(parents) = survey.parents.clone() else { return false };
         let Some(after) = self.read_items(reader, &parents) else { return false };
-        let Some(before) = &self.progress[at].creations.survey.list else { return false };
+        let Some(before) = &self.creations.survey.list else { return false };
 
         // A list may have the id under another name than the path.
         let opaque_id = address.ids.last().filter(|_| number_of(address).is_none());
@@ -140,8 +140,8 @@ impl<'c> Campaign<'c> {
     }
 
     /// The kind of resource that an operation creates, according to its path.
-    fn expected_kind(&self, at: usize) -> Option<ItemPath> {
-        let operation = self.operation(at);
+    fn expected_kind(&self) -> Option<ItemPath> {
+        let operation = self.known.operation(self.at);
         let kinds = &self.known.resources.kinds;
         let added = kinds.added_by(operation).filter(|_| kinds.is_creator(operation));
         let announced = || kinds.paths.iter().find(|kind| says_it_creates(operation, kind));
@@ -149,8 +149,8 @@ impl<'c> Campaign<'c> {
     }
 
     /// Prefers the list at the path of the creation to others of the same kind.
-    fn read_list(&mut self, at: usize, kind: &ItemPath, parents: &[String]) -> Option<List> {
-        let at_same_path = self.known.find(Method::Get, &self.known.operations[at].template);
+    fn read_list(&mut self, kind: &ItemPath, parents: &[String]) -> Option<List> {
+        let at_same_path = self.known.find(Method::Get, &self.known.operations[self.at].template);
         let reader = at_same_path.or_else(|| self.known.find(Method::Get, kind.collection()))?;
         let items = self.read_items(reader, parents)?;
         Some(List { reader, kind: kind.clone(), items })
@@ -167,7 +167,7 @@ impl<'c> Campaign<'c> {
 
     /// Searches the numbers above `start` next to an address, and keeps the result. Returns the
     /// bodies of the resources on the way.
-    fn search_vacancy(&mut self, at: usize, sibling: &Address, start: u32) -> Vec<Value> {
+    fn search_vacancy(&mut self, sibling: &Address, start: u32) -> Vec<Value> {
         let mut taken = Vec::new();
         let mut bodies = Vec::new();
         let vacant = first_vacant(start, |number| {
@@ -186,7 +186,7 @@ impl<'c> Campaign<'c> {
         });
 
         // A success only shows a resource if the operation can also fail.
-        let survey = &mut self.progress[at].creations.survey;
+        let survey = &mut self.creations.survey;
         survey.vacancy = vacant.map(|number| with_number(sibling, number));
         if vacant.is_some() {
             survey.taken.extend(taken);
@@ -196,7 +196,7 @@ impl<'c> Campaign<'c> {
 }
 
 /// Returns true if two addresses differ only in a serial number, and the first has the lower one.
-pub(crate) fn precedes(first: &Address, second: &Address) -> bool {
+pub(super) fn precedes(first: &Address, second: &Address) -> bool {
     let numbers = number_of(first).zip(number_of(second));
     numbers.is_some_and(|(low, high)| low < high && with_number(first, high) == *second)
 }

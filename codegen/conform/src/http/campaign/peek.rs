@@ -1,0 +1,33 @@
+//! Reads a resource without learning from the response, which would make it one that has existed
+//! before.
+
+use counterpart_model::Method;
+use counterpart_values::resources::Address;
+
+use super::builder::RequestBuilder;
+use super::knowledge::Knowledge;
+use super::probe::{Probe, READ_BY_ID, Sent};
+use super::safety::guard::Decision;
+use super::sender::Sender;
+use crate::http::client::Response;
+
+/// The request does not count towards the limit of its operation, and its response is no finding.
+pub(super) fn peek<'c>(
+    known: &Knowledge<'c>,
+    builder: &mut RequestBuilder<'c>,
+    sender: &mut Sender,
+    address: &Address,
+) -> Option<Response> {
+    let reader = known.find(Method::Get, &address.template)?;
+    if !sender.may_send_uncounted(reader) {
+        return None;
+    }
+
+    let probe = Probe::valid(builder.draft_for(known, reader, address)?, READ_BY_ID);
+    let mut sent = Sent::new(known.write_request(reader, &probe.draft)?);
+    known.query_keys(reader).iter().for_each(|edit| sent.apply(edit));
+    let is_allowed = probe.draft.allows_ids(&known.validator, &address.ids)
+        && !known.reaches_unselected(reader, &sent.request)
+        && known.decide(reader, &probe) == Decision::Send;
+    if is_allowed { sender.read(reader, &sent.request) } else { None }
+}

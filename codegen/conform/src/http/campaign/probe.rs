@@ -1,0 +1,133 @@
+//! A request to an operation before and after it is written, and its response.
+
+use counterpart_values::resources::Address;
+use serde_json::Value;
+
+use crate::http::client::{Request, Response};
+use crate::http::draft::Draft;
+use crate::http::wire;
+
+/// From this size on, a server or a proxy may refuse a request as too large without declaring it.
+const LARGE: usize = 1_000;
+
+pub(crate) const USUAL: &str = "a valid request";
+pub(crate) const READ_BY_ID: &str = "a resource is read by its id";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Valid,
+    /// A value breaks its schema.
+    Invalid,
+    /// The request may be refused before it reaches the operation, with a status that is not
+    /// declared.
+    Malformed,
+    /// The credentials are missing or wrong.
+    Unauthenticated,
+    /// Removes test data.
+    CleanUp,
+}
+
+/// A request before it is written.
+#[derive(Debug, Clone)]
+pub(crate) struct Probe<'c> {
+    pub(crate) draft: Draft<'c>,
+    pub(crate) purpose: Purpose,
+    /// A sentence about the difference from the baseline: ``the parameter `limit` is 0``.
+    pub(crate) description: String,
+    pub(crate) edits: Vec<Edit>,
+}
+
+impl<'c> Probe<'c> {
+    pub(crate) fn valid(draft: Draft<'c>, description: &str) -> Self {
+        Self {
+            draft,
+            purpose: Purpose::Valid,
+            description: description.to_owned(),
+            edits: Vec::new(),
+        }
+    }
+}
+
+/// A change of the written request.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Edit {
+    RemoveHeader(String),
+    AddHeader(String, String),
+    RemoveQuery(String),
+    AddQuery(String, String),
+    Body(Vec<u8>),
+    CutLastByte,
+}
+
+/// A written request.
+#[derive(Clone)]
+pub(crate) struct Sent {
+    pub(crate) request: Request,
+    /// The client's header fields that are omitted.
+    pub(crate) without: Vec<String>,
+    /// True if the request has failed right after it had succeeded, as a duplicate does.
+    pub(crate) is_duplicate: bool,
+}
+
+impl Sent {
+    pub(crate) fn new(request: Request) -> Self {
+        Self { request, without: Vec::new(), is_duplicate: false }
+    }
+
+    pub(crate) fn apply(&mut self, edit: &Edit) {
+        match edit {
+            Edit::RemoveHeader(name) => {
+                // The cookies of the request itself are parameters.
+                self.request
+                    .headers
+                    .retain(|(known, _)| known == "Cookie" || !known.eq_ignore_ascii_case(name));
+                self.without.push(name.clone());
+            }
+            Edit::AddHeader(name, value) => {
+                self.request.headers.push((name.clone(), value.clone()));
+            }
+            Edit::RemoveQuery(name) => wire::remove_from_query(&mut self.request, name),
+            Edit::AddQuery(name, value) => wire::add_to_query(&mut self.request, name, value),
+            Edit::Body(body) => self.request.body = Some(body.clone()),
+            Edit::CutLastByte => drop(self.request.body.as_mut().and_then(Vec::pop)),
+        }
+    }
+
+    pub(crate) fn is_large(&self) -> bool {
+        let Request { path, headers, body, .. } = &self.request;
+        path.len()
+            + headers.iter().map(|(_, value)| value.len()).sum::<usize>()
+            + body.as_ref().map_or(0, Vec::len)
+            > LARGE
+    }
+}
+
+pub(crate) struct Exchange {
+    pub(crate) sent: Sent,
+    pub(crate) response: Response,
+    pub(crate) is_success: bool,
+    /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil
+    /// now.
+    pub(crate) is_refused: bool,
+    /// Whether the server was too busy to look at the request.
+    pub(crate) is_inconclusive: bool,
+    /// The resource with which a `POST` has responded, whether it is new or not.
+    pub(crate) addressed: Option<Address>,
+    pub(crate) created: Option<Address>,
+    /// The values that were sent, if names or references of the probe had to be replaced.
+    pub(crate) rewritten: Option<Vec<Option<Value>>>,
+}
+
+impl Exchange {
+    pub(crate) fn is_absent(&self) -> bool {
+        matches!(self.response.status, 404 | 410)
+    }
+}
+
+pub(crate) fn has_string(value: &Value, text: &str) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(|item| has_string(item, text)),
+        Value::Object(members) => members.values().any(|member| has_string(member, text)),
+        other => other.as_str() == Some(text),
+    }
+}

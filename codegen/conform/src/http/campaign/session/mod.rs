@@ -1,0 +1,89 @@
+//! Sends requests for the steps, and keeps what the responses show.
+//!
+//! A step first gets the request ready. `targets` points its path at a resource, which it creates
+//! if necessary. `renewal` gives it new names or resources if it cannot succeed twice, and
+//! `cascades` if the server has deleted its resources. Each [`Probe`] then takes this way:
+//!
+//! 1. `own_references` replaces the ids of existing resources in it, and `unique` their names and
+//!    keys.
+//! 2. `lookup` asks the guard, and reads the addresses that the guard needs to know about.
+//! 3. `exchange` passes it to the [`Sender`], compares the response with the document, and hands a
+//!    success to the [`Learner`].
+//! 4. `resources` reads what the request has written.
+//!
+//! These parts are one type because they call each other: a reference may need a new resource,
+//! whose creation takes the same way.
+//!
+//! [`Probe`]: super::probe::Probe
+
+mod cascades;
+mod exchange;
+mod lookup;
+mod own_references;
+mod path_keys;
+mod renewal;
+pub(super) mod resources;
+pub(super) mod targets;
+mod unique;
+
+use std::collections::{HashMap, HashSet};
+
+use counterpart_model::Contract;
+use counterpart_values::resources::Address;
+
+use super::builder::RequestBuilder;
+use super::existing_data::ExistingData;
+use super::findings::Record;
+use super::knowledge::Knowledge;
+use super::learning::{Creations, Learner};
+use super::sender::Sender;
+use crate::http::Plan;
+use crate::http::client::{Client, Request};
+
+pub(super) struct Session<'c> {
+    pub(super) plan: &'c Plan,
+    pub(super) sender: Sender,
+    pub(super) builder: RequestBuilder<'c>,
+    pub(super) known: Knowledge<'c>,
+    pub(super) existing: ExistingData,
+    /// One for each operation of the contract.
+    pub(super) records: Vec<Record>,
+    /// One for each operation of the contract.
+    pub(super) creations: Vec<Creations>,
+    /// The operations whose requests have needed a resource that the run has yet to create.
+    pub(super) waiting: HashSet<usize>,
+
+    /// The number of creations in progress. Resources may refer to each other in a cycle.
+    nesting: usize,
+    /// The resource that was created for an operation to change.
+    reserved: HashMap<usize, Address>,
+    /// The resources that were read since the last removal. `None` before the first removal.
+    survivors: Option<HashSet<Address>>,
+    /// The last `POST` to an operation that has succeeded.
+    last_posted: HashMap<usize, Request>,
+}
+
+impl<'c> Session<'c> {
+    pub(super) fn new(plan: &'c Plan, client: Client, contract: &'c Contract) -> Self {
+        let operations = &contract.operations;
+        Self {
+            plan,
+            builder: RequestBuilder::new(contract, plan.options.seed, &client),
+            sender: Sender::new(client, plan),
+            known: Knowledge::new(plan, contract),
+            existing: ExistingData::default(),
+            records: operations.iter().map(|one| Record::new(contract, one)).collect(),
+            creations: operations.iter().map(|_| Creations::default()).collect(),
+            waiting: HashSet::new(),
+            nesting: 0,
+            reserved: HashMap::new(),
+            survivors: None,
+            last_posted: HashMap::new(),
+        }
+    }
+
+    fn learner(&mut self, at: usize) -> Learner<'_, 'c> {
+        let Self { known, builder, sender, creations, .. } = self;
+        Learner { known, builder, sender, at, creations: &mut creations[at] }
+    }
+}

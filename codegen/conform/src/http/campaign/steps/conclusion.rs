@@ -1,0 +1,283 @@
+//! Turns the records of the operations into the results of the run.
+
+use std::collections::{BTreeMap, HashMap};
+
+use counterpart_model::{Method, Operation};
+use counterpart_values::resources::title;
+
+use super::security::refused_credentials;
+use crate::http::Calls;
+use crate::http::campaign::findings::{Finding, Record, check};
+use crate::http::campaign::knowledge::Knowledge;
+use crate::http::campaign::probe::Sent;
+use crate::http::campaign::sender::Sender;
+use crate::http::campaign::session::Session;
+use crate::http::coverage::Coverage;
+use crate::http::report::{Check, Outcome, Report};
+use crate::http::results::Results;
+use crate::http::shell::quoted;
+use crate::http::symptom::{Kind, Symptom};
+
+pub(crate) struct Conclusion<'s, 'c> {
+    known: &'s Knowledge<'c>,
+    sender: &'s Sender,
+    records: &'s [Record],
+}
+
+impl<'s, 'c> Conclusion<'s, 'c> {
+    /// `outside` has the findings for undeclared paths and methods.
+    pub(crate) fn run(session: &'s Session<'c>, outside: Vec<Symptom>, report: &mut Report) {
+        let Session { known, sender, records, plan, .. } = session;
+        let mut selected: Vec<usize> = (0..records.len()).collect();
+        selected.retain(|at| {
+            let operation = known.operation(*at);
+            operation.is_served() && plan.selection.contains(operation)
+        });
+        selected.sort_by_key(|at| report_order(known.operation(*at)));
+
+        let conclusion = Self { known, sender, records };
+        let mut results = conclusion.results(&selected, outside);
+        let failure = conclusion
+            .without_success()
+            .or_else(|| refused_credentials(session))
+            .or_else(|| conclusion.untested_operations(&selected));
+        results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
+
+        let operations = selected.iter().map(|at| records[*at].reach.clone()).collect();
+        report.set_coverage(Coverage { operations });
+        report.add_results(results);
+    }
+
+    fn results(&self, selected: &[usize], outside: Vec<Symptom>) -> Results {
+        let mut results = Results::default();
+        for (at, record) in self.records.iter().enumerate() {
+            results.untested.extend(record.untested.iter().cloned());
+            if self.sender.counted(at) == 0 || record.reach.trials.missing() > 0 {
+                results.incomplete.push(title(self.known.operation(at)));
+            }
+        }
+
+        for at in selected {
+            self.add_results(*at, &mut results);
+        }
+        for symptom in outside {
+            if self.is_accepted(&symptom) {
+                results.accepted.push(symptom);
+            } else {
+                results.open.push(symptom);
+            }
+        }
+        results
+    }
+
+    fn add_results(&self, at: usize, results: &mut Results) {
+        let record = &self.records[at];
+        let has_succeeded = record.reach.has_succeeded;
+
+        // A command line may write a file, so there is only one for each heading and cause.
+        let mut lines = HashMap::new();
+        for Finding { cause, gist, outcome, message, case, sent, response } in &record.findings.0 {
+            let check = check(&title(self.known.operation(at)), *outcome, message.clone());
+            let mut symptom =
+                Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
+            if self.is_accepted(&symptom) {
+                results.accepted.push(symptom);
+                continue;
+            }
+
+            let key = (message, case.is_some().then(|| symptom.cause.clone()));
+            let line = lines.entry(key).or_insert_with(|| self.command_line(sent));
+            symptom.check.curl = Some(line.clone());
+            symptom.response.clone_from(response);
+            results.open.push(symptom);
+        }
+
+        if has_succeeded && record.reach.trials.missing() > 0 {
+            results.open.push(self.shortfall(at));
+        } else if lines.is_empty() || !has_succeeded {
+            results.open.push(self.summary(at));
+        }
+    }
+
+    /// The run deletes its resources, so the line for a duplicate has to create the original first.
+    fn command_line(&self, sent: &Sent) -> String {
+        let line = self.sender.client.curl_without(&sent.request, &sent.without);
+        if sent.is_duplicate { format!("{line}; {line}") } else { line }
+    }
+
+    fn is_accepted(&self, symptom: &Symptom) -> bool {
+        symptom.id.as_ref().is_some_and(|id| self.known.plan.accepted.contains(id))
+    }
+
+    /// The failure that the user has asked for, if an operation is not tested completely.
+    fn untested_operations(&self, selected: &[usize]) -> Option<Check> {
+        let is_untested = |at: &&usize| {
+            let reach = &self.records[**at].reach;
+            let was_to_be_called = self.known.operations[**at].skip.is_none();
+            was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
+        };
+        let subject = match selected.iter().filter(is_untested).count() {
+            count if count == 0 || !self.known.plan.fails_untested => return None,
+            1 => "1 operation was".to_owned(),
+            count => format!("{count} operations were"),
+        };
+        let message = format!("{subject} not tested completely; the warnings and skips say why");
+        Some(check("run", Outcome::Fail, message))
+    }
+
+    /// The failure of a run in which no request has succeeded, with its likely cause.
+    fn without_success(&self) -> Option<Check> {
+        if self.records.iter().any(|record| record.reach.has_succeeded) {
+            return None;
+        }
+
+        let mut responses = BTreeMap::new();
+        for (status, count) in self.records.iter().flat_map(|record| &record.reach.responses) {
+            *responses.entry(*status).or_default() += count;
+        }
+
+        let hint = match responses
+            .iter()
+            .max_by_key(|(_, count)| **count)
+            .map(|(status, _)| *status)
+        {
+            Some(401 | 403) => {
+                "the server refuses the caller, so pass valid credentials with `--header`"
+                    .to_owned()
+            }
+            Some(404 | 405) => {
+                format!(
+                    "check the base path: the paths of the document were added to {}",
+                    self.sender.client.base()
+                )
+            }
+            Some(300..=399) => {
+                "the server redirects, so check the scheme and the base path of the URL".to_owned()
+            }
+            Some(429) => "the server limits the rate, so raise its limit or `--time`".to_owned(),
+            Some(500..) => "the server fails, so read its log".to_owned(),
+            Some(_) => {
+                "the server refuses the generated values, so pass better ones with `--value`"
+                    .to_owned()
+            }
+            None if (0..self.records.len()).any(|at| self.sender.counted(at) > 0) => {
+                "the server did not respond".to_owned()
+            }
+            None if self.known.plan.options.calls == Calls::Reading => {
+                "no operation was called; `--all` also calls those that may change data".to_owned()
+            }
+            None => "no operation was called".to_owned(),
+        };
+        let counts = if responses.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", counted(&responses))
+        };
+        Some(check("run", Outcome::Fail, format!("no request succeeded{counts}; {hint}")))
+    }
+
+    /// The note for an operation without findings, or without a success.
+    fn summary(&self, at: usize) -> Symptom {
+        let record = &self.records[at];
+        let facts = &self.known.operations[at];
+        let responses = counted(&record.reach.responses);
+        let id = title(facts.operation);
+        let note = |outcome, message: String, cause: &str| {
+            Symptom::note(check(&id, outcome, message), cause)
+        };
+        let skip = |reason: &str| note(Outcome::Skip, reason.to_owned(), reason);
+        let warning = |fact: &str, advice: &str| {
+            note(
+                Outcome::Warn,
+                format!("{fact} ({responses}); {advice}"),
+                &format!("{fact}; {advice}"),
+            )
+        };
+        let flag = record.missing_reference.as_deref().map(value_flag);
+        let failure = |advice: &str| match &flag {
+            Some(flag) => {
+                let hint =
+                    format!("it only refers to existing data that you name, as with `{flag}`");
+                warning("no request succeeded", &format!("{advice}; {hint}"))
+            }
+            None => warning("no request succeeded", advice),
+        };
+
+        if let Some(reason) = &facts.skip {
+            skip(reason)
+        } else if record.reach.has_succeeded {
+            let withheld = match record.reach.trials.withheld {
+                0 => String::new(),
+                count => format!("; {count} withheld to protect existing data"),
+            };
+            note(Outcome::Pass, format!("responses: {responses}{withheld}"), "")
+        } else if let Some(flag) = flag.as_ref().filter(|_| record.withheld.is_some()) {
+            skip(&format!(
+                "it would refer to data that this run has not created, and may change or delete \
+                 it; name a resource with `{flag}`"
+            ))
+        } else if record.withheld.is_some() {
+            let reason = "it would change data that this run has not created; name a resource \
+                          with `--value`, or allow it";
+            let message = format!("{reason} with `--overwrite {}`", quoted(&id));
+            note(Outcome::Skip, message, &format!("{reason} with `--overwrite`"))
+        } else if facts.baseline.is_none() && facts.attempts > 0 {
+            skip("no valid request can be generated for this operation")
+        } else if self.sender.counted(at) == 0 {
+            skip("the run ended before this operation was called")
+        } else if record.reach.responses.is_empty() {
+            let message = "no request succeeded, because none got a response";
+            note(Outcome::Warn, message.to_owned(), message)
+        } else if record.reach.responses.keys().all(|status| *status == 429) {
+            failure("the server limits the rate, so raise its limit or `--time`")
+        } else if record.refuses_caller() {
+            let advice = "pass credentials with `--header`, or with `--value` if they are in the \
+                          query or the body";
+            warning("every request was refused", advice)
+        } else if record.reach.responses.contains_key(&404)
+            && !facts.operation.parameters.is_empty()
+        {
+            failure("if it needs an existing resource, pass a value for its parameter")
+        } else {
+            failure("it may be turned off, or need other values, which `--value` can pass")
+        }
+    }
+
+    /// The warning for an operation that has succeeded, and lacks some of its trials.
+    fn shortfall(&self, at: usize) -> Symptom {
+        let trials = &self.records[at].reach.trials;
+        let message = format!("{}, {}", trials.shortfall(), trials.reasons());
+        let check = check(&title(self.known.operation(at)), Outcome::Warn, message);
+        Symptom {
+            kind: Kind::Untested,
+            remark: Some(trials.shortfall()),
+            ..Symptom::note(check, &trials.reasons())
+        }
+    }
+}
+
+/// Collections come before their items, and removals last.
+fn report_order(operation: &Operation) -> (bool, usize, usize) {
+    let method = match operation.method {
+        Method::Post => 0,
+        Method::Get => 1,
+        _ => 2,
+    };
+    (operation.method == Method::Delete, operation.path.segments.len(), method)
+}
+
+/// `--value noteId=ID`
+fn value_flag(name: &str) -> String {
+    let argument = format!("{name}=ID");
+    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "_-.".contains(c));
+    format!("--value {}", if is_plain { argument } else { quoted(&argument) })
+}
+
+/// `5 × 200, 1 × 404`
+fn counted(responses: &BTreeMap<u16, usize>) -> String {
+    responses
+        .iter()
+        .map(|(status, count)| format!("{count} × {status}"))
+        .collect::<Vec<_>>()
+        .join(", ")
+}

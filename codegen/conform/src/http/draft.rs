@@ -8,14 +8,14 @@ use counterpart_model::{
     Text, Type,
 };
 use counterpart_values::json::scalar;
-pub(super) use counterpart_values::json::step;
-use counterpart_values::resources::{fits_in_path, item_paths};
-pub(super) use counterpart_values::vary::Encoding;
+use counterpart_values::resources::{Address, fits_in_path, item_paths, template};
 use serde_json::Value;
 
 use super::hints::Hints;
 use super::wire::{is_valid_text, typed};
 use crate::Validator;
+pub(super) use counterpart_values::json::step;
+pub(super) use counterpart_values::vary::Encoding;
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.
 #[derive(Debug)]
@@ -301,6 +301,16 @@ impl<'c> Draft<'c> {
             .iter()
             .map(|input| self.value(*input).map(text).unwrap_or_default())
             .collect()
+    }
+
+    /// The resource at or below which the request is.
+    pub(super) fn last_address(&self) -> Option<Address> {
+        Some(Address::new(item_paths(self.layout.operation).last()?, &self.ids()))
+    }
+
+    /// The resource whose path is that of the request: `/pets/7`, but none for `/pets/7/visits`.
+    pub(super) fn target(&self) -> Option<Address> {
+        self.last_address().filter(|address| address.template == template(self.layout.operation))
     }
 
     /// Returns true if the first path parameters allow these ids. An id from a response can break

@@ -7,8 +7,7 @@ use counterpart_model::{Contract, Method, Operation};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_id, is_secret, stem};
 use counterpart_values::resources::{
-    Address, Identifier, Identity, ItemPath, Key, Kinds, find, item_paths, match_path,
-    serial_number, template,
+    Address, Identifier, Identity, ItemPath, Key, Kinds, find, match_path, serial_number,
 };
 use serde_json::Value;
 
@@ -206,11 +205,9 @@ impl Resources {
     /// Takes note of the existing and the deleted resources that a successful response shows.
     pub(super) fn learn(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) {
         let operation = success.draft.layout.operation;
-        let ids = success.draft.ids();
-        let target =
-            item_paths(operation).pop().filter(|path| path.template == template(operation));
+
         self.note_values("", &success.body);
-        match (operation.method, target.map(|path| Address::new(&path, &ids))) {
+        match (operation.method, success.draft.target()) {
             (Method::Get, None) => self.learn_listed(success),
             (method @ (Method::Get | Method::Delete), Some(address)) => {
                 if self.state(&address) == Some(State::Own) {

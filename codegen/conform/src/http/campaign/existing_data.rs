@@ -9,7 +9,7 @@ use std::collections::{HashMap, HashSet};
 use counterpart_model::{Method, Operation};
 use counterpart_values::json::scalar;
 use counterpart_values::names::has_word;
-use counterpart_values::resources::{Address, item_paths, items_in, last_segment, lists_in};
+use counterpart_values::resources::{Address, items_in, last_segment, lists_in};
 use serde_json::Value;
 
 use super::Calls;
@@ -92,15 +92,13 @@ impl ExistingData {
             return;
         }
 
-        let target = item_paths(operation).pop();
-        let target = target.map(|path| Address::new(&path, &success.draft.ids()));
+        let target = success.draft.last_address();
         let state = target.as_ref().and_then(|address| known.resources.state(address));
         if matches!(state, Some(State::Own | State::Gone)) {
             return;
         }
 
-        let template = &known.operations[at].template;
-        let single = target.filter(|address| address.template == *template);
+        let single = success.draft.target();
         let length = single.is_none().then(|| items_in(&success.body).count());
         let mut resources = match single {
             Some(address) => {

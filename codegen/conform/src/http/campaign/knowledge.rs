@@ -10,7 +10,7 @@ use counterpart_model::{
     Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind,
 };
 use counterpart_values::resources::{
-    Address, ItemPath, declares_created, is_reading, item_paths, match_path, template,
+    Address, ItemPath, declares_created, is_reading, match_path, template,
 };
 use serde_json::Value;
 
@@ -191,17 +191,21 @@ impl<'c> Knowledge<'c> {
         self.can_create(kind) || self.operations.iter().any(is_excluded_creation)
     }
 
+    pub(super) fn is_own(&self, address: &Address) -> bool {
+        self.resources.state(address) == Some(State::Own)
+    }
+
     /// Returns true if a resource is below one that the run has created, and so belongs to it.
     pub(super) fn has_own_ancestor(&self, address: &Address) -> bool {
         self.resources.kinds.paths.iter().any(|outer| {
             outer.depth < address.ids.len()
                 && address.template.starts_with(&outer.template)
-                && self.resources.state(&Address::new(outer, &address.ids)) == Some(State::Own)
+                && self.is_own(&Address::new(outer, &address.ids))
         })
     }
 
     pub(super) fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
-        parent(draft).is_some_and(|parent| self.resources.state(&parent) == Some(State::Own))
+        draft.last_address().is_some_and(|parent| self.is_own(&parent))
     }
 
     /// Takes a resource for one of the run, which may change and delete it.
@@ -299,9 +303,4 @@ impl<'c> Knowledge<'c> {
         }
         all
     }
-}
-
-/// The resource at or below which a request writes.
-pub(super) fn parent(draft: &Draft<'_>) -> Option<Address> {
-    item_paths(draft.layout.operation).last().map(|path| Address::new(path, &draft.ids()))
 }

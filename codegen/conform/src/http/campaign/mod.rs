@@ -44,12 +44,16 @@
 //! | type | job | its requests |
 //! |---|---|---|
 //! | [`Session`] | gives a request its resources, sends it, and records the result | may write |
-//! | [`Learner`](learning::Learner) | finds the resource in a response, and whose it is | only read |
-//! | [`Sender`](sender::Sender) | has the client, the clock and the limits | are given to it |
-//! | [`RequestBuilder`](builder::RequestBuilder) | has the random numbers, and makes up values | none |
+//! | [`Learner`] | finds the resource in a response, and whose it is | only read |
+//! | [`Sender`] | has the client, the clock and the limits | are given to it |
+//! | [`RequestBuilder`] | has the random numbers, and makes up values | none |
 //! | [`Knowledge`] | has what responses have shown, and the guard in [`safety`] | none |
 //!
 //! A parameter or field named `at` is the index of an operation in the contract.
+//!
+//! [`Learner`]: learning::Learner
+//! [`Sender`]: sender::Sender
+//! [`RequestBuilder`]: builder::RequestBuilder
 
 mod builder;
 mod existing_data;

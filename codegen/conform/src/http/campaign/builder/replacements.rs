@@ -14,7 +14,6 @@ use crate::http::campaign::safety::fields::{Field, Kind};
 use crate::http::campaign::safety::keys::Clash;
 use crate::http::draft::{Draft, Spot};
 use crate::http::provenance::{is_unguessable, is_varied};
-use crate::http::resources::State;
 
 /// The number of random characters that make a text unique.
 const SUFFIX: usize = 6;
@@ -113,7 +112,7 @@ impl<'c> RequestBuilder<'c> {
 
         let creates_at_path =
             operation.method == Method::Put && template(operation).ends_with("{}");
-        let is_own = |path| known.resources.state(&Address::new(path, &ids)) == Some(State::Own);
+        let is_own = |path| known.is_own(&Address::new(path, &ids));
         let is_named = known.plan.value(&path.parameter) == Some(id);
         if !creates_at_path
             || is_named

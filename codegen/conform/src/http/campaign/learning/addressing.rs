@@ -97,17 +97,13 @@ impl<'c> Learner<'_, 'c> {
     /// Learns the key of the resources in a list from the first of them.
     pub(crate) fn locate_listed(&mut self, success: &Success<'_, 'c>) {
         let operation = success.draft.layout.operation;
-        let path = self
-            .known
-            .resources
-            .kinds
-            .collected_by(operation)
-            .filter(|_| operation.method == Method::Get)
-            .cloned();
+        let kinds = &self.known.resources.kinds;
+        let path =
+            kinds.collected_by(operation).filter(|_| operation.method == Method::Get).cloned();
         let (Some(path), Some(item)) = (path, success.listed().next()) else { return };
-        let identity = self.known.resources.kinds.identity(&path, item, &Value::Null);
+        let identity = kinds.identity(&path, item, &Value::Null);
         let parents = success.draft.ids();
-        let guess = self.known.resources.kinds.guessed(&path, item, &parents);
+        let guess = kinds.guessed(&path, item, &parents);
         let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
         if self.search(&unlocated, guess).is_none() {
             self.learn_key(&path, &success.listed().collect::<Vec<_>>(), &parents);
@@ -151,8 +147,7 @@ impl<'c> Learner<'_, 'c> {
     ) -> bool {
         let id = scalar(&item[name]).unwrap_or_default();
         let is_conclusive = is_unguessable(&id) || self.known.is_made_up(&id);
-        let response = self.peek(&Address::below(path, parents, id));
-        let body = response.filter(|one| one.status == 200).and_then(|one| one.json());
+        let body = self.peek_body(&Address::below(path, parents, id));
         let Some(read) = body.as_ref().map(|body| resource_in(body, path)) else { return false };
 
         // A small number may lead to another resource that happens to have it too. A creation has
@@ -187,7 +182,7 @@ impl<'c> Learner<'_, 'c> {
         let response =
             self.peek(address).filter(|response| (200..300).contains(&response.status))?;
         let body = response.json().unwrap_or_default();
-        Some(self.known.resources.kinds.identity(path, resource_in(&body, path), &Value::Null))
+        Some(self.identity_in(&body, path))
     }
 }
 

@@ -16,7 +16,6 @@ use counterpart_values::resources::{Address, ItemPath, last_segment, resource_in
 
 use super::Learner;
 use super::addressing::Unlocated;
-use crate::http::campaign::knowledge::parent;
 use crate::http::success::Success;
 
 /// Maximum number of kinds in which a resource is searched, with one request each.
@@ -63,7 +62,8 @@ impl<'c> Learner<'_, 'c> {
             self.creations.distant_misses = 0;
 
             // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
-            let is_in_place = parent(success.draft).is_none_or(|parent| parent.contains(&address));
+            let is_in_place =
+                success.draft.last_address().is_none_or(|parent| parent.contains(&address));
             let is_announced =
                 is_in_place && (says_it_creates(operation, &kind) || is_only_a_verb(operation));
             return Some(Distant { address, is_announced });
@@ -117,8 +117,7 @@ impl<'c> Learner<'_, 'c> {
             return false;
         }
 
-        let response = self.peek(address).filter(|response| response.status == 200);
-        let body = response.and_then(|response| response.json()).unwrap_or_default();
+        let body = self.peek_body(address).unwrap_or_default();
         let resource = resource_in(&body, kind);
         fields.iter().any(|(name, value)| resource.get(name) == Some(value))
     }

@@ -12,7 +12,7 @@ mod pathless;
 mod renaming;
 mod survey;
 
-use counterpart_values::resources::Address;
+use counterpart_values::resources::{Address, Identity, ItemPath, resource_in};
 use serde_json::Value;
 
 use super::builder::RequestBuilder;
@@ -73,5 +73,15 @@ impl Creations {
 impl Learner<'_, '_> {
     fn peek(&mut self, address: &Address) -> Option<Response> {
         peek(self.known, self.builder, self.sender, address)
+    }
+
+    /// The body of a response with status 200.
+    fn peek_body(&mut self, address: &Address) -> Option<Value> {
+        self.peek(address).filter(|response| response.status == 200)?.json()
+    }
+
+    /// The identifying values of the resource in a body.
+    fn identity_in(&self, body: &Value, path: &ItemPath) -> Identity {
+        self.known.resources.kinds.identity(path, resource_in(body, path), &Value::Null)
     }
 }

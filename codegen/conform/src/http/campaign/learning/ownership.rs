@@ -15,11 +15,10 @@ use counterpart_values::resources::{
 };
 use serde_json::Value;
 
-use super::Learner;
-use super::Unconfirmed;
 use super::addressing::Unlocated;
 use super::distant::Distant;
 use super::survey::precedes;
+use super::{Learner, Unconfirmed};
 use crate::http::campaign::safety::fields::{Kind, Role};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
@@ -67,8 +66,8 @@ impl<'c> Learner<'_, 'c> {
         let linked = self.known.resources.linked_by(success, links);
         let addressed = if is_creator { linked.or_else(|| self.addressed(success)) } else { None };
         if let Some(address) = addressed {
-            let is_own = self.claim(success, &address);
-            return Written { created: is_own.then(|| address.clone()), addressed: Some(address) };
+            let created = self.claim(success, &address).then(|| address.clone());
+            return self.settle(Written { addressed: Some(address), created });
         }
 
         let related =
@@ -82,9 +81,18 @@ impl<'c> Learner<'_, 'c> {
             self.note_pathless(success);
             return Written::default();
         };
-        let is_own = self.claim_distant(success, &distant);
-        let address = distant.address;
-        Written { created: is_own.then(|| address.clone()), addressed: Some(address) }
+        let created = self.claim_distant(success, &distant).then(|| distant.address.clone());
+        self.settle(Written { addressed: Some(distant.address), created })
+    }
+
+    /// The resource in a response is existing data unless the request has created it.
+    fn settle(&mut self, written: Written) -> Written {
+        written.created.iter().for_each(|address| self.known.adopt(address));
+        written
+            .addressed
+            .iter()
+            .for_each(|address| self.known.resources.add_found(address.clone()));
+        written
     }
 
     /// Like [`claim`](Self::claim), but status 201 is no proof: it may be about another resource
@@ -95,7 +103,7 @@ impl<'c> Learner<'_, 'c> {
             return false;
         }
 
-        let is_own = match self.known.resources.state(address) {
+        match self.known.resources.state(address) {
             Some(State::Own) => true,
             Some(State::Found) => false,
             _ if success.may_have_replaced => false,
@@ -104,14 +112,7 @@ impl<'c> Learner<'_, 'c> {
             None if self.was_known(success, address) => false,
             None if distant.is_announced => self.is_new_despite_status(success.draft, address),
             None => self.is_new_by_number(address),
-        };
-
-        if is_own {
-            self.known.adopt(address);
-        } else {
-            self.known.resources.add_found(address.clone());
         }
-        is_own
     }
 
     /// Returns true if an operation has responded with a number at which nothing was before.
@@ -141,11 +142,7 @@ impl<'c> Learner<'_, 'c> {
     fn has_existed(&mut self, address: &Address) -> bool {
         let is_of_run =
             matches!(self.known.resources.state(address), Some(State::Own | State::Gone));
-        let has_existed = !is_of_run && self.creations.survey.recognise(address);
-        if has_existed {
-            self.known.resources.add_found(address.clone());
-        }
-        has_existed
+        !is_of_run && self.creations.survey.recognise(address)
     }
 
     fn leave_unconfirmed(&mut self, resource: Unconfirmed) {
@@ -155,22 +152,21 @@ impl<'c> Learner<'_, 'c> {
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
     fn addressed(&mut self, success: &Success<'_, 'c>) -> Option<Address> {
-        let located = self.known.resources.located(success.response);
-        let Some(path) =
-            self.known.resources.kinds.added_by(success.draft.layout.operation).cloned()
-        else {
+        let resources = &self.known.resources;
+        let located = resources.located(success.response);
+        let Some(path) = resources.kinds.added_by(success.draft.layout.operation).cloned() else {
             return located;
         };
         let object = resource_in(&success.body, &path);
         let sent = success.sent();
         let parents = success.draft.ids();
-        let in_body = self.known.resources.kinds.guessed(&path, object, &parents);
+        let in_body = resources.kinds.guessed(&path, object, &parents);
         if in_body.is_none() && located.is_some() {
             return located;
         }
 
-        let guess = in_body.or_else(|| self.known.resources.kinds.guessed(&path, &sent, &parents));
-        let identity = self.known.resources.kinds.identity(&path, object, &sent);
+        let guess = in_body.or_else(|| resources.kinds.guessed(&path, &sent, &parents));
+        let identity = resources.kinds.identity(&path, object, &sent);
         let unlocated = Unlocated { path: &path, identity: &identity, parents: &parents };
         let Some(address) = self.locate(&unlocated, guess) else {
             // Only a made-up text shows that the resource at a path is that of this request.
@@ -185,15 +181,10 @@ impl<'c> Learner<'_, 'c> {
     /// The resource with which a `POST` such as `/repos/{owner}/{repo}/forks` responds, according
     /// to its schema.
     fn related_in(&mut self, success: &Success<'_, 'c>) -> Option<Address> {
-        let path = self
-            .known
-            .resources
-            .kinds
-            .returned_by(self.known.contract, success.draft.layout.operation)?
-            .clone();
-        let object = resource_in(&success.body, &path);
-        let identity = self.known.resources.kinds.identity(&path, object, &Value::Null);
-        let guess = self.known.resources.kinds.guessed(&path, object, &[]);
+        let kinds = &self.known.resources.kinds;
+        let path = kinds.returned_by(self.known.contract, success.draft.layout.operation)?.clone();
+        let identity = self.identity_in(&success.body, &path);
+        let guess = kinds.guessed(&path, resource_in(&success.body, &path), &[]);
         let address =
             self.locate(&Unlocated { path: &path, identity: &identity, parents: &[] }, guess)?;
         self.known
@@ -268,7 +259,7 @@ impl<'c> Learner<'_, 'c> {
             draft.fields().iter().any(is_name)
         };
 
-        let is_own = match self.known.resources.state(address) {
+        match self.known.resources.state(address) {
             Some(State::Found) => false,
             Some(State::Own | State::Gone) => status == 201 || may_be_new,
             None if is_known && !is_chosen_name() => false,
@@ -280,14 +271,7 @@ impl<'c> Learner<'_, 'c> {
                     .push(Unconfirmed { address: address.clone(), request: Vec::new() });
                 false
             }
-        };
-
-        if is_own {
-            self.known.adopt(address);
-        } else {
-            self.known.resources.add_found(address.clone());
         }
-        is_own
     }
 
     /// Whether an earlier response has shown the resource, or the request refers to it.
@@ -315,15 +299,14 @@ impl<'c> Learner<'_, 'c> {
 
         // Resources of different kinds may have the same small number, and those of different
         // parents the same name.
+        let resources = &self.known.resources;
         let has_local_name = is_collection
             && (self.known.has_own_parent(draft)
                 || (refuses_duplicates && success.response.status == 201))
-            && self
-                .known
-                .resources
+            && resources
                 .kinds
                 .added_by(operation)
-                .is_some_and(|path| self.known.resources.is_addressed_by_name(path));
+                .is_some_and(|path| resources.is_addressed_by_name(path));
         is_in_path
             || (serial_number(id).is_none()
                 && !has_local_name

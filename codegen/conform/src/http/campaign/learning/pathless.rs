@@ -10,7 +10,6 @@ use serde_json::Value;
 
 use super::distant::CREATIONS;
 use super::{Creations, Learner};
-use crate::http::campaign::knowledge::parent;
 use crate::http::campaign::safety::fields::Kind;
 use crate::http::resources::{Resources, State};
 use crate::http::success::Success;
@@ -64,7 +63,7 @@ impl<'c> Learner<'_, 'c> {
             (false, _) => return,
         };
 
-        let parent = parent(success.draft);
+        let parent = success.draft.last_address();
         let marks = match id {
             Some((name, id)) => vec![Some(format!("`{name}` is {id}"))],
             None => self.marks_in_request(success),

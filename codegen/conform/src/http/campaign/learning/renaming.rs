@@ -5,7 +5,6 @@ use counterpart_values::names::{is_id, stem};
 use counterpart_values::resources::{
     Address, ItemPath, find, fits_in_path, item_paths, resource_in, serial_number, template,
 };
-use serde_json::Value;
 
 use super::Learner;
 use crate::http::campaign::safety::fields::{Field, Kind};
@@ -18,7 +17,7 @@ impl<'c> Learner<'_, 'c> {
         let operation = success.draft.layout.operation;
         let Some(path) = item_paths(operation).pop() else { return };
         let old = Address::new(&path, &success.draft.ids());
-        if self.known.resources.state(&old) != Some(State::Own) {
+        if !self.known.is_own(&old) {
             return;
         }
 
@@ -26,11 +25,7 @@ impl<'c> Learner<'_, 'c> {
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
             _ if shown.contains(&old) => {
-                let identity = self.known.resources.kinds.identity(
-                    &path,
-                    resource_in(&success.body, &path),
-                    &Value::Null,
-                );
+                let identity = self.identity_in(&success.body, &path);
                 self.known.resources.update_aliases(&old, &identity);
             }
             Some(new) => self.learn_shown_name(success, &path, &old, new),
@@ -40,19 +35,15 @@ impl<'c> Learner<'_, 'c> {
 
     /// The addresses that the resource in a response may have.
     fn shown_addresses(&self, success: &Success<'_, 'c>, path: &ItemPath) -> Vec<Address> {
-        let object = resource_in(&success.body, path);
+        let resources = &self.known.resources;
         let parents = success.draft.ids();
-        if !self.known.resources.has_key(path) {
-            return Vec::from_iter(self.known.resources.kinds.guessed(path, object, &parents));
+        if !resources.has_key(path) {
+            let object = resource_in(&success.body, path);
+            return Vec::from_iter(resources.kinds.guessed(path, object, &parents));
         }
 
-        let identity = self.known.resources.kinds.identity(path, object, &Value::Null);
-        self.known
-            .resources
-            .candidates(path, &identity, &parents)
-            .into_iter()
-            .map(|one| one.address)
-            .collect()
+        let identity = self.identity_in(&success.body, path);
+        resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
     }
 
     /// Follows a resource to the address that the response to its update suggests.
@@ -65,11 +56,7 @@ impl<'c> Learner<'_, 'c> {
     ) {
         // The new name may be that of an existing resource. Then only an unchanged id shows that
         // the response is still about the run's own.
-        let identity = self.known.resources.kinds.identity(
-            path,
-            resource_in(&success.body, path),
-            &Value::Null,
-        );
+        let identity = self.identity_in(&success.body, path);
         let is_same = find(identity.aliases(), "id")
             .is_some_and(|id| self.known.resources.aliases(old).contains(id));
         let Some(id) =
@@ -149,8 +136,7 @@ impl<'c> Learner<'_, 'c> {
     fn may_have_moved(&mut self, path: &ItemPath, old: &Address, new: &Address) -> Option<bool> {
         let response = self.peek(new)?;
         let body = response.json().unwrap_or_default();
-        let read =
-            self.known.resources.kinds.identity(path, resource_in(&body, path), &Value::Null);
+        let read = self.identity_in(&body, path);
         // An id that is in the path changes with it.
         let id = find(self.known.resources.aliases(old), "id")
             .filter(|id| old.ids.last() != Some(&id.text));
@@ -167,8 +153,7 @@ impl<'c> Learner<'_, 'c> {
     /// elsewhere in their path, as `/repos/{owner}/{repo}` does for an owner.
     fn rename(&mut self, old: &Address, new: &Address) {
         let (Some(before), Some(after)) = (old.ids.last(), new.ids.last()) else { return };
-        let is_unique = self.known.provenance.was_written(before)
-            && self.known.provenance.is_unique_name(before);
+        let is_unique = self.known.is_made_up(before);
         let moved = |address: &Address| {
             let mut moved = address.clone();
             if old.contains(address) {

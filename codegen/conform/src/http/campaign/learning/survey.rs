@@ -159,9 +159,7 @@ impl<'c> Learner<'_, 'c> {
     fn read_items(&mut self, reader: usize, parents: &[String]) -> Option<Vec<Value>> {
         let template = self.known.operations[reader].template.clone();
         let ids = parents.get(..template.matches("{}").count())?.to_vec();
-        let response = self.peek(&Address { template, ids })?;
-
-        let body = response.json().filter(|_| response.status == 200)?;
+        let body = self.peek_body(&Address { template, ids })?;
         Some(items_in(&body).cloned().collect())
     }
 

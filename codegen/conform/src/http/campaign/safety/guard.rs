@@ -177,9 +177,8 @@ impl<'c> Knowledge<'c> {
                 && !self.provenance.is_borrowed(&field.text())
         };
         // No earlier run has written below a resource of this one.
-        let may_be_older = |address: &Address| {
-            self.resources.state(address) != Some(State::Own) && !self.has_own_ancestor(address)
-        };
+        let may_be_older =
+            |address: &Address| !self.is_own(address) && !self.has_own_ancestor(address);
         let names = self.fields(at, draft).into_iter().filter(is_made_up);
         names.map(|field| Address::below(path, &ids, field.text())).filter(may_be_older).collect()
     }
@@ -216,7 +215,7 @@ impl<'c> Knowledge<'c> {
         let is_own_or_named = |path: &ItemPath| {
             let address = Address::new(path, &ids);
             let named = self.plan.value(&path.parameter);
-            self.resources.state(&address) == Some(State::Own)
+            self.is_own(&address)
                 || named.is_some_and(|id| address.ids.last().is_some_and(|last| last == id))
         };
         let is_only_choice = !has_creator(parent)
@@ -328,9 +327,7 @@ impl<'c> Knowledge<'c> {
 
         // Everything below a resource of the run is its own. But a server may look a number up
         // without regard to the parent in the path.
-        let is_own = |parent: &ItemPath| {
-            self.resources.state(&Address::new(parent, &ids)) == Some(State::Own)
-        };
+        let is_own = |parent: &ItemPath| self.is_own(&Address::new(parent, &ids));
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
         if item_paths(operation).iter().any(is_own)
             && (!is_number || self.is_own_id(operation, &path.parameter, id))

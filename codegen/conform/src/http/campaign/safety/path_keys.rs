@@ -74,7 +74,7 @@ impl<'c> Knowledge<'c> {
         let ids = draft.ids();
         let Some(path) = item_paths(operation).pop() else { return Vec::new() };
         let address = Address::new(&path, &ids);
-        if !is_reading(operation) && self.resources.state(&address) != Some(State::Own) {
+        if !is_reading(operation) && !self.is_own(&address) {
             return Vec::new();
         }
 

@@ -80,7 +80,7 @@ impl<'c> Knowledge<'c> {
         let ids = draft.ids();
         let paths = item_paths(draft.layout.operation);
         let (Some(path), Some(id)) = (paths.last(), ids.last()) else { return false };
-        let is_own = self.resources.state(&Address::new(path, &ids)) == Some(State::Own);
+        let is_own = self.is_own(&Address::new(path, &ids));
         if is_own || self.plan.value(&path.parameter) == Some(id) {
             return false;
         }

@@ -8,7 +8,6 @@ use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, ItemPath, is_reading};
 
 use super::Session;
-use crate::http::campaign::knowledge::parent;
 use crate::http::campaign::safety::references::Reference;
 use crate::http::draft::{Draft, Spot};
 use crate::http::resources::State;
@@ -21,7 +20,7 @@ impl<'c> Session<'c> {
     /// Marks the resource in the path of an operation's baseline as gone, if it is.
     pub(super) fn check_target_of_baseline(&mut self, at: usize) {
         let baseline = self.known.baseline(at);
-        if let Some(address) = baseline.and_then(|baseline| parent(&baseline.draft)) {
+        if let Some(address) = baseline.and_then(|baseline| baseline.draft.last_address()) {
             self.forget_if_deleted(&address);
         }
     }
@@ -30,7 +29,7 @@ impl<'c> Session<'c> {
     pub(super) fn aim_at_survivor(&mut self, at: usize, draft: &mut Draft<'c>) {
         for _ in 0..MAX_CANDIDATES {
             self.aim(at, draft, 0);
-            let Some(address) = parent(draft) else { return };
+            let Some(address) = draft.last_address() else { return };
             let before = self.known.resources.state(&address);
 
             self.forget_if_deleted(&address);
@@ -83,7 +82,7 @@ impl<'c> Session<'c> {
         let own = self.known.resources.at(kind, State::Own).take(MAX_CANDIDATES);
         for address in own.cloned().collect::<Vec<_>>() {
             self.forget_if_deleted(&address);
-            if self.known.resources.state(&address) == Some(State::Own) {
+            if self.known.is_own(&address) {
                 return Some(address);
             }
         }

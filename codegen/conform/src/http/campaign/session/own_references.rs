@@ -115,9 +115,7 @@ impl<'c> Session<'c> {
     /// The newest resource of the run that the server has not deleted together with another one.
     fn look_up_remaining_own(&mut self, kind: &ItemPath) -> Option<Address> {
         let own: Vec<Address> = self.known.resources.at(kind, State::Own).cloned().collect();
-        own.into_iter().rev().take(MAX_CANDIDATES).find(|address| {
-            self.peek(address).is_none_or(|response| !matches!(response.status, 404 | 410))
-        })
+        own.into_iter().rev().take(MAX_CANDIDATES).find(|address| !self.is_absent(address))
     }
 
     fn has_valid_value(&self, reference: &Reference) -> bool {

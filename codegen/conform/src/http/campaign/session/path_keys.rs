@@ -4,7 +4,7 @@
 //! not find a resource, it is tried with the other values, and gets a [`PathKey`].
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, find, item_paths, template};
+use counterpart_values::resources::{Address, find};
 
 use super::Session;
 use crate::http::campaign::probe::{Exchange, Probe};
@@ -87,13 +87,10 @@ impl<'c> Session<'c> {
 
     /// The resource that a `DELETE` is about to remove, if it can be read.
     fn removed_by(&mut self, probe: &Probe<'c>) -> Option<Snapshot> {
-        let operation = probe.draft.layout.operation;
-        let path =
-            item_paths(operation).pop().filter(|path| path.template == template(operation))?;
-        let address = Address::new(&path, &probe.draft.ids());
-        if operation.method != Method::Delete {
-            return None;
-        }
+        let address = probe
+            .draft
+            .target()
+            .filter(|_| probe.draft.layout.operation.method == Method::Delete)?;
 
         let body = self.peek(&address).filter(|response| response.status == 200)?.body;
         let own = self.known.resources.in_state(State::Own);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use counterpart_model::Method;
-use counterpart_values::resources::{Address, is_reading, item_paths, title};
+use counterpart_values::resources::{Address, is_reading, title};
 
 use super::Session;
 use crate::http::campaign::Topic;
@@ -11,7 +11,6 @@ use crate::http::campaign::findings::Cause;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, READ_BY_ID, USUAL};
 use crate::http::id::Key;
 use crate::http::report::Outcome;
-use crate::http::resources::State;
 
 /// The time that a server gets to show a change, since it may read from a replica.
 pub(crate) const SETTLING: Duration = Duration::from_millis(250);
@@ -40,11 +39,8 @@ impl<'c> Session<'c> {
             return;
         }
 
-        let target =
-            item_paths(operation).pop().map(|path| Address::new(&path, &probe.draft.ids()));
-        let updated = target.filter(|target| {
-            !self.known.resources.kinds.is_creator(operation)
-                && self.known.resources.state(target) == Some(State::Own)
+        let updated = probe.draft.last_address().filter(|target| {
+            !self.known.resources.kinds.is_creator(operation) && self.known.is_own(target)
         });
         let Some(address) = exchange.created.clone().or(updated) else { return };
         if probe.purpose == Purpose::Invalid {

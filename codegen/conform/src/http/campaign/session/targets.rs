@@ -83,7 +83,7 @@ impl<'c> Session<'c> {
     fn reserve(&mut self, at: usize, path: &ItemPath) -> Option<Address> {
         let is_unused = |one: &Address| {
             one.template == path.template
-                && self.known.resources.state(one) == Some(State::Own)
+                && self.known.is_own(one)
                 && !self.known.is_established(at)
         };
         let unused = self.reserved.get(&at).cloned().filter(is_unused);

@@ -29,7 +29,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
         let mut statuses = HashMap::new();
         // An older resource may also refer to a newer one, which then stays until the second pass.
         for address in own.iter().rev().chain(own.iter().rev()) {
-            if self.is_still_own(address)
+            if self.session.known.is_own(address)
                 && let Some(status) = self.session.discard(address)
             {
                 statuses.insert(address, status);
@@ -38,7 +38,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
 
         for address in &own {
             // The removal of another resource may have taken this one with it.
-            if self.is_still_own(address)
+            if self.session.known.is_own(address)
                 && self.session.known.resources.has_reached(&address.template)
             {
                 self.session.visit(
@@ -48,15 +48,11 @@ impl<'s, 'c> CleanUp<'s, 'c> {
                 );
             }
 
-            if self.is_still_own(address) {
+            if self.session.known.is_own(address) {
                 let reason = self.reason_for_staying(address, statuses.get(address).copied());
                 self.leftovers.add(reason, self.session.sender.client.redact(&address.path()));
             }
         }
-    }
-
-    fn is_still_own(&self, address: &Address) -> bool {
-        self.session.known.resources.state(address) == Some(State::Own)
     }
 
     fn reason_for_staying(&self, address: &Address, status: Option<u16>) -> String {

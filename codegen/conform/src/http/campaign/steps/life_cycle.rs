@@ -5,6 +5,7 @@ use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths, t
 
 use crate::http::campaign::Topic;
 use crate::http::campaign::findings::Cause;
+use crate::http::campaign::knowledge::Baseline;
 use crate::http::campaign::probe::{Exchange, Probe};
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::resources::SETTLING;
@@ -12,6 +13,9 @@ use crate::http::id::{Key, Survivor};
 use crate::http::report::Outcome;
 use crate::http::resources::State;
 use crate::http::wire::typed;
+
+const USED: &str = "the resource was used by other operations before";
+const DELETED: &str = "the resource was deleted";
 
 /// The check of one kind of resource, with the operations that create, read and delete it.
 pub(crate) struct LifeCycle<'s, 'c> {
@@ -62,15 +66,15 @@ impl LifeCycle<'_, '_> {
     /// Takes new resources through their operations in several orders, deletes them, and calls the
     /// operations again.
     fn follow_resources(&mut self) {
+        let known = &self.session.known;
         let is_on_path = |at: &usize| {
-            let last = item_paths(self.session.known.operation(*at)).pop();
+            let last = item_paths(known.operation(*at)).pop();
             Some(*at) != self.remover
-                && self.session.known.baseline(*at).is_some()
+                && known.baseline(*at).is_some()
                 && last.is_some_and(|last| last.template == self.kind.template)
         };
 
-        let forward: Vec<usize> =
-            (0..self.session.known.operations.len()).filter(is_on_path).collect();
+        let forward: Vec<usize> = (0..known.operations.len()).filter(is_on_path).collect();
         let backward: Vec<usize> = forward.iter().rev().copied().collect();
         for steps in [&[], forward.as_slice(), &backward] {
             let Some(address) = self.session.create(self.kind) else { break };
@@ -78,14 +82,10 @@ impl LifeCycle<'_, '_> {
                 self.refer_to(&address);
             }
             for at in steps {
-                self.session.call(
-                    *at,
-                    &address,
-                    "the resource was used by other operations before",
-                );
+                self.session.call(*at, &address, USED);
             }
 
-            let is_own = self.session.known.resources.state(&address) == Some(State::Own);
+            let is_own = self.session.known.is_own(&address);
             if let Some(remover) = self.remover.filter(|_| is_own) {
                 self.check_removal(remover, &address, &forward);
                 self.refer_to(&address);
@@ -96,42 +96,28 @@ impl LifeCycle<'_, '_> {
     /// Calls the operations that have the id of a resource in their query or body. Those that write
     /// come first.
     fn refer_to(&mut self, address: &Address) {
-        let mut order: Vec<usize> = (0..self.session.known.operations.len())
-            .filter(|at| self.session.known.is_established(*at))
-            .collect();
-        order.retain(|at| self.session.known.operation(*at).method != Method::Delete);
-        order.sort_by_key(|at| is_reading(self.session.known.operation(*at)));
+        let known = &self.session.known;
+        let mut order: Vec<usize> =
+            (0..known.operations.len()).filter(|at| known.is_established(*at)).collect();
+        order.retain(|at| known.operation(*at).method != Method::Delete);
+        order.sort_by_key(|at| is_reading(known.operation(*at)));
 
         for at in order {
-            let Some(base) = self.session.known.baseline(at).map(|baseline| baseline.draft.clone())
-            else {
-                continue;
-            };
-            let reference =
-                self.session.known.leaves(&base).into_iter().find_map(|(spot, leaf)| {
-                    let refers = self
-                        .session
-                        .known
-                        .resources
-                        .kinds
-                        .referred_by(leaf.name)
-                        .any(|other| other == self.kind);
-                    let id = typed(
-                        &self.session.known.validator,
-                        leaf.ty,
-                        self.session.known.resources.id_for(leaf.name, address)?,
-                    )?;
-                    (refers && !base.layout.path.contains(&spot.input)).then_some((spot, id))
-                });
+            let known = &self.session.known;
+            let Some(Baseline { draft: base, .. }) = known.baseline(at) else { continue };
+            let reference = known.leaves(base).into_iter().find_map(|(spot, leaf)| {
+                let refers =
+                    known.resources.kinds.referred_by(leaf.name).any(|other| other == self.kind);
+                let id =
+                    typed(&known.validator, leaf.ty, known.resources.id_for(leaf.name, address)?)?;
+                (refers && !base.layout.path.contains(&spot.input)).then_some((spot, id))
+            });
 
             let Some((spot, id)) = reference else { continue };
             let mut draft = base.clone();
             draft.insert(&spot, id);
-            let state = if self.session.known.resources.state(address) == Some(State::Gone) {
-                "deleted"
-            } else {
-                "new"
-            };
+            let state =
+                if known.resources.state(address) == Some(State::Gone) { "deleted" } else { "new" };
 
             self.session.send_renewed(
                 at,
@@ -144,8 +130,7 @@ impl LifeCycle<'_, '_> {
     /// Deletes a resource, and checks that the operations in `users` no longer find it.
     fn check_removal(&mut self, remover: usize, address: &Address, users: &[usize]) {
         let before = self.session.read(address).map(|read| read.response.body);
-        let removal =
-            self.session.call(remover, address, "the resource was used by other operations before");
+        let removal = self.session.call(remover, address, USED);
         if !removal.is_some_and(|removal| matches!(removal.response.status, 200 | 204)) {
             return;
         }
@@ -161,10 +146,8 @@ impl LifeCycle<'_, '_> {
             let cause = Cause::DeletedIsFound(at);
             let has_reported_absence = self.session.records[at].has_reported_absence;
             let is_found = |exchange: &Exchange| exchange.response.status < 300;
-            let is_suspect = self
-                .session
-                .call(at, address, "the resource was deleted")
-                .is_some_and(|exchange| is_found(&exchange));
+            let is_suspect =
+                self.session.call(at, address, DELETED).is_some_and(|exchange| is_found(&exchange));
             if !is_suspect
                 || !self.session.plan.checks(Topic::LifeCycle)
                 || (Some(at) != self.reader && !has_reported_absence)
@@ -176,9 +159,7 @@ impl LifeCycle<'_, '_> {
                 std::thread::sleep(SETTLING);
             }
 
-            let Some(exchange) =
-                self.session.call(at, address, "the resource was deleted").filter(is_found)
-            else {
+            let Some(exchange) = self.session.call(at, address, DELETED).filter(is_found) else {
                 continue;
             };
             let (outcome, survivor, remark) = match &before {
@@ -200,7 +181,7 @@ impl LifeCycle<'_, '_> {
         }
 
         for at in creating {
-            self.session.call(at, address, "the resource was deleted");
+            self.session.call(at, address, DELETED);
         }
     }
 }

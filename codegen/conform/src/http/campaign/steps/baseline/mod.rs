@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use counterpart_model::Method;
 use counterpart_values::names::is_id;
-use counterpart_values::resources::{Address, is_reading, item_paths, template, title};
+use counterpart_values::resources::{Address, is_reading, item_paths, title};
 
 use crate::http::campaign::Topic;
 use crate::http::campaign::findings::Cause;
@@ -105,15 +105,13 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
         self.session.waiting.remove(&at);
 
         for (layout, recipe) in self.attempts(at) {
-            if self.session.sender.have_tests_ended() || self.session.sender.requests_left(at) == 0
-            {
+            let Session { known, builder, sender, .. } = &mut *self.session;
+            if sender.have_tests_ended() || sender.requests_left(at) == 0 {
                 break;
             }
-            self.session.known.operations[at].attempts += 1;
+            known.operations[at].attempts += 1;
 
-            let Some(mut draft) =
-                self.session.builder.draft(&self.session.known, at, &layout, recipe)
-            else {
+            let Some(mut draft) = builder.draft(known, at, &layout, recipe) else {
                 continue;
             };
             self.session.aim(at, &mut draft, recipe.choice);
@@ -165,12 +163,13 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
     /// Calls a list such as `GET /pets/{id}/visits` for existing pets too. Those of the run have
     /// few visits, or none if visits cannot be created.
     fn list_below_existing(&mut self, at: usize) {
-        let operation = self.session.known.operation(at);
+        let known = &self.session.known;
+        let operation = known.operation(at);
         let is_list = operation.method == Method::Get
-            && self.session.known.resources.kinds.collected_by(operation).is_some();
+            && known.resources.kinds.collected_by(operation).is_some();
         let Some(parent) = item_paths(operation).pop().filter(|_| is_list) else { return };
 
-        let parents = self.session.known.resources.at(&parent, State::Found).take(MAX_TARGETS);
+        let parents = known.resources.at(&parent, State::Found).take(MAX_TARGETS);
         let parents: Vec<Address> = parents.cloned().collect();
         for address in parents {
             if let Some(draft) = self.session.valid_draft_for(at, &address) {
@@ -238,22 +237,13 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
     /// Reports an update or a removal that does not find a resource which the run has created and
     /// can read.
     fn check_own_is_found(&mut self, at: usize, draft: &Draft<'c>, exchange: &Exchange) {
-        let operation = draft.layout.operation;
-        let Some(path) =
-            item_paths(operation).pop().filter(|path| path.template == template(operation))
-        else {
-            return;
-        };
-        let address = Address::new(&path, &draft.ids());
-        let has_other_ids = self
-            .session
-            .known
-            .leaves(draft)
+        let Some(address) = draft.target() else { return };
+        let leaves = self.session.known.leaves(draft);
+        let has_other_ids = leaves
             .iter()
             .any(|(spot, leaf)| is_id(leaf.name) && !draft.layout.path.contains(&spot.input));
-        let is_suspect = exchange.is_absent()
-            && !has_other_ids
-            && self.session.known.resources.state(&address) == Some(State::Own);
+        let is_suspect =
+            exchange.is_absent() && !has_other_ids && self.session.known.is_own(&address);
         if is_suspect
             && self.session.plan.checks(Topic::LifeCycle)
             && self.session.read(&address).is_some_and(|read| read.is_success)

@@ -10,7 +10,6 @@ use super::{BaselineSearch, TWICE};
 use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::campaign::safety::fields::{Kind, Role};
 use crate::http::draft::Draft;
-use crate::http::resources::State;
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;
@@ -25,8 +24,7 @@ impl<'c> BaselineSearch<'_, 'c> {
         again: &Exchange,
     ) {
         // The first response may have had an existing resource, whatever the request was.
-        let is_own =
-            |address: &Address| self.session.known.resources.state(address) == Some(State::Own);
+        let is_own = |address: &Address| self.session.known.is_own(address);
         if let Some(second) = &again.created
             && first.is_some_and(|first| !is_own(first))
         {

@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::Tester;
 use crate::http::campaign::probe::{Edit, Probe, Purpose};
+use crate::http::campaign::session::Session;
 use crate::http::client::Client;
 use crate::http::draft::{Carrier, Draft, Encoding, Input, Spot};
 use crate::http::id::Case;
@@ -102,19 +103,11 @@ impl<'c> Tester<'_, 'c> {
         index: usize,
         input: &Input<'c>,
     ) -> Vec<Trial<'c>> {
-        let recipe = self
-            .session
-            .known
-            .baseline(self.at)
-            .map(|baseline| baseline.recipe)
-            .unwrap_or_default();
+        let Session { known, builder, .. } = &mut *self.session;
+        let recipe = known.baseline(self.at).map(|baseline| baseline.recipe).unwrap_or_default();
         let examples =
-            input.origin.map(|origin| self.session.plan.hints.examples(origin)).unwrap_or_default();
-        let mut builder = self.session.builder.values(
-            &self.session.known,
-            self.at,
-            Recipe { fill: Fill::Least, ..recipe },
-        );
+            input.origin.map(|origin| known.plan.hints.examples(origin)).unwrap_or_default();
+        let mut builder = builder.values(known, self.at, Recipe { fill: Fill::Least, ..recipe });
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else {
             return Vec::new();
         };

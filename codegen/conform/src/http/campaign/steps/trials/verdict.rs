@@ -87,8 +87,9 @@ impl<'c> Tester<'_, 'c> {
         baseline: &Control<'c>,
         layout: &Rc<Layout<'c>>,
     ) -> Option<(Control<'c>, Vec<Trial<'c>>)> {
-        let recipe = self.session.known.baseline(self.at)?.recipe;
-        let mut draft = self.session.builder.draft(&self.session.known, self.at, layout, recipe)?;
+        let Session { known, builder, .. } = &mut *self.session;
+        let recipe = known.baseline(self.at)?.recipe;
+        let mut draft = builder.draft(known, self.at, layout, recipe)?;
         let parameters = layout.operation.parameters.len();
         (0..parameters).for_each(|input| draft.set(input, baseline.draft.value(input).cloned()));
 
@@ -152,14 +153,11 @@ impl<'c> Tester<'_, 'c> {
 
     /// The request with all optional parts.
     pub(super) fn full(&mut self, base: &Draft<'c>) -> Option<Draft<'c>> {
-        let recipe = self.session.known.baseline(self.at)?.recipe;
-        let mut full = self.session.builder.draft(
-            &self.session.known,
-            self.at,
-            &base.layout,
-            Recipe { fill: Fill::Most, ..recipe },
-        )?;
-        full.aim(&self.session.known.validator, &base.ids());
+        let Session { known, builder, .. } = &mut *self.session;
+        let recipe = known.baseline(self.at)?.recipe;
+        let mut full =
+            builder.draft(known, self.at, &base.layout, Recipe { fill: Fill::Most, ..recipe })?;
+        full.aim(&known.validator, &base.ids());
         Some(full)
     }
 

@@ -8,14 +8,14 @@ use counterpart_model::{
     Text, Type,
 };
 use counterpart_values::json::scalar;
+pub(super) use counterpart_values::json::step;
 use counterpart_values::resources::{Address, fits_in_path, item_paths, template};
+pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
 use super::hints::Hints;
 use super::wire::{is_valid_text, typed};
 use crate::Validator;
-pub(super) use counterpart_values::json::step;
-pub(super) use counterpart_values::vary::Encoding;
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.
 #[derive(Debug)]

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::channel;
 use std::sync::{Arc, Mutex};
 
-use counterpart_conform::http::{Plan, Report};
+use counterpart_conform::http::{Options, Plan, Report};
 use serde_json::{Value, json};
 
 use crate::support::{
@@ -314,4 +314,134 @@ fn a_list_shows_how_many_alerts_the_server_has_merged() {
     let (listed, stored) =
         count(&json!({ "post": post, "get": operation(200) }), merge, |_| json!({}));
     assert_eq!(listed, stored);
+}
+
+/// What `POST /users/signup` does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Signup {
+    Adds,
+    /// It refuses a comment that a user has.
+    AddsOnce,
+    /// It writes the comment into the next existing user, whom the list has hidden so far.
+    Claims,
+}
+
+/// The other operations for users.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Users {
+    WithoutPath,
+    WithoutList,
+    Listed,
+    /// All responses with a user have the same named schema.
+    Typed,
+}
+
+/// Returns how many users of the second creation stay, after checking that the report has each new
+/// user that stays, and that all existing ones do. A claim leaves their `name` as it is.
+fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
+    const OLD: usize = 200;
+    let user = |number: usize, name: &Value| {
+        let id = format!("3f2a9c1e-7b4d-4e8a-9c21-{number:012x}");
+        json!({ "id": id, "name": name })
+    };
+    let old: Vec<Value> = (0..OLD).map(|number| user(number, &json!("old"))).collect();
+    let users = Arc::new(Mutex::new(old));
+    let shared = Arc::clone(&users);
+    let mut count = 0;
+    let url = listen(move |request| {
+        let mut users = shared.lock().unwrap();
+        let body = request.json();
+        let segments = request.segments();
+        let index = users.iter().position(|user| user["id"].as_str() == segments.get(1).copied());
+        let is_signup = segments == ["users", "signup"];
+        let is_taken = users.iter().any(|user| user["comment"] == body["comment"]);
+
+        match (request.method.as_str(), index) {
+            ("POST", _) if !body["comment"].is_string() => Reply::json(400, &json!({})),
+            ("POST", _) if is_taken && signup != Signup::Adds => Reply::json(409, &json!({})),
+            ("POST", _) => {
+                count += 1;
+                let is_claim = is_signup && signup == Signup::Claims;
+                if !is_claim {
+                    users.push(user(OLD + count, &body["name"]));
+                }
+                let index = if is_claim { count % OLD } else { users.len() - 1 };
+                users[index]["comment"] = body["comment"].clone();
+                users[index]["signedUp"] = is_signup.into();
+                Reply::json(status, &users[index])
+            }
+            ("GET", None) if segments == ["users"] => {
+                let shown = users.iter().filter(|user| user["comment"].is_string());
+                Reply::json(200, &shown.cloned().collect())
+            }
+            ("GET", Some(index)) => Reply::json(200, &users[index]),
+            ("DELETE", Some(index)) => Reply::json(200, &users.remove(index)),
+            _ => Reply::json(404, &json!({})),
+        }
+    });
+
+    let text = json!({ "type": "string" });
+    let schema = object(&json!({ "name": text, "comment": text }), &["name", "comment"]);
+    let post = json!({ "post": writing_operation(status, &schema) });
+    let mut paths = json!({ "/users/signup": post });
+    if others != Users::WithoutPath {
+        paths["/users"] = post;
+        paths["/users/{id}"] = item("id", "string");
+    }
+    if matches!(others, Users::Listed | Users::Typed) {
+        paths["/users"]["get"] = operation(200);
+    }
+    let mut document: Value = document(&paths).parse().unwrap();
+    if others == Users::Typed {
+        document["components"]["schemas"]["User"] = object(&json!({ "id": text }), &["id"]);
+        let content =
+            json!({ "application/json": { "schema": { "$ref": "#/components/schemas/User" } } });
+        for (path, method, status) in
+            [("/users/signup", "post", status), ("/users/{id}", "get", 200)]
+        {
+            document["paths"][path][method]["responses"][status.to_string()]["content"] =
+                content.clone();
+        }
+    }
+
+    let report =
+        run(&url, &document.to_string(), &[], Plan::new(Options { requests: 25, ..all() }));
+    let context = format!("{signup:?}, {others:?}, status {status}");
+    assert!(has_succeeded(&report, "POST /users/signup"), "{context}");
+
+    let users = users.lock().unwrap();
+    let (old, new): (Vec<&Value>, Vec<&Value>) =
+        users.iter().partition(|user| user["name"] == "old");
+    assert_eq!(old.len(), OLD, "{context}");
+    let listed = json_of(&report)["leftovers"].to_string();
+    let is_listed = |user: &&Value| listed.contains(user["id"].as_str().unwrap());
+    assert!(new.iter().all(is_listed), "{context}: {listed}");
+    new.iter().filter(|user| user["signedUp"] == true).count()
+}
+
+#[test]
+fn the_users_of_a_second_creation_are_deleted() {
+    for (signup, others, status) in [
+        (Signup::AddsOnce, Users::WithoutList, 200),
+        (Signup::Adds, Users::WithoutList, 201),
+        (Signup::Adds, Users::Listed, 200),
+        (Signup::AddsOnce, Users::Typed, 200),
+        (Signup::AddsOnce, Users::Typed, 201),
+    ] {
+        assert_eq!(sign_up(signup, others, status), 0, "{signup:?}, {others:?}, status {status}");
+    }
+}
+
+#[test]
+fn they_are_only_listed_if_nothing_shows_that_they_are_new() {
+    for others in [Users::WithoutPath, Users::WithoutList] {
+        assert!(sign_up(Signup::Adds, others, 200) > 2, "{others:?}");
+    }
+}
+
+#[test]
+fn a_claim_is_no_creation_even_if_the_list_grows() {
+    for (others, status) in [(Users::Listed, 200), (Users::Listed, 201), (Users::Typed, 201)] {
+        sign_up(Signup::Claims, others, status);
+    }
 }

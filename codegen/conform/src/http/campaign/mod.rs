@@ -30,6 +30,7 @@
 //! | status 201, or the number at which it has found nothing | takes it for its own |
 //! | any other id, for the first time | leaves it, unless the list has since grown by it |
 //! | a second id, for a request that differs only in made-up values | takes it and later ones |
+//! | the request's text wherever the usual creation has one | takes it after one more sign |
 //!
 //! A request that writes stays away from all other data in three ways. It has unique names
 //! (`unique`), no value that tells existing items apart (`keys`), and only references to resources

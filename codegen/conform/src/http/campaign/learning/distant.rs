@@ -5,7 +5,7 @@
 //! the name of the property is not enough, and one of these must hold too:
 //!
 //! - The path says that it creates this kind, as `/jobs/create` and `/addJob` do.
-//! - Nothing else creates this kind, and the resource has a text that the request has made up.
+//! - The resource has a text that the request has made up, as a user has after `/users/signup`.
 //!
 //! The module `ownership` then still needs a proof that the resource is new. That is stricter in
 //! the second case, since a request can also write its text into an existing resource.
@@ -13,16 +13,18 @@
 use counterpart_model::{Method, Operation};
 use counterpart_values::names::{has_word, stem, words};
 use counterpart_values::resources::{Address, ItemPath, last_segment, resource_in, template};
+use serde_json::Value;
 
 use super::Learner;
 use super::addressing::Unlocated;
+use crate::http::draft::Draft;
 use crate::http::success::Success;
 
 /// Maximum number of kinds in which a resource is searched, with one request each.
 const MAX_KINDS: usize = 6;
 /// The responses of an operation are no longer searched after this many in a row without a result.
 const MAX_MISSES: usize = 8;
-pub(super) const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
+const CREATIONS: [&str; 6] = ["create", "new", "add", "submit", "register", "upload"];
 
 /// A resource whose id is in a response.
 pub(super) struct Distant {
@@ -42,14 +44,10 @@ impl<'c> Learner<'_, 'c> {
         self.creations.distant_misses += 1;
 
         for (kind, guess) in self.distant_candidates(success).into_iter().take(MAX_KINDS) {
-            let has_created = self.known.creators.get(&kind.template) == Some(&self.at);
             // Not every request has a made-up text, but all that succeed do the same.
-            let mut earlier = self.creations.unconfirmed.iter();
-            let has_written = earlier.any(|one| one.address.template == kind.template);
-            let is_meant = has_created
-                || has_written
+            let is_meant = self.has_written(&kind)
                 || says_it_creates(operation, &kind)
-                || (!self.has_other_creator(&kind) && self.repeats_request(success, &kind, &guess));
+                || self.repeats_request(success.draft, &kind, &guess);
             if !is_meant {
                 continue;
             }
@@ -60,6 +58,7 @@ impl<'c> Learner<'_, 'c> {
             let address = self.locate(&unlocated, Some(guess))?;
             self.known.resources.set_aliases(&address, &identity);
             self.creations.distant_misses = 0;
+            self.creations.distant_kind = Some(kind.clone());
 
             // `POST /teams/{}/addUser` responds with an existing user, who is not below the team.
             let is_in_place =
@@ -90,11 +89,16 @@ impl<'c> Learner<'_, 'c> {
                 candidates.push((kind.clone(), guess));
             }
         }
+        let expected = self.expected_kind();
         candidates.sort_by_key(|(kind, _)| {
-            let has_created = self.known.creators.get(&kind.template) == Some(&self.at);
-            (!has_created, !says_it_creates(operation, kind), self.has_other_creator(kind))
+            (!self.has_written(kind), expected.as_ref() != Some(kind), self.has_other_creator(kind))
         });
         candidates
+    }
+
+    fn has_written(&self, kind: &ItemPath) -> bool {
+        self.creations.distant_kind.as_ref() == Some(kind)
+            || self.known.creators.get(&kind.template) == Some(&self.at)
     }
 
     fn has_other_creator(&self, kind: &ItemPath) -> bool {
@@ -105,21 +109,33 @@ impl<'c> Learner<'_, 'c> {
     }
 
     /// Whether the resource at an address has a made-up text of the request, in the same property.
-    fn repeats_request(
-        &mut self,
-        success: &Success<'_, 'c>,
-        kind: &ItemPath,
-        address: &Address,
-    ) -> bool {
-        let mut fields = success.draft.fields();
-        fields.retain(|(_, value)| value.as_str().is_some_and(|text| self.known.is_made_up(text)));
-        if fields.is_empty() {
-            return false;
-        }
+    fn repeats_request(&mut self, draft: &Draft<'c>, kind: &ItemPath, address: &Address) -> bool {
+        let texts = self.made_up_texts(draft);
+        let body = if texts.is_empty() { None } else { self.peek_body(address) };
+        body.is_some_and(|body| {
+            texts.iter().any(|(name, text)| resource_in(&body, kind).get(name) == Some(text))
+        })
+    }
 
-        let body = self.peek_body(address).unwrap_or_default();
-        let resource = resource_in(&body, kind);
-        fields.iter().any(|(name, value)| resource.get(name) == Some(value))
+    /// Whether a resource has the texts of a request in each property that the usual creation of
+    /// its kind fills. A new user has the `email` of the request, but a job that a worker has
+    /// claimed still has its old `payload`. `None` if no such property can be read.
+    pub(super) fn is_filled_by(&mut self, draft: &Draft<'c>, address: &Address) -> Option<bool> {
+        let creator = *self.known.creators.get(&address.template)?;
+        let body = self.peek_body(address)?;
+        let resource = resource_in(&body, self.known.operations[creator].target.path.as_ref()?);
+
+        let usual = self.made_up_texts(&self.known.baseline(creator)?.draft);
+        let texts = self.made_up_texts(draft);
+        let shown = usual.into_iter().filter_map(|(name, _)| Some((name, resource.get(name)?)));
+        let shown = shown.filter(|(_, value)| !value.is_null());
+        shown.map(|property| texts.contains(&property)).reduce(|all, one| all && one)
+    }
+
+    fn made_up_texts<'d>(&self, draft: &'d Draft<'c>) -> Vec<(&'d str, &'d Value)> {
+        let mut fields = draft.fields();
+        fields.retain(|(_, value)| value.as_str().is_some_and(|text| self.known.is_made_up(text)));
+        fields
     }
 }
 

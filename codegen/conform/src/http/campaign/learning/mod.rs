@@ -39,6 +39,8 @@ pub(super) struct Creations {
     is_proven: bool,
     /// True if the id in a response has led to another resource, so that no id is trusted unread.
     has_led_to_another: bool,
+    /// Whether the server has refused a request that it had just accepted.
+    pub(super) refuses_repetition: bool,
     /// Resources that may be new, and are not touched.
     unconfirmed: Vec<Unconfirmed>,
     /// The requests that have created resources below those of the run, in the form of
@@ -52,6 +54,8 @@ pub(super) struct Creations {
     key_searches: usize,
     /// The number of responses in a row whose ids were tried at other paths in vain.
     distant_misses: usize,
+    /// The kind at whose path they were last found.
+    distant_kind: Option<ItemPath>,
     survey: Survey,
 }
 
@@ -61,6 +65,14 @@ struct Unconfirmed {
     address: Address,
     /// The values of the request, without those that cannot select an existing resource.
     request: Vec<Option<Value>>,
+    /// See [`Learner::is_filled_by`].
+    is_filled: bool,
+}
+
+impl Unconfirmed {
+    fn new(address: &Address) -> Self {
+        Self { address: address.clone(), request: Vec::new(), is_filled: false }
+    }
 }
 
 impl Creations {

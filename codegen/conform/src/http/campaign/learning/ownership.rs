@@ -111,25 +111,44 @@ impl<'c> Learner<'_, 'c> {
             Some(State::Gone) => true,
             None if self.was_known(success, address) => false,
             None if distant.is_announced => self.is_new_despite_status(success.draft, address),
-            None => self.is_new_by_number(address),
+            None => self.is_new_by_evidence(success, address),
         }
     }
 
-    /// Returns true if an operation has responded with a number at which nothing was before.
+    /// Returns true if an operation has responded with a number at which nothing was before, or
+    /// with a resource that consists of its request and that it has [added](Self::has_added).
     ///
-    /// Two different resources prove nothing here: `POST /jobs/claim` takes the next existing job
-    /// each time, and writes the name of the worker into it.
-    fn is_new_by_number(&mut self, address: &Address) -> bool {
+    /// Two different resources prove nothing here, and neither does a list that grows:
+    /// `POST /jobs/claim` takes the next existing job each time, writes the name of the worker into
+    /// it, and may only then show it in the list.
+    fn is_new_by_evidence(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
+        let may_be_new = !self.known.resources.precedes_run(address);
         if self.creations.is_proven {
-            return !self.known.resources.precedes_run(address);
+            return may_be_new;
         }
 
-        if self.fills_vacancy(address) {
-            self.creations.is_proven = true;
-            return true;
+        let is_filled = may_be_new && self.is_filled_by(success.draft, address) == Some(true);
+        if !(self.fills_vacancy(address) || is_filled && self.has_added(success, address)) {
+            self.survey_after(address);
+            self.creations.unconfirmed.push(Unconfirmed { is_filled, ..Unconfirmed::new(address) });
+            return false;
         }
-        self.leave_unconfirmed(Unconfirmed { address: address.clone(), request: Vec::new() });
-        false
+
+        // The refused request has repeated the one for the first resource, so that is new too.
+        if self.creations.refuses_repetition
+            && self.creations.unconfirmed.first().is_some_and(|first| first.is_filled)
+        {
+            self.known.adopt(&self.creations.unconfirmed.remove(0).address);
+        }
+        self.creations.is_proven = true;
+        true
+    }
+
+    /// Whether the status or the list shows an addition, or the server accepts each text only once.
+    fn has_added(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
+        success.response.status == 201
+            || self.creations.refuses_repetition
+            || self.has_list_gained(address)
     }
 
     /// Returns true if a resource can be read where nothing was before the request.
@@ -143,11 +162,6 @@ impl<'c> Learner<'_, 'c> {
         let is_of_run =
             matches!(self.known.resources.state(address), Some(State::Own | State::Gone));
         !is_of_run && self.creations.survey.recognise(address)
-    }
-
-    fn leave_unconfirmed(&mut self, resource: Unconfirmed) {
-        self.survey_after(&resource.address);
-        self.creations.unconfirmed.push(resource);
     }
 
     /// The resource with which a `POST` responds. It may be a new one or an existing one.
@@ -195,22 +209,23 @@ impl<'c> Learner<'_, 'c> {
     }
 
     /// Takes the resource from [`related_in`](Self::related_in) for the run's own if its path has a
-    /// name that this request has made up. Otherwise it may be the original, and not a new fork.
+    /// name that this request has made up, or other evidence shows that it is new. Otherwise it
+    /// may be the original, and not a new fork.
     fn claim_related(&mut self, success: &Success<'_, 'c>, address: &Address) {
         self.known.operations[self.at].needs_unique_names = true;
         let is_chosen = |id: &String| {
             self.known.fields(self.at, success.draft).iter().any(|field| field.text() == *id)
         };
-        if address.ids.last().is_some_and(|id| is_chosen(id) && self.known.is_made_up(id))
-            && !success.may_have_replaced
+        let has_name =
+            address.ids.last().is_some_and(|id| is_chosen(id) && self.known.is_made_up(id));
+        if success.may_have_replaced
+            || (!has_name && (self.has_existed(address) || self.was_known(success, address)))
         {
+            self.creations.unconfirmed.push(Unconfirmed::new(address));
+        } else if has_name || self.is_new_by_evidence(success, address) {
             self.known.adopt(address);
-        } else {
-            self.known.resources.add_found(address.clone());
-            self.creations
-                .unconfirmed
-                .push(Unconfirmed { address: address.clone(), request: Vec::new() });
         }
+        self.known.resources.add_found(address.clone());
     }
 
     /// The resource that a request has created at its own path, where the guard had found nothing.
@@ -266,9 +281,7 @@ impl<'c> Learner<'_, 'c> {
             None if !is_known && status == 201 && !success.may_have_replaced => true,
             None if !is_known && may_be_new => self.is_new_despite_status(draft, address),
             None => {
-                self.creations
-                    .unconfirmed
-                    .push(Unconfirmed { address: address.clone(), request: Vec::new() });
+                self.creations.unconfirmed.push(Unconfirmed::new(address));
                 false
             }
         }
@@ -332,7 +345,7 @@ impl<'c> Learner<'_, 'c> {
 
         let request = self.selective_values(draft);
         if self.known.has_own_parent(draft) {
-            let creations = &mut self.creations;
+            let creations = &mut *self.creations;
             creations.is_proven = creations.below_own.contains(&request);
             creations.below_own.push(request);
             return !self.known.resources.precedes_run(address);
@@ -340,13 +353,14 @@ impl<'c> Learner<'_, 'c> {
 
         // An operation that goes through the existing resources has different ones too, but their
         // numbers are not above all others.
-        let creations = &self.creations;
+        let creations = &*self.creations;
         let earlier = creations.unconfirmed.iter().position(|one| one.request == request);
         let is_low = creations.survey.is_below_vacancy(address)
             || creations.unconfirmed.iter().any(|one| precedes(address, &one.address));
         let is_second = earlier.is_some() && !is_low;
         if !is_second && !self.fills_vacancy(address) {
-            self.leave_unconfirmed(Unconfirmed { address: address.clone(), request });
+            self.survey_after(address);
+            self.creations.unconfirmed.push(Unconfirmed { request, ..Unconfirmed::new(address) });
             return false;
         }
 

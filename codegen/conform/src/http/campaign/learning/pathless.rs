@@ -2,13 +2,11 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Method, Operation};
+use counterpart_model::Method;
 use counterpart_values::json::scalar;
-use counterpart_values::names::has_word;
-use counterpart_values::resources::{Address, declares_created, last_segment, template};
+use counterpart_values::resources::{Address, declares_created, template};
 use serde_json::Value;
 
-use super::distant::CREATIONS;
 use super::{Creations, Learner};
 use crate::http::campaign::safety::fields::Kind;
 use crate::http::resources::{Resources, State};
@@ -55,7 +53,7 @@ impl<'c> Learner<'_, 'c> {
             (true, _) => Evidence::Strong,
             (false, Some((_, id)))
                 if (success.response.status == 202
-                    || may_be_collection(success.draft.layout.operation))
+                    || !declares_created(success.draft.layout.operation))
                     && scalar(id).is_some_and(is_unknown) =>
             {
                 Evidence::Id
@@ -98,16 +96,6 @@ impl<'c> Learner<'_, 'c> {
             _ => vec![mark_below("")],
         }
     }
-}
-
-/// Whether a path ends like `/jobs` or `/submit`, and its operation has no other status for a new
-/// resource.
-fn may_be_collection(operation: &Operation) -> bool {
-    let name = last_segment(operation);
-    !declares_created(operation)
-        && (name.ends_with('s')
-            || has_word(name, &CREATIONS)
-            || has_word(name, &["enqueue", "schedule"]))
 }
 
 impl Creations {

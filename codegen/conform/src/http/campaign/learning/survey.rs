@@ -139,13 +139,18 @@ impl<'c> Learner<'_, 'c> {
             && !before.items.iter().any(is_wanted)
     }
 
-    /// The kind of resource that an operation creates, according to its path.
-    fn expected_kind(&self) -> Option<ItemPath> {
+    /// The kind of resource that the operation may create, according to its path or its response.
+    pub(super) fn expected_kind(&self) -> Option<ItemPath> {
         let operation = self.known.operation(self.at);
         let kinds = &self.known.resources.kinds;
         let added = kinds.added_by(operation).filter(|_| kinds.is_creator(operation));
         let announced = || kinds.paths.iter().find(|kind| says_it_creates(operation, kind));
-        added.or_else(announced).cloned()
+        let returned = || kinds.returned_by(self.known.contract, operation);
+        // `/users/signup` may add to `/users`.
+        let above =
+            self.known.operations[self.at].template.rsplit_once('/').map(|(start, _)| start);
+        let adjacent = || kinds.paths.iter().find(|kind| Some(kind.collection()) == above);
+        added.or_else(announced).or_else(returned).or_else(adjacent).cloned()
     }
 
     /// Prefers the list at the path of the creation to others of the same kind.

@@ -75,7 +75,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
     /// Stops waiting for resources that will not come, such as products for a caller who may only
     /// order them. Returns true if that may help an operation, which can then use existing ones.
     fn give_up_failed_creators(&mut self) -> bool {
-        let Session { known, records, waiting, .. } = &mut self.session;
+        let Session { known, records, waiting, .. } = &mut *self.session;
         // A reference does not help an operation that the caller may not use.
         let mut waiting = waiting.clone();
         waiting.retain(|at| !known.is_established(*at) && !records[*at].refuses_caller());

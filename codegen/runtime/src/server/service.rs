@@ -129,7 +129,7 @@ impl Service {
     ///   apply to a `PATCH` or a merge patch, where the caller means "erase".
     /// - A value that matches several variants of a `oneOf`, which becomes the best match.
     /// - A body without `Content-Type`, if the operation takes only bytes, and has one media type
-    ///   or lists `application/octet-stream`.
+    ///   that is no range such as `image/*`, or lists `application/octet-stream`.
     ///
     /// All other rules hold for the value that results, so a dropped `null` satisfies no `required`
     /// or `minProperties`. A valid request has the same values as without this setting.

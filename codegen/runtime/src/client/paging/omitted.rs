@@ -5,6 +5,7 @@
 
 use super::rule::Paging;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
+use crate::client::server_message::one_line;
 use crate::json::{Json, JsonObject, Kind, Mode, Value};
 use crate::message::body::Body;
 use crate::message::{Read, Reader, Response};
@@ -42,39 +43,31 @@ impl Declarations {
         self.undeclared_nodes(body.as_raw().to_owned(), headers).is_some_and(|nodes| nodes > 0)
     }
 
-    /// The name of a filled array that the contract does not declare. A server that has another
-    /// name for the items sends one.
-    pub(super) fn undeclared_list(self, root: Value<'_>, headers: &HeaderMap) -> Option<String> {
+    /// The name of a filled array that the contract does not declare, and that is not `known`. A
+    /// server that has another name for the items sends one.
+    pub(super) fn undeclared_list(
+        self,
+        root: Value<'_>,
+        headers: &HeaderMap,
+        known: &[String],
+    ) -> Option<String> {
         let body = root.tape.raw(root.node);
-        let mut waiting = vec![(root, None)];
-        let mut lists = Vec::new();
-        while let Some((object, outermost)) = waiting.pop() {
-            let keys = (object.kind() == Kind::Object).then(|| object.tape.keys(object.node));
-            for key in keys.into_iter().flatten() {
-                let (name, value) = (object.tape.str(key), object.at(key + 1));
-                if value.nodes() == 1 || REMARKS.contains(&name.trim_start_matches('_')) {
-                    continue;
+        let lists = filled_lists(root).into_iter().filter(|list| !known.contains(&list.name));
+        let found =
+            lists.take(MOST_LISTS).find(|FilledList { value: list, outermost, .. }| {
+                if matches!(self, Self::Listed(_)) {
+                    return self.is_undeclared(&root.tape.str(*outermost), headers);
                 }
-                let outermost = outermost.unwrap_or(key);
-                match value.kind() {
-                    Kind::Array => lists.push((value, name, outermost)),
-                    _ => waiting.push((value, Some(outermost))),
-                }
-            }
-        }
-
-        let (_, name, _) = lists.into_iter().take(MOST_LISTS).find(|(list, _, outermost)| {
-            if matches!(self, Self::Listed(_)) {
-                return self.is_undeclared(&root.tape.str(*outermost), headers);
-            }
-            // The type has skipped the list if all of its content counts as undeclared. Whole
-            // responses are decoded, since they may have required properties.
-            let emptied = body.replacen(root.tape.raw(list.node), "[]", 1);
-            let nodes = |body: String| self.undeclared_nodes(body, headers);
-            let counts = nodes(body.to_owned()).zip(nodes(emptied));
-            counts.is_some_and(|(all, rest)| all.saturating_sub(rest) as usize + 1 >= list.nodes())
-        })?;
-        Some(name.into_owned())
+                // The type has skipped the list if all of its content counts as undeclared. Whole
+                // responses are decoded, since they may have required properties.
+                let emptied = body.replacen(root.tape.raw(list.node), "[]", 1);
+                let nodes = |body: String| self.undeclared_nodes(body, headers);
+                let counts = nodes(body.to_owned()).zip(nodes(emptied));
+                counts.is_some_and(|(all, rest)| {
+                    all.saturating_sub(rest) as usize + 1 >= list.nodes()
+                })
+            })?;
+        Some(found.name)
     }
 
     /// `None` if the body is invalid.
@@ -88,6 +81,34 @@ impl Declarations {
     }
 }
 
+/// An array with content, outside of any other array.
+pub(super) struct FilledList<'t> {
+    pub(super) name: String,
+    value: Value<'t>,
+    /// The key of the response's property in which it is.
+    outermost: u32,
+}
+
+pub(super) fn filled_lists(root: Value<'_>) -> Vec<FilledList<'_>> {
+    let mut waiting = vec![(root, None)];
+    let mut lists = Vec::new();
+    while let Some((object, outermost)) = waiting.pop() {
+        let keys = (object.kind() == Kind::Object).then(|| object.tape.keys(object.node));
+        for key in keys.into_iter().flatten() {
+            let (name, value) = (object.tape.str(key), object.at(key + 1));
+            if value.nodes() == 1 || REMARKS.contains(&name.trim_start_matches('_')) {
+                continue;
+            }
+            let outermost = outermost.unwrap_or(key);
+            match value.kind() {
+                Kind::Array => lists.push(FilledList { name: name.into_owned(), value, outermost }),
+                _ => waiting.push((value, Some(outermost))),
+            }
+        }
+    }
+    lists
+}
+
 /// Checks that a response without items reports no failure. The error completes the sentence "the
 /// response …".
 pub(super) fn check_empty_page(
@@ -96,8 +117,12 @@ pub(super) fn check_empty_page(
     success_code: Option<&str>,
 ) -> Result<(), String> {
     // APIs write success as 0, 1, 200 or `"OK"`, so only a page with items shows which it is.
-    if success_code.is_some_and(|success| success != result_code(root, paging)) {
-        return Err("has no items, and another result code than the page before it".to_owned());
+    let code = result_code(root, paging);
+    if success_code.is_some_and(|success| success != code) {
+        let shown = if code.is_empty() { code } else { format!(": {}", one_line(&code, 60)) };
+        return Err(format!(
+            "has no items, and another result code than the page before it{shown}"
+        ));
     }
 
     // The objects on the way to the array.
@@ -118,12 +143,18 @@ pub(super) fn check_empty_page(
 /// The JSON of the property that has the result of a call. It is empty for all that are plainly a
 /// success: none, 0, and 200 to 299.
 pub(super) fn result_code(root: Value<'_>, paging: &Paging) -> String {
-    let names = ["code", "errcode", "error_code", "errorCode"].into_iter();
+    let names =
+        ["code", "errcode", "error_code", "errorCode", "status_code", "statusCode", "status"]
+            .into_iter();
     let found = names.filter(|name| !paging.reads_property(name)).find_map(|name| {
         let value = root.get(name).filter(|value| has_content(*value))?;
         let code = value.tape.raw(value.node);
         let is_success = matches!(code.trim_matches('"').parse::<u16>(), Ok(0 | 200..300));
-        (!is_success).then(|| code.to_owned())
+        // `status` often is the state of what is listed, which may change between pages.
+        let is_result = name != "status"
+            || code == r#""fail""#
+            || code.parse::<u16>().is_ok_and(|status| status >= 400);
+        (is_result && !is_success).then(|| code.to_owned())
     });
     found.unwrap_or_default()
 }

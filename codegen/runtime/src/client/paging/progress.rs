@@ -7,7 +7,9 @@ use super::input::{PageInput, text};
 use super::link::next_link;
 use super::next_url::Surroundings;
 use super::numbering::{Flag, Numbering, Summary, Treatment};
-use super::omitted::{Declarations, check_empty_page, check_omitted_array, result_code};
+use super::omitted::{
+    Declarations, check_empty_page, check_omitted_array, filled_lists, result_code,
+};
 use super::rule::{End, Output, Paging, Path, Style, Unit};
 use super::seen::{REPEATED_CURSOR, Seen, fingerprint};
 use crate::client::send::UnsentCall;
@@ -40,8 +42,8 @@ pub(crate) struct Progress {
     previous_page: Option<u64>,
     /// The flag of the previous page.
     previous_flag: Option<Flag>,
-    /// Whether a response has had the array of items, which shows that the server uses its name.
-    has_seen_array: bool,
+    /// The filled arrays of the latest response that had the array of items, and so accompany it.
+    known_lists: Vec<String>,
     /// The [`result_code`] of the latest page with items.
     success_code: Option<String>,
 }
@@ -103,7 +105,7 @@ impl Progress {
             cursor,
             previous_page: None,
             previous_flag: None,
-            has_seen_array: false,
+            known_lists: Vec::new(),
             success_code: None,
         }
     }
@@ -240,7 +242,9 @@ impl Progress {
             self.refuse_missing_page(root, page.headers, &summary)
                 .map_err(|reason| no_page(&reason))?;
         }
-        self.has_seen_array |= array.is_some();
+        if array.is_some() {
+            self.known_lists = filled_lists(root).into_iter().map(|list| list.name).collect();
+        }
 
         if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
             let checked = numbering.check_start(&summary);
@@ -305,9 +309,7 @@ impl Progress {
         page: &Summary,
     ) -> Result<(), String> {
         check_omitted_array(root, headers, &self.paging, self.declarations)?;
-        if !self.has_seen_array
-            && let Some(name) = self.declarations.undeclared_list(root, headers)
-        {
+        if let Some(name) = self.declarations.undeclared_list(root, headers, &self.known_lists) {
             return Err(format!(
                 "has no items, but a list in `{name}`, which the contract does not declare"
             ));

@@ -57,9 +57,11 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
             json!({ "error": "busy", "data": [], "more": false, "done": true }),
             json!({ "errors": [{}], "data": null }),
             json!({ "message": "busy" }),
+            json!({ "code": 0, "rows": [1] }),
         ];
         failures.extend((length > 0).then(|| json!({ "code": 429, "msg": "busy" })));
-        failures.extend((length == 0).then(|| json!({ "code": 0, "rows": [1] })));
+        failures.extend((length > 0).then(|| json!({ "statusCode": 503, "data": [] })));
+        failures.extend((length > 0).then(|| json!({ "status": "fail", "data": [] })));
         let mut ends = vec![
             json!({ "data": [] }),
             json!({ "data": [], "success": true, "error": null, "errors": [], "rows": [1] }),
@@ -98,6 +100,13 @@ fn a_page_with_items_shows_which_code_is_a_success() {
         let expected = if is_page { Ok(1) } else { Err(PageErrorKind::NotAPage) };
         assert_eq!(read(by_cursor(), &pages).map_err(|error| error.kind()), expected, "{pages:?}");
     }
+}
+
+#[test]
+fn an_array_that_accompanied_the_items_does_not_replace_them() {
+    let pages =
+        [json!({ "data": [1], "hints": [1], "next": 1 }), json!({ "code": 0, "hints": [2] })];
+    assert_eq!(read(by_cursor(), &pages).unwrap(), 1);
 }
 
 #[test]

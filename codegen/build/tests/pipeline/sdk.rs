@@ -155,3 +155,13 @@ fn the_example_can_succeed_with_the_credential_that_most_operations_need() {
     }
     assert!(!readme.contains(".items()"), "{readme}");
 }
+
+#[test]
+fn the_example_deletes_only_if_nothing_else_is_there() {
+    let body = "requestBody: { required: true, content: { text/plain: {} } }";
+    let close = format!("  /account: {{ delete: {{ operationId: close, {DONE} }} }}");
+    let chat = format!("  /chat: {{ post: {{ operationId: chat, {body}, {DONE} }} }}");
+    let lines = ["info: { title: Chat, version: 1.0.0 }", "paths:", &close, &chat];
+    let readme = file(&build("chat", &lines).interface(Interface::V4).sdk(), "README.md");
+    assert!(readme.contains("client.chat("), "{readme}");
+}

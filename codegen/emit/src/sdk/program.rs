@@ -154,6 +154,7 @@ struct Drawbacks {
     always_fails: bool,
     /// Readers run the example with their real credentials.
     may_change_data: bool,
+    deletes: bool,
     is_deprecated: bool,
     lacks_request: bool,
     /// The server is unlikely to know a value that the example makes up.
@@ -173,6 +174,7 @@ impl Drawbacks {
         Self {
             always_fails: operation.responses.is_empty(),
             may_change_data: operation.method != Method::Get,
+            deletes: operation.method == Method::Delete,
             is_deprecated: operation.deprecated,
             lacks_request: example_request(contract, operation).is_none(),
             needs_values: required > 0,

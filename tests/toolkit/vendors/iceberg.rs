@@ -36,7 +36,8 @@ impl CatalogApi for Catalog {
         let table = format!(
             r#"{{"metadata-location":"memory://table/1.json","metadata":{{"format-version":2,
             "table-uuid":"3fa85f64-5717-4562-b3fc-2c963f66afa6","location":"memory://table",
-            "last-column-id":2,"current-schema-id":0,"schemas":[{schema}]}}}}"#
+            "last-column-id":2,"current-schema-id":0,"schemas":[{schema}],"default-spec-id":0,
+            "partition-specs":[{{"spec-id":0,"fields":[]}}]}}}}"#
         );
         Ok(CreateTableResponse::Ok { etag: None, body: decode(table.as_bytes())? })
     }

@@ -226,8 +226,12 @@ fn of_resource_definition(path: &Path) -> Product {
 
 fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product {
     // A server would need a response to invalid requests in almost every fixture.
-    let is_about_servers =
-        [codes::policy::FAULT_UNANSWERED.id, codes::lint::UNCHECKED_SCOPES.id].contains(&code);
+    let is_about_servers = [
+        codes::policy::FAULT_UNANSWERED.id,
+        codes::policy::FAULT_UNUSABLE.id,
+        codes::lint::UNCHECKED_SCOPES.id,
+    ]
+    .contains(&code);
     let sides = if is_about_servers { Sides::Both } else { Sides::Client };
     let name = "fixture".to_owned();
     let command = "cargo test".to_owned();

@@ -144,7 +144,9 @@ impl Page {
 
         let arguments = ["build", "--workspace", "--all-targets", "--quiet"];
         let output = reusing_cargo(workspace).args(arguments).output().unwrap();
-        let text = String::from_utf8(output.stderr).unwrap();
+        // The pages share a workspace, in which each crate `api` has a longer name.
+        let own_name = format!("guide_{}_api", self.name.replace('-', "_"));
+        let text = String::from_utf8(output.stderr).unwrap().replace(&own_name, "api");
         assert!(text.contains(expected), "{}.md after its change:\n{text}", self.name);
     }
 

@@ -58,7 +58,7 @@ impl Seeded {
         let mut others = product
             .diagnostics
             .iter()
-            .filter(|found| !matches!(found.code.id, "CP1170" | "CP2021" | "CP2901"));
+            .filter(|found| !matches!(found.code.id, "CP1170" | "CP2021" | "CP2026" | "CP2901"));
         assert_eq!(others.next(), None);
         product.files
     }

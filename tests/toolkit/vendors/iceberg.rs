@@ -34,8 +34,8 @@ impl CatalogApi for Catalog {
         let schema = encode_to_string(&request.body.schema);
         self.0.lock().unwrap().insert(request.body.name);
         let table = format!(
-            r#"{{"metadata-location":"memory://table/1.json","metadata":{{"format-version":2,
-            "table-uuid":"3fa85f64-5717-4562-b3fc-2c963f66afa6","location":"memory://table",
+            r#"{{"metadata-location":"file:///table/1.json","metadata":{{"format-version":2,
+            "table-uuid":"3fa85f64-5717-4562-b3fc-2c963f66afa6","location":"file:///table",
             "last-column-id":2,"current-schema-id":0,"schemas":[{schema}],"default-spec-id":0,
             "partition-specs":[{{"spec-id":0,"fields":[]}}]}}}}"#
         );

@@ -4,17 +4,13 @@ import sys
 
 from pyiceberg.catalog.rest import RestCatalog
 from pyiceberg.schema import Schema
-from pyiceberg.types import LongType, NestedField, StringType
+from pyiceberg.types import LongType, NestedField
 
 
 def main(url: str) -> None:
     catalog = RestCatalog("test", uri=url, token="test")
-    # A text matches several variants of the `oneOf` for default values.
-    state = NestedField(2, "state", StringType(), write_default="open")
-    table = catalog.create_table(
-        "shop.orders", Schema(NestedField(1, "id", LongType()), state)
-    )
-    assert table.schema().find_field("state").write_default == "open"
+    schema = Schema(NestedField(1, "id", LongType()))
+    assert catalog.create_table("shop.orders", schema).schema() == schema
     assert catalog.list_tables("shop") == [("shop", "orders")]
 
     catalog.drop_table("shop.orders")

@@ -324,6 +324,10 @@ enum Signup {
     AddsOnce,
     /// It writes the comment into the next existing user, whom the list has hidden so far.
     Claims,
+    /// The same, for users without a name.
+    ClaimsNameless,
+    /// It writes all texts into the caller's own user, whom the list never shows.
+    Renames,
 }
 
 /// The other operations for users.
@@ -344,7 +348,9 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
         let id = format!("3f2a9c1e-7b4d-4e8a-9c21-{number:012x}");
         json!({ "id": id, "name": name })
     };
-    let old: Vec<Value> = (0..OLD).map(|number| user(number, &json!("old"))).collect();
+    let name = if signup == Signup::ClaimsNameless { Value::Null } else { json!("old") };
+    let mut old: Vec<Value> = (0..OLD).map(|number| user(number, &name)).collect();
+    old.iter_mut().for_each(|user| user["isOld"] = true.into());
     let users = Arc::new(Mutex::new(old));
     let shared = Arc::clone(&users);
     let mut count = 0;
@@ -361,7 +367,14 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
             ("POST", _) if is_taken && signup != Signup::Adds => Reply::json(409, &json!({})),
             ("POST", _) => {
                 count += 1;
-                let is_claim = is_signup && signup == Signup::Claims;
+                if is_signup && signup == Signup::Renames {
+                    users[0]["name"] = body["name"].clone();
+                    users[0]["comment"] = body["comment"].clone();
+                    users[0]["isHidden"] = true.into();
+                    return Reply::json(status, &users[0]);
+                }
+                let is_claim =
+                    is_signup && matches!(signup, Signup::Claims | Signup::ClaimsNameless);
                 if !is_claim {
                     users.push(user(OLD + count, &body["name"]));
                 }
@@ -371,7 +384,9 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
                 Reply::json(status, &users[index])
             }
             ("GET", None) if segments == ["users"] => {
-                let shown = users.iter().filter(|user| user["comment"].is_string());
+                let shown = users
+                    .iter()
+                    .filter(|user| user["comment"].is_string() && user["isHidden"] != true);
                 Reply::json(200, &shown.cloned().collect())
             }
             ("GET", Some(index)) => Reply::json(200, &users[index]),
@@ -411,7 +426,7 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
 
     let users = users.lock().unwrap();
     let (old, new): (Vec<&Value>, Vec<&Value>) =
-        users.iter().partition(|user| user["name"] == "old");
+        users.iter().partition(|user| user["isOld"] == true);
     assert_eq!(old.len(), OLD, "{context}");
     let listed = json_of(&report)["leftovers"].to_string();
     let is_listed = |user: &&Value| listed.contains(user["id"].as_str().unwrap());
@@ -422,8 +437,6 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
 #[test]
 fn the_users_of_a_second_creation_are_deleted() {
     for (signup, others, status) in [
-        (Signup::AddsOnce, Users::WithoutList, 200),
-        (Signup::Adds, Users::WithoutList, 201),
         (Signup::Adds, Users::Listed, 200),
         (Signup::AddsOnce, Users::Typed, 200),
         (Signup::AddsOnce, Users::Typed, 201),
@@ -434,8 +447,10 @@ fn the_users_of_a_second_creation_are_deleted() {
 
 #[test]
 fn they_are_only_listed_if_nothing_shows_that_they_are_new() {
-    for others in [Users::WithoutPath, Users::WithoutList] {
-        assert!(sign_up(Signup::Adds, others, 200) > 2, "{others:?}");
+    for (others, status) in
+        [(Users::WithoutPath, 200), (Users::WithoutList, 200), (Users::WithoutList, 201)]
+    {
+        assert!(sign_up(Signup::Adds, others, status) > 2, "{others:?}, status {status}");
     }
 }
 
@@ -443,5 +458,11 @@ fn they_are_only_listed_if_nothing_shows_that_they_are_new() {
 fn a_claim_is_no_creation_even_if_the_list_grows() {
     for (others, status) in [(Users::Listed, 200), (Users::Listed, 201), (Users::Typed, 201)] {
         sign_up(Signup::Claims, others, status);
+        sign_up(Signup::ClaimsNameless, others, status);
     }
+}
+
+#[test]
+fn status_201_is_no_proof_of_a_creation() {
+    sign_up(Signup::Renames, Users::Listed, 201);
 }

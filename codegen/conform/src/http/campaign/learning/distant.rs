@@ -126,10 +126,17 @@ impl<'c> Learner<'_, 'c> {
         let resource = resource_in(&body, self.known.operations[creator].target.path.as_ref()?);
 
         let usual = self.made_up_texts(&self.known.baseline(creator)?.draft);
-        let texts = self.made_up_texts(draft);
         let shown = usual.into_iter().filter_map(|(name, _)| Some((name, resource.get(name)?)));
-        let shown = shown.filter(|(_, value)| !value.is_null());
-        shown.map(|property| texts.contains(&property)).reduce(|all, one| all && one)
+
+        // Trials also send short texts and omit properties, which says too little at first.
+        let is_proven = self.creations.is_proven;
+        let sent = if is_proven { draft.fields() } else { self.made_up_texts(draft) };
+        let is_sent =
+            |(name, value): (&str, &Value)| match sent.iter().find(|(own, _)| *own == name) {
+                Some((_, own)) => *own == value,
+                None => is_proven && value.is_null(),
+            };
+        shown.map(is_sent).reduce(|all, one| all && one)
     }
 
     fn made_up_texts<'d>(&self, draft: &'d Draft<'c>) -> Vec<(&'d str, &'d Value)> {

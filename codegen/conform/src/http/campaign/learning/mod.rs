@@ -39,8 +39,6 @@ pub(super) struct Creations {
     is_proven: bool,
     /// True if the id in a response has led to another resource, so that no id is trusted unread.
     has_led_to_another: bool,
-    /// Whether the server has refused a request that it had just accepted.
-    pub(super) refuses_repetition: bool,
     /// Resources that may be new, and are not touched.
     unconfirmed: Vec<Unconfirmed>,
     /// The requests that have created resources below those of the run, in the form of
@@ -65,13 +63,11 @@ struct Unconfirmed {
     address: Address,
     /// The values of the request, without those that cannot select an existing resource.
     request: Vec<Option<Value>>,
-    /// See [`Learner::is_filled_by`].
-    is_filled: bool,
 }
 
 impl Unconfirmed {
     fn new(address: &Address) -> Self {
-        Self { address: address.clone(), request: Vec::new(), is_filled: false }
+        Self { address: address.clone(), request: Vec::new() }
     }
 }
 

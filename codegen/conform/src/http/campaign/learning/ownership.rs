@@ -17,6 +17,7 @@ use serde_json::Value;
 
 use super::addressing::Unlocated;
 use super::distant::Distant;
+use super::survey::number_of;
 use super::survey::precedes;
 use super::{Learner, Unconfirmed};
 use crate::http::campaign::safety::fields::{Kind, Role};
@@ -116,39 +117,27 @@ impl<'c> Learner<'_, 'c> {
     }
 
     /// Returns true if an operation has responded with a number at which nothing was before, or
-    /// with a resource that consists of its request and that it has [added](Self::has_added).
+    /// with a resource that consists of its request and that the list has gained.
     ///
     /// Two different resources prove nothing here, and neither does a list that grows:
     /// `POST /jobs/claim` takes the next existing job each time, writes the name of the worker into
-    /// it, and may only then show it in the list.
+    /// it, and may only then show it in the list. Status 201 proves nothing either, since some
+    /// frameworks send it for every `POST`.
     fn is_new_by_evidence(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
-        let may_be_new = !self.known.resources.precedes_run(address);
-        if self.creations.is_proven {
-            return may_be_new;
-        }
-
-        let is_filled = may_be_new && self.is_filled_by(success.draft, address) == Some(true);
-        if !(self.fills_vacancy(address) || is_filled && self.has_added(success, address)) {
+        // A random id tells nothing about its age, so each such resource needs its own evidence.
+        let is_counted = self.creations.is_proven && number_of(address).is_some();
+        let is_new = !self.known.resources.precedes_run(address)
+            && (is_counted
+                || self.fills_vacancy(address)
+                || self.is_filled_by(success.draft, address) == Some(true)
+                    && self.has_list_gained(address));
+        if is_new {
+            self.creations.is_proven = true;
+        } else if !is_counted {
             self.survey_after(address);
-            self.creations.unconfirmed.push(Unconfirmed { is_filled, ..Unconfirmed::new(address) });
-            return false;
+            self.creations.unconfirmed.push(Unconfirmed::new(address));
         }
-
-        // The refused request has repeated the one for the first resource, so that is new too.
-        if self.creations.refuses_repetition
-            && self.creations.unconfirmed.first().is_some_and(|first| first.is_filled)
-        {
-            self.known.adopt(&self.creations.unconfirmed.remove(0).address);
-        }
-        self.creations.is_proven = true;
-        true
-    }
-
-    /// Whether the status or the list shows an addition, or the server accepts each text only once.
-    fn has_added(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
-        success.response.status == 201
-            || self.creations.refuses_repetition
-            || self.has_list_gained(address)
+        is_new
     }
 
     /// Returns true if a resource can be read where nothing was before the request.
@@ -360,7 +349,7 @@ impl<'c> Learner<'_, 'c> {
         let is_second = earlier.is_some() && !is_low;
         if !is_second && !self.fills_vacancy(address) {
             self.survey_after(address);
-            self.creations.unconfirmed.push(Unconfirmed { request, ..Unconfirmed::new(address) });
+            self.creations.unconfirmed.push(Unconfirmed { address: address.clone(), request });
             return false;
         }
 

@@ -228,7 +228,7 @@ fn first_vacant(start: u32, mut is_taken: impl FnMut(u32) -> Option<bool>) -> Op
     Some(vacant)
 }
 
-fn number_of(address: &Address) -> Option<u32> {
+pub(super) fn number_of(address: &Address) -> Option<u32> {
     serial_number(address.ids.last()?)
 }
 

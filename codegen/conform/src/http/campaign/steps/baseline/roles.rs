@@ -46,7 +46,6 @@ impl<'c> BaselineSearch<'_, 'c> {
     ) {
         let mut fields = self.session.known.fields(at, draft);
         let is_refused = matches!(again.response.status, 400 | 409 | 412 | 422);
-        self.session.creations[at].refuses_repetition = is_refused;
         let addresses = first.zip(again.addressed.as_ref());
         if is_refused || addresses.is_some_and(|(first, second)| first != second) {
             let roles = fields.into_iter().map(|field| (field.place, Role::DoesNotSelect));

@@ -208,7 +208,7 @@ impl Source {
         }
 
         if found.len() > 1 {
-            let names = Vec::from_iter(found.into_keys()).join("`, `");
+            let names = found.into_keys().collect::<Vec<_>>().join("`, `");
             return Err(format!("the project has several documents; name one of `{names}`"));
         }
         let only = found.into_values().next();
@@ -224,8 +224,8 @@ impl Source {
         };
         let includes = self.includes.iter().map(copied).collect::<Result<_, _>>()?;
         if self.has_saved_overlays {
-            let copies = self.overlays.iter().filter_map(|path| export.overlay(path).transpose());
-            self.overlays = copies.collect::<Result<_, _>>()?;
+            let saved = self.overlays.iter().filter_map(|path| export.overlay(path).transpose());
+            self.overlays = saved.collect::<Result<_, _>>()?;
         }
 
         let prefix = format!("{revision}:");

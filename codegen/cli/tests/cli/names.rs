@@ -1,7 +1,5 @@
 //! The keys `words` and `keep-repeated-ids` of `counterpart.toml`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::PathBuf;
 

@@ -114,10 +114,10 @@ async fn nothing_specific_is_claimed_or_made_up() {
 #[tokio::test]
 async fn a_problem_lists_violations_only_in_a_list_that_is_meant_for_them() {
     let pointer = ("pointer", "{ type: string, format: json-pointer }");
-    let pointed = object(&[pointer, ("detail", "{ type: string }")]);
+    let violation = object(&[pointer, ("detail", "{ type: string }")]);
     for (name, items, is_filled) in [
         ("field_errors", "{ type: string }", true),
-        ("errors", pointed.as_str(), true),
+        ("errors", violation.as_str(), true),
         ("errors", "{ type: string, format: uuid }", false),
         ("invalid_skus", "{ type: string }", false),
     ] {

@@ -189,6 +189,7 @@ pub(super) fn is_general(status: u16) -> bool {
 pub(super) type Members = Vec<(String, FaultSource)>;
 
 /// Fills a response, and notes what is missing in it.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(super) struct Fill<'s> {
     pub(super) source: Source<'s>,
     /// The status, if the names of properties decide about their values.

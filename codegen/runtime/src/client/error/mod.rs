@@ -208,9 +208,11 @@ impl<E> Error<E> {
     /// The ways in which the request or the response violates the contract, one sentence each.
     pub fn violations(&self) -> &[String] {
         match &*self.details {
-            Details::Failure(Failure::InvalidRequest(sentences), _) => sentences,
             Details::Failure(Failure::Decode(failure), _) => &failure.sentences,
-            Details::Failure(_, Report { mismatch: Mismatch::Content(sentences), .. }) => sentences,
+            Details::Failure(Failure::InvalidRequest(sentences), _)
+            | Details::Failure(_, Report { mismatch: Mismatch::Content(sentences), .. }) => {
+                sentences
+            }
             _ => &[],
         }
     }

@@ -60,14 +60,14 @@ impl From<Service> for axum::Router {
         let unknown = Mount { service: service.clone(), entrance: Entrance::Fallback };
         let mut router =
             Self::new().without_v07_checks().layer(from_fn_with_state(unknown, handle_instead));
-        let routes = routes(service.surface().operations, &service.inner.base_paths);
+        let all_routes = routes(service.surface().operations, &service.inner.base_paths);
         let known = Mount { service, entrance: Entrance::Route };
         // The response for other methods is part of a route and inside its layers, so it may run an
         // operation. It has to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and
         // not to that of `GET /pets/{id}`.
         let other_methods =
             MethodRouter::new().layer(from_fn_with_state(known.clone(), handle_instead));
-        for Route { template, methods, is_open } in routes {
+        for Route { template, methods, is_open } in all_routes {
             // Axum adds `Allow` to responses for other methods, and a passed response must stay as
             // it is.
             let others = if is_open { any_service(known.clone()) } else { other_methods.clone() };

@@ -69,11 +69,11 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
         ];
         let is_announced = sign > 0 && length > 0;
         let is_promised = is_announced || (style == 0 && length > 0);
-        let list = if is_promised { &mut failures } else { &mut ends };
-        list.push(json!({ "code": 404, "data": [] }));
+        let group = if is_promised { &mut failures } else { &mut ends };
+        group.push(json!({ "code": 404, "data": [] }));
         let bare = [json!({}), json!({ "code": 0, "msg": "ok" })];
-        let list = if is_announced { &mut failures } else { &mut ends };
-        list.extend(bare);
+        let group = if is_announced { &mut failures } else { &mut ends };
+        group.extend(bare);
 
         let fails = random.percent(50);
         let last = random.one(if fails { &failures[..] } else { &ends[..] }).clone();

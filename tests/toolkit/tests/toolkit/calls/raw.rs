@@ -104,7 +104,7 @@ async fn a_token_is_requested_unless_the_request_has_its_own() {
 
     let sent = api.requests.lock().unwrap();
     assert_eq!(
-        Vec::from_iter(sent.iter().map(|one| &one.headers()["authorization"])),
+        sent.iter().map(|one| &one.headers()["authorization"]).collect::<Vec<_>>(),
         ["Own", "Bearer t"]
     );
 }

@@ -350,7 +350,15 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
     };
     let name = if signup == Signup::ClaimsNameless { Value::Null } else { json!("old") };
     let mut old: Vec<Value> = (0..OLD).map(|number| user(number, &name)).collect();
-    old.iter_mut().for_each(|user| user["isOld"] = true.into());
+    for user in &mut old {
+        user["isOld"] = true.into();
+        // Go and Jackson can omit `null`.
+        if let Value::Object(properties) = user
+            && status == 201
+        {
+            properties.retain(|_, value| !value.is_null());
+        }
+    }
     let users = Arc::new(Mutex::new(old));
     let shared = Arc::clone(&users);
     let mut count = 0;

@@ -126,7 +126,10 @@ impl<'c> Learner<'_, 'c> {
         let resource = resource_in(&body, self.known.operations[creator].target.path.as_ref()?);
 
         let usual = self.made_up_texts(&self.known.baseline(creator)?.draft);
-        let shown = usual.into_iter().filter_map(|(name, _)| Some((name, resource.get(name)?)));
+        let shown = usual.into_iter().filter_map(|(name, _)| match resource.get(name) {
+            None if self.creations.survey.hides(name) => None,
+            value => Some((name, value.unwrap_or(&Value::Null))),
+        });
 
         // Trials also send short texts and omit properties, which says too little at first.
         let is_proven = self.creations.is_proven;

@@ -37,6 +37,8 @@ pub(super) struct Learner<'l, 'c> {
 pub(super) struct Creations {
     /// Whether the operation has shown that it adds resources.
     is_proven: bool,
+    /// Whether it has added one at the next vacant number.
+    has_counter: bool,
     /// True if the id in a response has led to another resource, so that no id is trusted unread.
     has_led_to_another: bool,
     /// Resources that may be new, and are not touched.

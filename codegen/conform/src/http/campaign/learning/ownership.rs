@@ -17,7 +17,6 @@ use serde_json::Value;
 
 use super::addressing::Unlocated;
 use super::distant::Distant;
-use super::survey::number_of;
 use super::survey::precedes;
 use super::{Learner, Unconfirmed};
 use crate::http::campaign::safety::fields::{Kind, Role};
@@ -124,16 +123,20 @@ impl<'c> Learner<'_, 'c> {
     /// it, and may only then show it in the list. Status 201 proves nothing either, since some
     /// frameworks send it for every `POST`.
     fn is_new_by_evidence(&mut self, success: &Success<'_, 'c>, address: &Address) -> bool {
+        let may_be_new = !self.known.resources.precedes_run(address);
+        if self.creations.has_counter {
+            return may_be_new;
+        }
+
         // A random id tells nothing about its age, so each such resource needs its own evidence.
-        let is_counted = self.creations.is_proven && number_of(address).is_some();
-        let is_new = !self.known.resources.precedes_run(address)
-            && (is_counted
-                || self.fills_vacancy(address)
-                || self.is_filled_by(success.draft, address) == Some(true)
-                    && self.has_list_gained(address));
+        self.creations.has_counter = may_be_new && self.fills_vacancy(address);
+        let is_new = self.creations.has_counter
+            || may_be_new
+                && self.is_filled_by(success.draft, address) == Some(true)
+                && self.has_list_gained(address);
         if is_new {
             self.creations.is_proven = true;
-        } else if !is_counted {
+        } else {
             self.survey_after(address);
             self.creations.unconfirmed.push(Unconfirmed::new(address));
         }

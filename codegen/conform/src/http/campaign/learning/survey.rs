@@ -46,6 +46,13 @@ impl Survey {
         self.vacancy.as_ref() == Some(address)
     }
 
+    /// Returns true if no item of the list has a property, as with a password.
+    pub(super) fn hides(&self, name: &str) -> bool {
+        self.list.as_ref().is_some_and(|List { items, .. }| {
+            !items.is_empty() && items.iter().all(|item| item.get(name).is_none())
+        })
+    }
+
     /// Returns true if a counter has passed the number in an address, so it would not assign it.
     pub(super) fn is_below_vacancy(&self, address: &Address) -> bool {
         self.vacancy.as_ref().is_some_and(|vacancy| precedes(address, vacancy))
@@ -228,7 +235,7 @@ fn first_vacant(start: u32, mut is_taken: impl FnMut(u32) -> Option<bool>) -> Op
     Some(vacant)
 }
 
-pub(super) fn number_of(address: &Address) -> Option<u32> {
+fn number_of(address: &Address) -> Option<u32> {
     serial_number(address.ids.last()?)
 }
 

@@ -3,6 +3,8 @@
 //! Many servers omit an empty array, or write `null`. Others report a failure with the status 200:
 //! `{"error":"try again"}`. Taking that for an empty page would cut the list short.
 
+use std::collections::BTreeSet;
+
 use super::rule::Paging;
 use crate::client::incoming::{Arrived, ExpectedResponses, arrived};
 use crate::client::server_message::one_line;
@@ -49,7 +51,7 @@ impl Declarations {
         self,
         root: Value<'_>,
         headers: &HeaderMap,
-        known: &[String],
+        known: &BTreeSet<String>,
     ) -> Option<String> {
         let body = root.tape.raw(root.node);
         let lists = filled_lists(root).into_iter().filter(|list| !known.contains(&list.name));

@@ -2,6 +2,8 @@
 //!
 //! Nothing here is generic, so it is compiled once for all operations.
 
+use std::collections::BTreeSet;
+
 use super::error::{PageError, PageErrorKind};
 use super::input::{PageInput, text};
 use super::link::next_link;
@@ -42,8 +44,8 @@ pub(crate) struct Progress {
     previous_page: Option<u64>,
     /// The flag of the previous page.
     previous_flag: Option<Flag>,
-    /// The filled arrays of the latest response that had the array of items, and so accompany it.
-    known_lists: Vec<String>,
+    /// The filled arrays of responses that had the array of items, and so only accompany it.
+    known_lists: BTreeSet<String>,
     /// The [`result_code`] of the latest page with items.
     success_code: Option<String>,
 }
@@ -105,7 +107,7 @@ impl Progress {
             cursor,
             previous_page: None,
             previous_flag: None,
-            known_lists: Vec::new(),
+            known_lists: BTreeSet::new(),
             success_code: None,
         }
     }
@@ -230,8 +232,10 @@ impl Progress {
             let is_guessed =
                 matches!(self.paging.style, Style::LastItem { .. } | Style::Numbered { .. })
                     && !self.is_announced();
-            let code = result_code(root, &self.paging).trim_matches('"').parse();
-            let is_beyond_end = is_guessed && code.is_ok_and(refuses_position);
+            let code = result_code(root, &self.paging);
+            let code = code.trim_matches('"');
+            let is_refusal = code == "fail" || code.parse().is_ok_and(refuses_position);
+            let is_beyond_end = is_guessed && is_refusal;
             let success_code = self.success_code.as_deref().filter(|_| !is_beyond_end);
             check_empty_page(root, &self.paging, success_code)
                 .map_err(|reason| no_page(&reason))?;
@@ -243,7 +247,7 @@ impl Progress {
                 .map_err(|reason| no_page(&reason))?;
         }
         if array.is_some() {
-            self.known_lists = filled_lists(root).into_iter().map(|list| list.name).collect();
+            self.known_lists.extend(filled_lists(root).into_iter().map(|list| list.name));
         }
 
         if let Some(numbering) = self.numbering.as_ref().filter(|it| it.is_checking_start()) {
@@ -309,7 +313,10 @@ impl Progress {
         page: &Summary,
     ) -> Result<(), String> {
         check_omitted_array(root, headers, &self.paging, self.declarations)?;
-        if let Some(name) = self.declarations.undeclared_list(root, headers, &self.known_lists) {
+        let is_declared_end = self.success_code.is_some() && page.flag == Some(Flag::Last);
+        if !is_declared_end
+            && let Some(name) = self.declarations.undeclared_list(root, headers, &self.known_lists)
+        {
             return Err(format!(
                 "has no items, but a list in `{name}`, which the contract does not declare"
             ));

@@ -61,7 +61,6 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
         ];
         failures.extend((length > 0).then(|| json!({ "code": 429, "msg": "busy" })));
         failures.extend((length > 0).then(|| json!({ "statusCode": 503, "data": [] })));
-        failures.extend((length > 0).then(|| json!({ "status": "fail", "data": [] })));
         let mut ends = vec![
             json!({ "data": [] }),
             json!({ "data": [], "success": true, "error": null, "errors": [], "rows": [1] }),
@@ -71,6 +70,7 @@ fn a_failure_never_ends_a_list_and_an_empty_page_does() {
         let is_promised = is_announced || (style == 0 && length > 0);
         let group = if is_promised { &mut failures } else { &mut ends };
         group.push(json!({ "code": 404, "data": [] }));
+        group.push(json!({ "status": "fail", "data": [] }));
         let bare = [json!({}), json!({ "code": 0, "msg": "ok" })];
         let group = if is_announced { &mut failures } else { &mut ends };
         group.extend(bare);
@@ -104,9 +104,16 @@ fn a_page_with_items_shows_which_code_is_a_success() {
 
 #[test]
 fn an_array_that_accompanied_the_items_does_not_replace_them() {
+    let pages = [
+        json!({ "data": [1], "hints": [1], "next": 1 }),
+        json!({ "data": [2], "hints": [], "next": 2 }),
+        json!({ "code": 0, "hints": [2] }),
+    ];
+    assert_eq!(read(by_cursor(), &pages).unwrap(), 2);
+
     let pages =
-        [json!({ "data": [1], "hints": [1], "next": 1 }), json!({ "code": 0, "hints": [2] })];
-    assert_eq!(read(by_cursor(), &pages).unwrap(), 1);
+        [json!({ "data": [1], "more": true, "next": 1 }), json!({ "more": false, "hints": [1] })];
+    assert_eq!(read(by_cursor().more(&["more"]), &pages).unwrap(), 1);
 }
 
 #[test]

@@ -340,6 +340,33 @@ enum Users {
     Typed,
 }
 
+fn document_of_users(others: Users, status: u16) -> String {
+    let text = json!({ "type": "string" });
+    let schema = object(&json!({ "name": text, "comment": text }), &["name", "comment"]);
+    let post = json!({ "post": writing_operation(status, &schema) });
+    let mut paths = json!({ "/users/signup": post });
+    if others != Users::WithoutPath {
+        paths["/users"] = post;
+        paths["/users/{id}"] = item("id", "string");
+    }
+    if matches!(others, Users::Listed | Users::Typed) {
+        paths["/users"]["get"] = operation(200);
+    }
+    let mut document: Value = document(&paths).parse().unwrap();
+    if others == Users::Typed {
+        document["components"]["schemas"]["User"] = object(&json!({ "id": text }), &["id"]);
+        let content =
+            json!({ "application/json": { "schema": { "$ref": "#/components/schemas/User" } } });
+        for (path, method, status) in
+            [("/users/signup", "post", status), ("/users/{id}", "get", 200)]
+        {
+            document["paths"][path][method]["responses"][status.to_string()]["content"] =
+                content.clone();
+        }
+    }
+    document.to_string()
+}
+
 /// Returns how many users of the second creation stay, after checking that the report has each new
 /// user that stays, and that all existing ones do. A claim leaves their `name` as it is.
 fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
@@ -403,32 +430,8 @@ fn sign_up(signup: Signup, others: Users, status: u16) -> usize {
         }
     });
 
-    let text = json!({ "type": "string" });
-    let schema = object(&json!({ "name": text, "comment": text }), &["name", "comment"]);
-    let post = json!({ "post": writing_operation(status, &schema) });
-    let mut paths = json!({ "/users/signup": post });
-    if others != Users::WithoutPath {
-        paths["/users"] = post;
-        paths["/users/{id}"] = item("id", "string");
-    }
-    if matches!(others, Users::Listed | Users::Typed) {
-        paths["/users"]["get"] = operation(200);
-    }
-    let mut document: Value = document(&paths).parse().unwrap();
-    if others == Users::Typed {
-        document["components"]["schemas"]["User"] = object(&json!({ "id": text }), &["id"]);
-        let content =
-            json!({ "application/json": { "schema": { "$ref": "#/components/schemas/User" } } });
-        for (path, method, status) in
-            [("/users/signup", "post", status), ("/users/{id}", "get", 200)]
-        {
-            document["paths"][path][method]["responses"][status.to_string()]["content"] =
-                content.clone();
-        }
-    }
-
-    let report =
-        run(&url, &document.to_string(), &[], Plan::new(Options { requests: 25, ..all() }));
+    let document = document_of_users(others, status);
+    let report = run(&url, &document, &[], Plan::new(Options { requests: 25, ..all() }));
     let context = format!("{signup:?}, {others:?}, status {status}");
     assert!(has_succeeded(&report, "POST /users/signup"), "{context}");
 

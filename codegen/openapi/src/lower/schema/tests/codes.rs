@@ -69,11 +69,13 @@ fn every_code_fires() {
     }
     let bound = format!("A: {}{}", "{ items: ".repeat(120), "}".repeat(120));
     assert!(lower_30(&bound).contains(" CP1152 "));
+    assert!(lower_30("A: { type: number, exclusiveMinimum: true }").contains(" CP1116 "));
 }
 
 #[test]
 fn every_code_has_a_document() {
-    let fired: Vec<&str> = DOCUMENTS.iter().map(|(code, _)| *code).chain(["CP1152"]).collect();
+    let fired: Vec<&str> =
+        DOCUMENTS.iter().map(|(code, _)| *code).chain(["CP1116", "CP1152"]).collect();
     let missing: Vec<&str> =
         codes::ALL.iter().map(|code| code.id).filter(|id| !fired.contains(id)).collect();
     assert!(missing.is_empty(), "{missing:?}");

@@ -251,6 +251,14 @@ impl Service {
     ///     service.on_refusal(plain_text)
     /// }
     /// ```
+    ///
+    /// The function gets every refusal, the 404 and the 405 of the service, and the 500 of an
+    /// internal error or a panic. It gets neither the cause of that 500, nor the documented errors
+    /// that a handler returns.
+    ///
+    /// Your response is not checked against the document. The messages are in English. The function
+    /// does not see the request's header fields, so to translate by `Accept-Language`, write a
+    /// layer.
     #[must_use]
     pub fn on_refusal<F>(self, respond: F) -> Self
     where
@@ -308,6 +316,8 @@ impl Service {
     }
 
     /// The operation that a request would reach, if any.
+    ///
+    /// The path has to include a base path of the service, but not the prefix of a nested router.
     pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
         let path = self.inner.path_in_contract(method, uri)?;
         match self.inner.routes.find(method.as_str(), path, uri.query().unwrap_or_default()) {
@@ -317,6 +327,23 @@ impl Service {
     }
 
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
+    ///
+    /// The path has to include a base path of the service.
+    ///
+    /// # Another implementation for some requests
+    ///
+    /// A middleware cannot replace the handlers of a service, but it can pass a request to another
+    /// service. Build one for each implementation, such as
+    /// `let beta = Router { api: BetaJokes }.into_service()`, and give `beta` to axum's
+    /// `from_fn_with_state`. For the requests that it selects, the middleware returns
+    /// `beta.handle(request).await.into_response()`, with axum's `IntoResponse`, instead of calling
+    /// `next.run`.
+    ///
+    /// Such a request skips the remaining layers of the router, and gets the authenticator, the
+    /// options and the `with_layers` of `beta`. `handle` expects the paths of the document, so if
+    /// you nest the router under a prefix, add the middleware to the inner router. If only the data
+    /// differs, such as the database of a tenant, keep one service and pass the data as an
+    /// extension.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {
         self.handle_from(Entrance::Direct, request)
     }

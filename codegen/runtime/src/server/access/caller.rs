@@ -61,6 +61,9 @@ impl Caller {
     /// let caller = Caller::new("user", "ada").with_scopes("orders.read orders.write".split(' '));
     /// assert!(caller.has_scope("orders.read") && !caller.has_scope("orders"));
     /// ```
+    ///
+    /// With the interface `v2` or a later one, a caller without `with_scopes` has no scopes, and
+    /// the log explains its first 403.
     #[must_use]
     pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();

@@ -41,6 +41,9 @@ impl Service {
     ///     )
     /// }
     /// ```
+    ///
+    /// The handler gets the decoded body as usual, and the bytes from `call.raw_body()`. If you
+    /// only need those bytes, pass a function that always returns `true`.
     #[must_use]
     pub fn with_signature_check(
         self,

@@ -130,6 +130,9 @@ impl<W> Call<W> {
 
     /// The target of the request. It has the service's own
     /// [base path](crate::server::Service::with_base_paths), but not the prefix of a nested router.
+    ///
+    /// For the path with that prefix, read axum's `OriginalUri` from `extensions()`. The host is in
+    /// the header field `Host`, or with HTTP/2 in `uri().authority()`.
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
     }
@@ -142,12 +145,19 @@ impl<W> Call<W> {
     }
 
     /// Values that tower layers have added to the request.
+    ///
+    /// To supply such a value in a test, add `axum::Extension(value)` as a layer of an axum router,
+    /// and pass that router to `Client::new`. Without a connection, a request has no `ConnectInfo`,
+    /// so add `Extension(ConnectInfo(address))` in this way. axum's `MockConnectInfo` does not
+    /// work, since only an extractor reads it.
     pub fn extensions(&self) -> &http::Extensions {
         self.context.extensions()
     }
 
     /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of
     /// them.
+    ///
+    /// It returns the type that `Accept` ranks highest, and the first one if there is no `Accept`.
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {
         crate::server::content::accept::preferred(&self.context.parts.headers, media_types)
     }

@@ -39,6 +39,41 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     /// A type can have several functions. The response is the first problem that the operation
     /// declares, preferably with all its properties. If it declares none, the error stays internal,
     /// and the log names the problem.
+    ///
+    /// For example, one operation may describe its 404 with a `Reason`, and another with a
+    /// `Report`. Call `map_error` twice for the type then, with a function for each body. If the
+    /// operation declares none with all its properties, the caller does not get the properties that
+    /// its body lacks.
+    ///
+    /// - Each operation sends the problem as it declares that status. If its 403 has no body, the
+    ///   caller gets the 403 without the `Reason`.
+    /// - A response `4XX` or `default` counts as a declaration of each status that it covers, if
+    ///   the problem's body is valid for it.
+    ///
+    /// Errors of the authenticator are not mapped, so that a missing session does not become the
+    /// 404 of an operation.
+    ///
+    /// If a function turns an error into a problem, the server logs the cause and the line. The
+    /// level is `DEBUG`, or `ERROR` for a status from 500 on.
+    ///
+    /// # Errors inside other errors
+    ///
+    /// In this table, `StoreError` is a type with a function.
+    ///
+    /// | a handler uses `?` on | `StoreError` is found |
+    /// |---|---|
+    /// | `Box<dyn Error + Send + Sync>`, `Box<StoreError>` or `Arc<StoreError>` | yes |
+    /// | an enum of yours, with `#[from]` or `#[source]` | yes |
+    /// | the same with `#[error(transparent)]` | no |
+    /// | `anyhow::Error`, after `.context("…")` | yes |
+    /// | `anyhow::Error` without a context | no |
+    ///
+    /// In both cases with "no", the outer error leaves the `StoreError` out of its chain. So its
+    /// function is not called, and the caller usually receives the status 500. But the router still
+    /// finds the errors inside the `StoreError`. If you have also mapped `io::Error` to 404, a
+    /// `StoreError` with such a source then becomes a 404, although its own function would keep it
+    /// internal. To avoid both, give a transparent enum a function of its own, and add a context to
+    /// an `anyhow::Error`.
     pub fn map_error<E: Error + 'static>(
         mut self,
         map: impl Fn(&E) -> Option<P> + Send + Sync + 'static,

@@ -85,6 +85,8 @@ impl<E> Failure<E> {
     /// problems too: `self.get_ticket(call, request).await.map_err(Failure::widen)?`.
     ///
     /// If it lacks one, or gives it another body, use [`map_problem`](Self::map_problem).
+    ///
+    /// Your own errors pass through unchanged, and are mapped for the calling operation.
     pub fn widen<F>(self) -> Failure<F>
     where
         E: Widen<F>,

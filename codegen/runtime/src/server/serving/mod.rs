@@ -1,5 +1,18 @@
 //! An HTTP server for production: the loop of connections around hyper, with its limits.
 //!
+//! hyper parses HTTP, and the generated service checks requests and calls handlers. `serve` is the
+//! loop between them, and makes sure of four things:
+//!
+//! - Connections and memory are limited, and a request beyond a limit gets a response that the
+//!   contract describes. A router needs `with_refusals_of` for that, and a header section far
+//!   beyond its limit gets hyper's empty 431.
+//! - A caller that stalls loses its connection, but one that only reads slowly does not.
+//! - A handler that changes something runs to its end, even if its caller leaves.
+//! - A shutdown takes a limited time, and a response that it cuts never looks complete.
+//!
+//! The HTTP servers of the systems use the same loop through `serve_connections`, with their own
+//! signals, log and pages.
+//!
 //! # The way of a request
 //!
 //! 1. `acceptor.rs` takes a permit, accepts a connection, and runs the shutdown.
@@ -45,6 +58,34 @@
 //! watchdog then sees that the frame does not advance, and resets only its stream. That is too late
 //! for a response of at most 65,535 bytes, whose end hyper has already seen, so the connection is
 //! dropped then too.
+//!
+//! A handler that runs on after its caller has left still holds its connection's permit. Otherwise
+//! a caller could start any number of handlers by connecting, sending and leaving.
+//!
+//! The service times the body of a request (`../content/receive.rs`), since it also runs on other
+//! servers, which have no watchdog. It shares its timer with the client (`clock/peer_timeout.rs`).
+//!
+//! # Rules for a change
+//!
+//! - **Keep timers and locks out of a usual request.** For a new timeout, add a counter, and let
+//!   the watchdog read it. `docs/measurements.md` shows how the instructions of a request are
+//!   counted.
+//! - **Refuse a change before its handler runs, or not at all.** A caller that gets 503 for
+//!   overload may send its request again.
+//! - **A cut response ends with an error**, in every version of HTTP.
+//! - **A slow caller is no stalled one.** Time the pauses of a response, and never its whole
+//!   length.
+//!
+//! The tests are in `codegen/runtime/tests/runtime/http`:
+//!
+//! | file | subject |
+//! |---|---|
+//! | `serving.rs` | connections, callers that leave, the shutdown and the pages |
+//! | `crowds.rs`, `memory.rs`, `memory_cap.rs` | the budget, and the limit on open files |
+//! | `progress.rs` | slow callers, and pauses of the server |
+//! | `cut_responses.rs` | stalled callers, and responses that are cut |
+//! | `hostile.rs` | malformed requests |
+//! | `balancer.rs` | restarts behind nginx |
 
 mod acceptor;
 mod connection;
@@ -107,6 +148,12 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// - Requests have the extension [`ConnectInfo<SocketAddr>`](axum::extract::ConnectInfo).
 ///
 /// It fails only if it cannot listen for signals.
+///
+/// You bind tokio's `TcpListener` yourself, so it can have IPv6, a free port, or a socket from
+/// systemd.
+///
+/// For several ports, call `serve` for each listener, with clones of one service or with different
+/// ones, and await all calls together. Each has its own limits and metrics.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
     let (app, contract) = App::new(app);
     let site = Site { app, contract, health: None, docs: None, metrics: None };
@@ -117,6 +164,17 @@ pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
 ///
 /// Its pages are public. Those of the documentation and the metrics take the place of responses
 /// with the status 404, so routes of the application have precedence.
+///
+/// The pages are outside of your router, and get no headers from a layer. But `serve` sends the
+/// metrics and the documentation only after the router has responded with 404, so a layer that
+/// refuses requests blocks them too.
+///
+/// Requests for the health page and the metrics are logged too, with the operation `none`. No
+/// setting excludes single paths.
+///
+/// The paths of the documentation and the metrics are fixed, and lie outside a base path or the
+/// prefix of a nested service. To keep them private, block them in your proxy, or call `with_docs`
+/// only in development. A layer of the router can also require a password for these paths.
 #[must_use = "a server runs when it is awaited"]
 pub struct Serve {
     listener: TcpListener,
@@ -143,6 +201,16 @@ impl Serve {
     /// crates contain the document: `include_str!("../api/openapi.json")`.
     ///
     /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
+    ///
+    /// Swagger UI has no settings. Its button "Authorize" takes the credentials of the document's
+    /// `securitySchemes`, and forgets them when the page is reloaded. Its links are relative, so it
+    /// also works behind a reverse proxy that removes a prefix. It has no page for OAuth's
+    /// redirect, so it cannot log a user in at an identity provider. For Redoc, Scalar or another
+    /// path, serve `api/openapi.json` and the viewer's page on routes of your own.
+    ///
+    /// The generated `openapi.json` lacks the operations outside a selection. It still shows those
+    /// that the generator has skipped, and those that respond with 501. To hide operations that you
+    /// serve, pass a document without them to `with_docs`.
     pub fn with_docs(mut self, document: &'static str) -> Self {
         self.site.docs = Some(Docs { document, find_page: DocsPage::find });
         self
@@ -155,6 +223,11 @@ impl Serve {
     ///
     /// Only a `GET` operation with exactly this path takes precedence. In a router, that needs
     /// [`with_refusals_of`](Self::with_refusals_of), which names the service.
+    ///
+    /// If the service is below a base path or nested under a prefix, the operation is too, so point
+    /// the probe there. A probe of `/healthz` without the prefix then goes to your router, where a
+    /// layer can refuse it. If the router responds with 404, the probe gets `ok`, although your
+    /// handler has not run.
     pub fn with_health(mut self, path: impl Into<String>) -> Self {
         let path = format!("/{}", path.into().trim_start_matches('/'));
         self.site.health = Some(Health { path, is_declared: false });
@@ -162,6 +235,17 @@ impl Serve {
     }
 
     /// Serves `/metrics` for Prometheus, with the number and duration of requests by operation.
+    ///
+    /// The metric `counterpart_http_requests_total` counts requests by operation, status and
+    /// problem code. `counterpart_http_request_duration_seconds` is a histogram of the time until
+    /// the response begins, by operation, with buckets from 5 ms to 10 s. Routes of your own and
+    /// unknown paths count as the operation `none`.
+    ///
+    /// Names, labels and buckets are fixed, and the metrics are on the port of the API. To change
+    /// any of that, or to use OpenTelemetry's metrics, omit `with_metrics`, and record each
+    /// request's operation in a layer.
+    ///
+    /// `/metrics` takes no metrics of yours, so serve those on a route with another path.
     pub fn with_metrics(mut self) -> Self {
         self.site.metrics = Some(RequestMetrics::default());
         self

@@ -170,6 +170,13 @@ pub const MAX_MESSAGE_SIZE: usize = 64 << 20;
 
 /// The bytes of a stream that a peer may send before they are read. Use it together with
 /// [`CONNECTION_WINDOW`].
+///
+/// `grpc::server()`, `grpc::endpoint()` and `grpc::connect()` choose windows with which a sender
+/// waits for a slow reader. With tonic's default windows, a reader that falls behind by some
+/// thousand small messages loses its whole connection.
+///
+/// A stream carries at most one window in each round trip, which is 2.5 MiB/s if that takes 100 ms.
+/// For large transfers over long distances, raise `initial_stream_window_size` on the builder.
 pub const STREAM_WINDOW: u32 = 256 << 10;
 
 /// The largest flow-control window that HTTP/2 allows for a connection.

@@ -44,6 +44,24 @@
 //! A crate that a release has generated compiles with every later version of 0.1. The macros that
 //! it calls are hidden from this documentation; they are meant for the generator, not for your
 //! code.
+//!
+//! # Rules in CEL
+//!
+//! The feature `cel` checks rules with kube's library. Rules with `oldSelf` apply if an object
+//! still has the `resourceVersion` that it was read with, and in
+//! `validate_update(&before, &after)`. A rule that fails because of the object, for example by
+//! reading a missing property, is a violation for `validate` and `validate_update`. Serialising
+//! lets it through, since the object may be a partial one for server-side apply.
+//!
+//! If the rule has `exists` or `metadata.name`, such an error is left to the API server, which may
+//! not get it. A rule that the library cannot evaluate is left to it too: one with `cel.bind`,
+//! `sortBy`, optional values or a macro with two variables, and one with `size` on a value that is
+//! not ASCII. The library's `duration()` ignores what follows the first valid part of a text, so it
+//! accepts some that the API server refuses. The library panics on some expressions, such as
+//! `Point{x: 1}`; that rule is skipped too, but with `panic = "abort"` the program aborts.
+//!
+//! A violation has the rule's `message`, and not its `messageExpression`, which could show a
+//! secret.
 
 #![warn(missing_docs)]
 

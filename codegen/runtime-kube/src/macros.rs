@@ -15,6 +15,11 @@ macro_rules! kind {
         $crate::__fields! { $(#[$meta])* pub struct $name { $($fields)* } }
         impl $name {
             /// The CustomResourceDefinition, as YAML.
+            ///
+            /// It keeps the labels and annotations of your file, such as
+            /// `api-approved.kubernetes.io`. If you saved that file from a cluster, it omits its
+            /// `status` and metadata such as `uid` and `resourceVersion`, so that you can install
+            /// it again.
             pub const DEFINITION: &'static str = $definition;
             /// Creates an object without a status.
             pub fn new(name: impl ::std::convert::Into<::std::string::String> $(, spec: $spec)?) -> Self {

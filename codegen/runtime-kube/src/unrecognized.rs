@@ -17,6 +17,10 @@ use crate::part::{Part, Read};
 ///
 /// It also remembers how fields were spelled: that a required one was missing, or that a type of
 /// k8s-openapi had unknown properties. Assign `Unrecognized::default()` to forget everything.
+///
+/// A required property that is missing or has another type gives an empty value. For example, if
+/// the required string `bucket` is `7` in the cluster, the field is `""`. As long as you leave it
+/// so, the object is written with `7` again. Once you assign another text, that is written.
 #[derive(Clone, Default)]
 pub struct Unrecognized {
     properties: Map<String, Value>,

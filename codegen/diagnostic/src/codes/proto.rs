@@ -84,6 +84,8 @@ crate::code::codes! {
     ///   Outcome outcome = 5;                          // with NOTHING_CHANGED, PARTLY_CHANGED and UNKNOWN
     /// }
     /// ```
+    ///
+    /// Its other fields become fields of the generated errors.
     ERROR_DETAIL = "CP5012" "`error_detail` is not an error message";
     /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether
     /// callers may retry:
@@ -201,6 +203,18 @@ crate::code::codes! {
     /// ```
     ///
     /// The note of the diagnostic names the consequence. The proto can stay as it is.
+    ///
+    /// An extension of proto2 gets no field. Its value is dropped like an unknown field, so neither
+    /// a handler nor a client sees it. This does not concern custom options, or the predefined
+    /// rules of protovalidate.
+    ///
+    /// To use an extension, declare it as an ordinary field in your copy of the message, with the
+    /// same number and type. Remove it from the `extend`, and its number from the range of
+    /// `extensions`. The binary encoding is the same, so other programs can keep their protos.
+    ///
+    /// If you have the bytes of a message, prost-reflect can also read its extensions, since
+    /// `FILE_DESCRIPTOR_SET` describes them. Decode a `DynamicMessage`, and call its
+    /// `get_extension`.
     IGNORED = "CP5035" "option without effect";
 
     /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be
@@ -321,6 +335,17 @@ crate::code::codes! {
     /// ```proto
     /// optional int32 count = 1 [(google.api.field_behavior) = REQUIRED];
     /// ```
+    ///
+    /// Without `optional`, zero is not sent, and can be meant: Pub/Sub's `ack_deadline_seconds = 0`
+    /// releases a message. The zero of an enum counts as a value unless its name contains
+    /// `UNSPECIFIED`.
+    ///
+    /// If only some fields of a `oneof` are marked, the others are alternatives.
+    ///
+    /// A field of a streamed request is exempt if its comment contains "first request", "first
+    /// message" or "initial request": later messages of Pub/Sub's `StreamingPull` must not set
+    /// `subscription`. That case depends on comments, which a descriptor set has only if it
+    /// includes source information.
     REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
     /// A rule in CEL has a syntax error, uses a field, variable or function that does not exist,
     /// combines types that do not fit, or has a result that is neither `bool` nor `string`.
@@ -339,6 +364,12 @@ crate::code::codes! {
     ///
     /// A rule that builds or names a message, or has more than 24 levels, is valid but not
     /// enforced. That is no error; check its condition in the handler.
+    ///
+    /// The generator also finds invalid patterns, durations, times and time zones. The types of
+    /// `dyn(x)`, and of the contents of a `Struct` or an `Any`, are only known with the request.
+    ///
+    /// `counterpart check` does the same for the protos of a crate. A proto without a crate is read
+    /// with an earlier interface, so its expressions are only reported as not enforced (CP5063).
     RULE_EXPRESSION = "CP5065" "rule in CEL cannot be compiled";
 
     /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its

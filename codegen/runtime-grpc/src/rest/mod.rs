@@ -113,6 +113,19 @@ impl RestLayer {
     /// misspelled name, and to a `PATCH` that names no field to update.
     ///
     /// This is the default, except for crates with an interface before `v4`.
+    ///
+    /// | request | message |
+    /// |---|---|
+    /// | `{"titel": "Emma"}` | `titel: unknown field` |
+    /// | `{"access": "STAF_ONLY"}` | ``access: `Access` has no value `STAF_ONLY` `` |
+    /// | `{"title": "a", "title": "b"}` | `title: it is given more than once` |
+    /// | `?validateonly=true` | `the request has no such field` |
+    /// | `?validateOnly=true`, with `body: "*"` | `this field belongs in the body` |
+    /// | a body for a route without `body`, except `{}` | `this route takes no body` |
+    /// | a `name` in the body that contradicts the path | `` `name` has another value in the path`` |
+    /// | `?pages[1]=a&pages[01]=b` | `it is given more than once` |
+    /// | `titel` in an update mask or a read mask | `` `Book` has no field `titel` `` |
+    /// | `PATCH` with `{}` and without a mask | `it names no field to update` |
     #[must_use]
     pub fn strict(self) -> Self {
         self.with(|settings| settings.reading = Some(Reading::Strict))

@@ -8,6 +8,15 @@ use crate::{CONNECTION_WINDOW, STREAM_WINDOW};
 ///
 /// With tonic's own defaults, a handler that is slow to read many small messages loses the
 /// connection.
+///
+/// To serve on a tokio `TcpListener` that you have bound, pass
+/// `TcpIncoming::from(listener).with_nodelay(Some(true))` to `serve_with_incoming`. `TcpIncoming`
+/// is in `tonic::transport::server`. `serve_with_incoming` ignores the builder's settings for TCP,
+/// and without `with_nodelay` a small call can take 40 ms longer. No setting closes a connection
+/// because it is idle.
+///
+/// For a Unix socket, pass a stream of connections to `serve_with_incoming`. For several addresses,
+/// run a server for each, with clones of the services, which share their handlers.
 #[cfg(feature = "server")]
 pub fn server() -> tonic::transport::Server {
     tonic::transport::Server::builder()
@@ -25,6 +34,10 @@ mod channel {
     use super::{CONNECTION_WINDOW, STREAM_WINDOW};
 
     /// Connects to a server such as `http://127.0.0.1:50051`. See [`endpoint`].
+    ///
+    /// It fails if the server is not running yet. To connect with the first call instead, use
+    /// `grpc::endpoint(url)?.connect_lazy()`. No option makes a call wait until the server is
+    /// ready. Each call tries to connect once, without a backoff, so repeat it after a pause.
     pub async fn connect(url: impl Into<String>) -> Result<Channel, ConnectError> {
         endpoint(url)?
             .connect()
@@ -36,6 +49,13 @@ mod channel {
     ///
     /// With tonic's own defaults, a caller that is slow to read many small messages loses the
     /// connection. `https://` needs the feature `tls`, and trusts the certificates of the system.
+    ///
+    /// A Unix socket has a URL such as `unix:///run/shop.sock`. Connecting has no time limit unless
+    /// you set one, as in `grpc::endpoint(url)?.connect_timeout(time).connect().await?`.
+    ///
+    /// A channel does not tell whether it is connected, so make a call to find out, such as a
+    /// health check. It has no `close` either: the connection ends when you have dropped all its
+    /// clones, clients and streams.
     pub fn endpoint(url: impl Into<String>) -> Result<Endpoint, ConnectError> {
         let url = url.into();
         if !["http://", "https://", "unix:"].iter().any(|scheme| url.starts_with(scheme)) {

@@ -14,6 +14,9 @@ use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 /// The call that a handler serves: its method, metadata, deadline and cancellation.
 ///
 /// Cloning is cheap, and every clone refers to the same call.
+///
+/// A handler of a strict service cannot set response metadata. If it panics, the message is left to
+/// the panic hook, so that a plugin can keep it from its host.
 #[derive(Clone)]
 pub struct Call {
     shared: Arc<Shared>,

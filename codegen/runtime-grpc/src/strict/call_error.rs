@@ -8,6 +8,12 @@ use super::problem::MethodError;
 use crate::redacted::ShownStatus;
 
 /// The reason why a call returned no response.
+///
+/// A request above the client's `max_encoding_message_size` fails as `CallError::Transport`,
+/// without `OUT_OF_RANGE` and the sizes, because tonic reports it as a broken connection.
+///
+/// Details that are not base64 make tonic panic; the client reports a `ContractViolation`, but with
+/// `panic = "abort"` the program aborts.
 #[derive(Debug)]
 pub enum CallError<E> {
     /// The server reported a problem that the contract lists for the method.

@@ -79,6 +79,21 @@ pub trait Validate {
     /// Like [`validate`](Self::validate), with another budget than 1,000,000 steps for the rules in
     /// CEL. A step is an operand, an operator, a call, an item of a list or map, or 64 bytes of
     /// text.
+    ///
+    /// A macro such as `all` pays in advance for each item, by the length of its condition. A
+    /// message is encoded for its rules, at one step for 32 bytes. Each message that a rule gets
+    /// costs at least 5 steps, and deeply nested fields cost more than others. So do `format`, and
+    /// a pattern that comes from the request.
+    ///
+    /// | rule | the default budget is enough for about |
+    /// |---|---|
+    /// | `this.all(n, n > 0)` | 200,000 items |
+    /// | `this.all(n, n in this)` | 1,000 items |
+    /// | `this.matches('^[a-z]+$')` | 32 MB of text |
+    /// | `this.name.matches(this.pattern)` | 190 calls |
+    ///
+    /// A server compiles an expression once, when it first uses it. The same holds for a pattern
+    /// that is a literal, or is in `rule`.
     #[cfg(feature = "cel")]
     fn validate_with_budget(&self, steps: usize) -> Result<(), Violations> {
         let mut checker = checker::Checker::with_budget(steps);

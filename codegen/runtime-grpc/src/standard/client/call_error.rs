@@ -15,12 +15,21 @@ use crate::standard::{MethodError, Problem};
 /// The reason why a call returned no response. `E` is the error type of the method.
 pub enum CallError<E> {
     /// The server reported one of the method's errors.
+    ///
+    /// Its metadata is in `error.problem().metadata()`, with the trait `MethodError`.
     Problem(E),
     /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer
     /// server. The client's own status for a message that is too large or does not decode is one
     /// too.
+    ///
+    /// A response that is not gRPC gives this variant too. Its code follows from the HTTP status,
+    /// so a proxy's 502, 503 or 504 is `UNAVAILABLE`. The client of a strict service reports such a
+    /// response as `CallError::Violation`.
     Status(Status),
     /// The connection failed, or the deadline passed while the client was waiting.
+    ///
+    /// A call that cannot connect fails with `UNAVAILABLE`, but a connection that breaks can also
+    /// give `UNKNOWN`, `CANCELLED` or `INTERNAL`.
     Transport(Status),
 }
 

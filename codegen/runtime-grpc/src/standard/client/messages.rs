@@ -45,11 +45,17 @@ impl<R, E: MethodError> Messages<R, E> {
 
     /// Waits for the next message. Returns `None` after the last one, and after an error. It is
     /// safe to cancel.
+    ///
+    /// A stream has no idle timeout, so wrap `message()` in `tokio::time::timeout` to limit the
+    /// wait for each message.
     pub async fn message(&mut self) -> Result<Option<R>, CallError<E>> {
         std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await.transpose()
     }
 
     /// Skips the remaining messages, and returns the metadata that follows them.
+    ///
+    /// The headers are in `response.metadata()`, before `into_inner()`. For a single response, that
+    /// also has the trailers.
     pub async fn trailers(&mut self) -> Result<Option<MetadataMap>, CallError<E>> {
         while self.message().await?.is_some() {}
         let Some(open) = &mut self.open else { return Ok(None) };

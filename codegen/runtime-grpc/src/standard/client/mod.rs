@@ -32,6 +32,15 @@ use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
 /// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind
 /// layers and interceptors.
+///
+/// The feature `tls` uses rustls. For another library, such as `openssl`, call the server through
+/// hyper in place of a channel. Build a `hyper_util::client::legacy::Client` with
+/// `http2_only(true)`, and with a connector for that library which offers `h2` by ALPN. Pass it to
+/// `Client::with_origin(hyper_client, uri)`, where `uri` is a `Uri` such as `https://shop.example`.
+///
+/// `Client::new` is not enough here, since its requests have only a path, and hyper needs the
+/// scheme and the host too. Any other tower service that speaks HTTP/2 fits too, if it meets the
+/// bounds of this trait.
 pub trait Transport:
     GrpcService<
         Body,

@@ -29,6 +29,8 @@ pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 ///
 /// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last
 /// ones and logs that.
+///
+/// `Debug` output of errors has the keys of their metadata, and no values.
 #[derive(Clone, Default)]
 pub struct Problem(Box<Content>);
 

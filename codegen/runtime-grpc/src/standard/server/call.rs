@@ -24,6 +24,12 @@ const HEAD_START: Duration = Duration::from_millis(2);
 /// It dereferences to tonic's request without the message, which has `metadata()`, `extensions()`,
 /// `remote_addr()` and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the
 /// same call.
+///
+/// Behind a proxy, `call.remote_addr()` is the address of the proxy. Read the caller's IP address
+/// from a header that your proxy sets, such as `x-forwarded-for`, in `call.metadata()`.
+///
+/// On a Unix socket, `call.remote_addr()` is `None`, and `call.extensions()` has tonic's
+/// `transport::server::UdsConnectInfo`, whose `peer_cred` identifies the caller's user and process.
 #[derive(Clone)]
 pub struct Call(Arc<Shared>);
 
@@ -68,6 +74,9 @@ impl Call {
 
     /// The instant at which the caller stops waiting, if it has set one. The handler is dropped
     /// then.
+    ///
+    /// The calls that a handler makes do not inherit its deadline. To propagate it, call
+    /// `client.with_timeout(deadline.duration_since(Instant::now()))`.
     pub fn deadline(&self) -> Option<Instant> {
         self.0.deadline
     }
@@ -82,11 +91,22 @@ impl Call {
     ///
     /// A response stream begins as soon as its handler waits for the first time, unless
     /// [`Self::delay_headers`] was called. Headers that are set later are sent with the trailers.
+    ///
+    /// Write keys in lower case, or `insert` panics.
+    ///
+    /// Over REST, the values are header fields such as `Cache-Control`, also with an error. Headers
+    /// that belong to the connection, such as `Transfer-Encoding`, get the prefix `Grpc-Metadata-`.
+    /// So does `Content-Encoding`, unless the response is an `HttpBody`. `Content-Type`,
+    /// `Content-Length` and `Grpc-*` of a handler are not sent. A caller of gRPC-Web receives none
+    /// of the headers in this paragraph.
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().headers)
     }
 
     /// Changes the metadata that is sent after the response, with the status.
+    ///
+    /// Over REST, it is sent as `Grpc-Trailer-*` for a request with `TE: trailers`, except after a
+    /// stream. In a call that fails, the values are also sent as header fields.
     pub fn edit_trailers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().trailers)
     }

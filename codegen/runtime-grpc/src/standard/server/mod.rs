@@ -46,6 +46,20 @@ pub trait Routes: Send + Sync + 'static {
 ///
 /// A handler is dropped when its caller leaves or the deadline passes. Spawn a task for work that
 /// has to be completed.
+///
+/// A generated server sends these statuses whether or not a method declares them:
+///
+/// | status | cause |
+/// |---|---|
+/// | that of the authenticator | it refused the call, before anything was decoded |
+/// | `INVALID_ARGUMENT` | a message of the request violates its rules |
+/// | `OUT_OF_RANGE` | a message exceeds its size limit |
+/// | `ABORTED` | the request stream was cut off |
+/// | `DEADLINE_EXCEEDED` | the caller's deadline has passed |
+/// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is not accepted |
+/// | `INTERNAL` | a message does not decode, or the handler panicked or failed with an undeclared error |
+///
+/// The caller never receives the message of a panic. The server logs it.
 pub struct Server<R> {
     routes: Arc<R>,
     settings: Arc<Settings>,
@@ -118,6 +132,13 @@ impl<R: Routes> Server<R> {
 
     /// Sends the code, message and details of a `tonic::Status` from another call, if it is one of
     /// the method's errors. That suits a proxy, whose callers are those of the backend.
+    ///
+    /// The headers and trailers of the other call are not sent. There is one exception: in tonic's
+    /// own client, a status that ends a response stream or follows a response message looks exactly
+    /// like a constructed one, so its trailers are sent.
+    ///
+    /// A `Status` that the handler has constructed is sent with its metadata. A `CallError` of a
+    /// generated client stays `INTERNAL`.
     #[must_use]
     pub fn forward_backend_statuses(self) -> Self {
         self.with(|settings| settings.backend_statuses = BackendStatuses::Sent)
@@ -130,6 +151,8 @@ impl<R: Routes> Server<R> {
     }
 
     /// Compresses responses in this way for callers that accept it.
+    ///
+    /// The service then compresses all its messages, whatever the method or the size.
     #[must_use]
     pub fn send_compressed(self, encoding: CompressionEncoding) -> Self {
         self.with(|settings| settings.sent_encodings.push(encoding))

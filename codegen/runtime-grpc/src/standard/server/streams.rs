@@ -36,6 +36,9 @@ impl std::error::Error for Interrupted {}
 /// The messages of a request stream. Each is validated before the handler receives it.
 ///
 /// `None` means that the caller has sent everything. A stream that is cut off ends with an error.
+///
+/// The cancellation of a request stream can be late: if the caller has sent more than the handler
+/// has read, and has to wait, it only arrives once the handler reads on.
 #[derive(Debug)]
 pub struct Receiver<Q> {
     messages: Streaming<Q>,
@@ -128,6 +131,12 @@ impl<Q> Stream for Receiver<Q> {
 }
 
 /// Sends the messages of a response stream, which ends when the handler returns.
+///
+/// Other tasks can send with clones of a handler's `Sender`, but only while the handler runs. To
+/// keep the stream open for them, let the handler await `responses.closed()`. When the caller
+/// leaves, the handler is dropped. In the other tasks, `send` then fails, and `closed()` completes.
+///
+/// The server sends queued messages as soon as it can, so there is nothing to flush.
 #[derive(Debug)]
 pub struct Sender<R>(pub(super) mpsc::Sender<R>);
 
@@ -139,6 +148,8 @@ impl<R> Clone for Sender<R> {
 
 impl<R> Sender<R> {
     /// Sends a message. Waits while the caller is slow to receive.
+    ///
+    /// It returns once the message is queued, which does not prove that the caller has received it.
     pub async fn send(&self, message: R) -> Result<(), Interrupted> {
         self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
     }

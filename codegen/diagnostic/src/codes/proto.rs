@@ -368,8 +368,21 @@ crate::code::codes! {
     /// The generator also finds invalid patterns, durations, times and time zones. The types of
     /// `dyn(x)`, and of the contents of a `Struct` or an `Any`, are only known with the request.
     ///
-    /// `counterpart check` does the same for the protos of a crate. A proto without a crate is read
-    /// with an earlier interface, so its expressions are only reported as not enforced (CP5063).
+    /// `counterpart check` finds these faults in the protos of a crate. A proto without a crate is
+    /// read with an earlier interface, so its expressions are only reported as not enforced
+    /// (CP5063).
+    ///
+    /// These functions exist:
+    ///
+    /// - the operators, macros and standard functions of CEL
+    /// - for strings: `charAt`, `format`, `indexOf`, `join`, `lastIndexOf`, `lowerAscii`,
+    ///   `replace`, `reverse`, `split`, `strings.quote`, `substring`, `trim`, `upperAscii`
+    /// - for formats: `isEmail`, `isHostname`, `isHostAndPort`, `isIp`, `isIpPrefix`, `isUri`,
+    ///   `isUriRef`
+    /// - for `double`: `isNan`, `isInf`
+    /// - for `bytes`: `contains`, `startsWith`, `endsWith`
+    /// - for lists of scalars: `unique`
+    /// - for messages: `getField`
     RULE_EXPRESSION = "CP5065" "rule in CEL cannot be compiled";
 
     /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its

@@ -86,6 +86,8 @@ impl<L, F> Builder<L, F> {
 
     /// Serves all protocols over TLS. The handshake offers only HTTP/2 by ALPN, so it fails for a
     /// client that offers only HTTP/1.1.
+    ///
+    /// For such clients, end TLS in a proxy.
     #[cfg(feature = "tls")]
     pub fn tls_config(
         self,

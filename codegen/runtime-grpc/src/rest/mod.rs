@@ -122,7 +122,7 @@ impl RestLayer {
     /// | `?validateonly=true` | `the request has no such field` |
     /// | `?validateOnly=true`, with `body: "*"` | `this field belongs in the body` |
     /// | a body for a route without `body`, except `{}` | `this route takes no body` |
-    /// | a `name` in the body that contradicts the path | `` `name` has another value in the path`` |
+    /// | a body whose `name` contradicts the path | `` `name` has another value in the path`` |
     /// | `?pages[1]=a&pages[01]=b` | `it is given more than once` |
     /// | `titel` in an update mask or a read mask | `` `Book` has no field `titel` `` |
     /// | `PATCH` with `{}` and without a mask | `it names no field to update` |

@@ -94,6 +94,9 @@ pub trait Validate {
     ///
     /// A server compiles an expression once, when it first uses it. The same holds for a pattern
     /// that is a literal, or is in `rule`.
+    ///
+    /// A request stream lets other tasks run between its messages, once they have taken 10,000
+    /// steps, so it holds a thread no longer than one request.
     #[cfg(feature = "cel")]
     fn validate_with_budget(&self, steps: usize) -> Result<(), Violations> {
         let mut checker = checker::Checker::with_budget(steps);

@@ -94,11 +94,12 @@ impl Call {
     ///
     /// Write keys in lower case, or `insert` panics.
     ///
-    /// Over REST, the values are header fields such as `Cache-Control`, also with an error. Headers
-    /// that belong to the connection, such as `Transfer-Encoding`, get the prefix `Grpc-Metadata-`.
-    /// So does `Content-Encoding`, unless the response is an `HttpBody`. `Content-Type`,
-    /// `Content-Length` and `Grpc-*` of a handler are not sent. A caller of gRPC-Web receives none
-    /// of the headers in this paragraph.
+    /// Over REST, the values are header fields such as `Cache-Control`, also with an error.
+    ///
+    /// Headers that belong to the connection, such as `Transfer-Encoding`, get the prefix
+    /// `Grpc-Metadata-`. So does `Content-Encoding`, unless the response is an `HttpBody`.
+    /// `Content-Type`, `Content-Length` and `Grpc-*` of a handler are not sent. A caller of
+    /// gRPC-Web receives none of the headers in this paragraph.
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().headers)
     }

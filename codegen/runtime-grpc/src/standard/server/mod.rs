@@ -56,8 +56,9 @@ pub trait Routes: Send + Sync + 'static {
 /// | `OUT_OF_RANGE` | a message exceeds its size limit |
 /// | `ABORTED` | the request stream was cut off |
 /// | `DEADLINE_EXCEEDED` | the caller's deadline has passed |
-/// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is not accepted |
-/// | `INTERNAL` | a message does not decode, or the handler panicked or failed with an undeclared error |
+/// | `UNIMPLEMENTED` | the method is unknown or has no handler, or the compression is refused |
+/// | `INTERNAL` | a message does not decode |
+/// | `INTERNAL` | the handler panicked or failed with an undeclared error |
 ///
 /// The caller never receives the message of a panic. The server logs it.
 pub struct Server<R> {

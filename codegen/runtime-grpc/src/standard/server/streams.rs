@@ -148,8 +148,6 @@ impl<R> Clone for Sender<R> {
 
 impl<R> Sender<R> {
     /// Sends a message. Waits while the caller is slow to receive.
-    ///
-    /// It returns once the message is queued, which does not prove that the caller has received it.
     pub async fn send(&self, message: R) -> Result<(), Interrupted> {
         self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
     }

@@ -318,6 +318,9 @@ pub(crate) struct Check {
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
     pub(crate) accept: Vec<String>,
     /// Format of diagnostics.
+    ///
+    /// An object in JSON has `code`, `severity`, `message`, `file`, `line`, `column`, `end_line`,
+    /// `end_column`, `labels`, `notes` and `help`.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }

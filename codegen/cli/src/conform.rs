@@ -66,12 +66,16 @@ const ORDER: &str = "the URL of the server comes first: `counterpart conform URL
 pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added. Without a path, that of
     /// `servers` is tried.
+    ///
+    /// The hosts in `servers` are never used.
     pub(crate) url: String,
     /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
     /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default:
     /// the contract of the project]
     pub(crate) document: Option<PathBuf>,
     /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
+    ///
+    /// The `document` of that file can be a URL.
     #[arg(long, value_name = "FILE")]
     #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
     #[arg(conflicts_with = "fail_on_untested")]
@@ -84,20 +88,40 @@ pub(crate) struct Conform {
     pub(crate) overlay: Vec<PathBuf>,
     /// Write an overlay that adds to the document what the server does. If the file is the last
     /// `--overlay`, add to it.
+    ///
+    /// No other file that has content is replaced. The command prints a warning for each difference
+    /// in a response that the overlay does not correct, such as a string that is too long, or a
+    /// schema in another file. In Swagger 2.0, a media type that `produces` lacks is declared with
+    /// `content`, and a union with `anyOf`, which other tools may refuse.
     #[arg(long, value_name = "FILE")]
     pub(crate) write_overlay: Option<PathBuf>,
     /// Also call operations that may change data. Only for a server whose data you can restore.
     #[arg(long)]
     pub(crate) all: bool,
     /// Header field for each request, such as credentials. Can be repeated.
+    ///
+    /// Responses in `gzip` and `deflate` are decoded, and other codings are removed from an
+    /// `Accept-Encoding` that you pass.
     #[arg(short = 'H', long, value_name = "NAME: VALUE")]
     pub(crate) header: Vec<String>,
     /// Value for parameters and properties with this name, such as the id of an existing resource.
     /// Can be repeated.
+    ///
+    /// `--value petId=7` sets a parameter, a property or an API key for the query.
+    /// `--value auto_init=true` adds a boolean to each body that declares it.
+    ///
+    /// With `--all`, the run may change and delete a resource that you name. Below any other
+    /// existing parent, it changes and deletes only what it has created, since
+    /// `PUT /tasks/1/assignees/4` may replace the assignee of that task. To allow that too, name
+    /// the parent with `--value`.
     #[arg(long, value_name = "NAME=VALUE")]
     pub(crate) value: Vec<String>,
     /// Let this operation change data that the run has not created: `PUT /settings`, or an
     /// `operationId`. Can be repeated.
+    ///
+    /// Even if `--overwrite` names an operation that creates a resource, the run first calls it
+    /// with made-up unique values. Only a resource with such values is certain to be new, so only
+    /// that can be deleted afterwards.
     #[arg(long, value_name = "OPERATION", requires = "all")]
     pub(crate) overwrite: Vec<String>,
     /// Call only these operations: an `operationId`, a tag, or a path with or without a method,
@@ -106,15 +130,43 @@ pub(crate) struct Conform {
     pub(crate) only: Vec<String>,
     /// Never call these operations, or turn off the checks `security`, `life-cycle` or
     /// `acceptance`. Can be repeated.
+    ///
+    /// An operation that `--only` or `--skip` excludes gets no request, not even to clean up. To
+    /// skip a tag that is named like a check, write `--skip tag:security`.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) skip: Vec<String>,
     /// Maximum number of requests to each operation.
+    ///
+    /// With 6 or more, the run keeps enough requests to create, delete and read one resource of
+    /// each kind.
     #[arg(long, value_name = "NUMBER", default_value_t = Options::default().requests)]
     pub(crate) requests: usize,
     /// Maximum duration of the whole run, in seconds. The operations share it.
+    ///
+    /// If an operation's share of `--time` is too short for all its trials, those at and just
+    /// beyond the documented limits come first. The order of the requests then depends on the speed
+    /// of the server, and not only on `--seed`.
+    ///
+    /// With `--all`, the last fifth of `--time` is reserved for removing the test data and reading
+    /// the existing data again. No request is started after `--time`.
+    ///
+    /// After status 429, or 403 or 503 with `Retry-After`, the whole run waits as long as that
+    /// field says, and sends the request again. The document has to declare these statuses like any
+    /// other.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) time: u64,
     /// Fail if an operation has not succeeded, or if some of its trials did not take place.
+    ///
+    /// The flag ignores the operations that `--skip` or `--only` exclude, those that need a missing
+    /// `--all`, and those whose body cannot be generated. Trials that could change existing data
+    /// are never sent, so they count as `withheld` and cause no warning.
+    ///
+    /// JSON names the reason for missing trials. For `time` and `requests`, raise that flag, or
+    /// select fewer operations. `busy` means that the server responded with 429, 408, or a declared
+    /// 502, 503 or 504: raise its limit, or `--time`. `valid-request-fails` means that the valid
+    /// request now gets the same status as the trials, such as 401: check whether your token has
+    /// expired, or the operation can only succeed once. The other reasons are `interrupted`, after
+    /// Ctrl-C, and `no-response`, if the server stopped responding.
     #[arg(long)]
     pub(crate) fail_on_untested: bool,
     /// Maximum time to wait for a response, in seconds.
@@ -124,9 +176,22 @@ pub(crate) struct Conform {
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     pub(crate) seed: u64,
     /// File with the ids of differences that are known, and must not fail the command.
+    ///
+    /// The id in an entry stands for one violated rule in one operation, and is the same for every
+    /// seed. All server errors of an operation with the same status share one id. An entry is
+    /// *stale* if the run no longer finds its difference, and a warning names such entries. An
+    /// entry is not stale if its operation lacks trials, or if its trial was withheld.
     #[arg(long, value_name = "FILE")]
     pub(crate) accept: Option<PathBuf>,
     /// Format of the report, which is on the standard output.
+    ///
+    /// The report has one entry for each cause, with failures before warnings. `--format json` has
+    /// these entries in `causes`, and the results for each operation in `checks`. `--format junit`
+    /// has the results for each operation. JSON has the numbers of trials for each operation in
+    /// `coverage.operations[].trials`, and the start of the server's response in `response`. JSON
+    /// has the existing data that has changed in `changes`, each with `resource`, `properties`, and
+    /// a `state` of `gone`, `changed` or `unknown`. The test data that stays on the server is in
+    /// `leftovers`.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }

@@ -55,11 +55,18 @@ pub(crate) struct Mock {
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
     /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
+    ///
+    /// While the mock listens on a loopback address, it shows the document only under `localhost`,
+    /// such an address, or the host of an allowed origin. Any other `Host` gets 403, because a
+    /// foreign site can point its name at your machine. Operations respond under any name, so a
+    /// proxy in front of the mock works.
     // The aliases are Prism's flags.
     #[arg(long, alias = "port", short_alias = 'p', value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
     listen: SocketAddr,
     /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can
     /// be repeated.
+    ///
+    /// `null` allows pages from local files.
     #[arg(long, value_name = "ORIGIN")]
     allow_origin: Vec<AllowedOrigin>,
     /// Time for which each response is held back.
@@ -72,6 +79,8 @@ pub(crate) struct Mock {
     #[arg(long)]
     stateful: bool,
     /// Greatest number of resources in memory. A request that adds another gets the status 507.
+    ///
+    /// The mock also keeps at most 64 MiB of JSON. Nothing is dropped to make room.
     #[arg(long, value_name = "NUMBER", default_value_t = 10_000, requires = "stateful")]
     max_resources: usize,
 }

@@ -43,6 +43,50 @@ const SHOWN_OMISSIONS: usize = 5;
 const STATE: &str = "/_mock/state";
 
 /// Responds to the requests of an OpenAPI document.
+///
+/// # Examples and generated values
+///
+/// Examples with the same name belong together. If the parameters and the body of a request equal
+/// their examples named `sold-out`, the mock sends the response that has an example `sold-out`,
+/// even if it is an error. The names `default` and `example`, also with a number as in `example-1`,
+/// are an exception. Editors give them to examples that have nothing to do with each other, so a
+/// request that equals such an example still gets a successful response.
+///
+/// The invalid parts of an example are replaced, and `Mock-Note` names the example. Generated
+/// values are the same for the same path and query. They suit the name of their property, repeat
+/// path parameters such as the `id`, and omit `writeOnly` properties. The `Location` of a creation
+/// is the path of the resource in the body, unless that header field has an example. In an item of
+/// a list, a generated property named `index` has the position of that item. A successful response
+/// has no `error`, unless its schema requires one. A generated list has up to two items, and is the
+/// only page: it has no next cursor, and its `total` is at most 2. An optional `Link` is not sent,
+/// so that loops over pages end.
+///
+/// # Preferences
+///
+/// The header field `Prefer` selects a response. If the operation lacks the status in `code=404`,
+/// the mock sends its `4XX` or `default`. Preferences can be combined, as in
+/// `Prefer: code=404, example=unknown`, or sent in the query, as in `?__code=404`. One that cannot
+/// be met gets the status 400 with a list of `choices`. An invalid request is rejected whatever it
+/// prefers. No flag sets a preference such as `dynamic=true` for all requests.
+///
+/// # Protos
+///
+/// A list has an empty `nextPageToken`. For a route such as `/v1/{name=shelves/*/books/*}`, the
+/// `name` in a response repeats the path, as in `shelves/1/books/a`. A wrong method gets 405 with
+/// `Allow`. The mock knows fields only by their JSON names, matches `**` with one segment, and
+/// invents the type of an `Any`, also in the `details` of an error that declares a `detail`. Unlike
+/// the server, it requires the media type `application/json`, and padding in base64.
+///
+/// # Limits
+///
+/// - Of operations that no request distinguishes, such as `/files` and `/files#share`, only one
+///   responds.
+/// - If a schema allows no value because the alternatives of a `oneOf` overlap, the mock sends one
+///   of them with a `Mock-Note`.
+/// - An XML response needs an `xml.name` or a schema in `components`; without one, another media
+///   type is sent.
+/// - A pattern such as `{path=**}` matches several segments only if the mock reads the document as
+///   `v4` does.
 pub struct Mock {
     document: Arc<Document>,
     service: Service,
@@ -72,6 +116,9 @@ pub(crate) struct Outcome {
 impl Mock {
     /// Reads a document with the files that it refers to, or protos, whose REST interface is
     /// served. The error explains what is wrong with them.
+    ///
+    /// Unlike the command, this does not look for your crate, and reads the document as the
+    /// interface `v2` does. `DocumentInput::interface` chooses another one.
     pub fn open(input: impl Into<DocumentInput>) -> Result<Self, String> {
         Self::read_watched(&input.into()).0
     }
@@ -107,6 +154,68 @@ impl Mock {
 
     /// Keeps the resources that callers create, so that they can read, list, change and delete
     /// them. Beyond `limit` resources or 64 MiB, a request that adds more gets the status 507.
+    ///
+    /// `PUT` also creates the resource at its path, if it declares 201 or if no `POST` creates such
+    /// resources. A property that responses require keeps its stored value if a change omits or
+    /// clears it, since no server could remove it. In a list, that holds for an item with the same
+    /// `id`, or one that was sent without a change. `PATCH` takes a merge patch or a JSON Patch,
+    /// and follows an `updateMask` in the query. A resource may be in an envelope such as
+    /// `{"data": …}` or `{"todo": …}`.
+    ///
+    /// Lists are empty at the start. A task that `POST /projects/1/tasks` creates at `/tasks/7` is
+    /// in the list `/projects/1/tasks`, but is not deleted with the project. A request for a
+    /// missing resource, or for anything below it, gets the operation's 404, and `Mock-Note` names
+    /// the operation that creates it. If the operation declares no 404, the mock sends that status
+    /// anyway, except that a `DELETE` then succeeds.
+    ///
+    /// Resources that no operation creates, such as `/settings` or `/countries/{code}`, exist from
+    /// the start with generated values. A change of such a resource shows when you read it, but not
+    /// in a list such as `/countries`, which is always generated. Any other operation, such as
+    /// `POST /todos/1/archive`, changes nothing. Its response repeats the values of the request
+    /// wherever a property of that name allows them.
+    ///
+    /// # Ids and other values
+    ///
+    /// Ids count from 1, or are random if their schema or one of their paths allows no such number,
+    /// as with `format: uuid`. The caller chooses the id by sending its property, unless that is
+    /// `readOnly`. An id that is taken gets the operation's 409, or else its 422 or 400. Ids are
+    /// compared as text, so a UUID in capitals is another id. If the path has a name, as
+    /// `/teams/{name}` does, a change of that property moves the resource.
+    ///
+    /// | property that the request lacks | value |
+    /// |---|---|
+    /// | one with a `default` | the default |
+    /// | one that requests can set | none, or an empty one if responses require it |
+    /// | one that a path parameter names, such as `listId` | that of the path |
+    /// | a flag, a list or a count that only the server sets | `false`, `[]` or 0 |
+    /// | a time such as `closedAt` | none |
+    /// | any other, such as `createdAt` | its example, or a generated one |
+    ///
+    /// The mock does not store the `readOnly`, `writeOnly` and undeclared properties of a request.
+    /// If the schema of a response does not allow a stored value, the mock sends a generated value
+    /// instead, and `Mock-Note` says so.
+    ///
+    /// # Filters and pages
+    ///
+    /// A query parameter with the name of a property selects the resources with that value, as in
+    /// `?done=true`. So does a declared parameter with its singular or plural: `?tag=a` filters by
+    /// `tags`, and `?ids=1&ids=2` by `id`. `Mock-Note` names each declared query parameter that had
+    /// no effect, such as `q` or `sort`. With such a parameter, `DELETE /todos` deletes nothing.
+    ///
+    /// These parameters select a page, in any spelling such as `page_size` or `page[size]`:
+    ///
+    /// | purpose | usual names |
+    /// |---|---|
+    /// | size | `limit`, `pageSize`, `perPage`, `maxResults`, `size` |
+    /// | number | `page`, `pageNumber` |
+    /// | offset | `offset`, `skip`, `startIndex` |
+    /// | cursor | `cursor`, `pageToken`, `after`, `startingAfter` |
+    ///
+    /// Without a size in the request or a default for it, the first page has all resources. Pages
+    /// count from 1 and offsets from 0, unless the parameter's `default` or a page's `minimum` of 0
+    /// shows otherwise. Properties such as `total`, `totalPages`, `hasMore` and `next` agree with
+    /// the page, and so do declared header fields such as `X-Total-Count` and `Link`. The last page
+    /// has no next cursor, and a page after it is empty.
     #[must_use]
     pub fn with_state(self, limit: usize) -> Self {
         self.with_store(Arc::new(Mutex::new(Store::new(limit))))

@@ -90,6 +90,9 @@ impl Server {
     }
 
     /// Serves until a future completes, and leaves signals to the program.
+    ///
+    /// In an asynchronous test, bind a `TcpListener` of tokio to port 0, and spawn
+    /// `Server::new(mock).run_until(listener, std::future::pending())`.
     pub async fn run_until(
         self,
         listener: TcpListener,

@@ -45,7 +45,7 @@ Other lines exempt all changes that meet their conditions, in which `*` matches 
 Exit codes:
   0  no change breaks callers, or those that do are accepted
   1  a change breaks callers; for protos, the binary or the JSON format counts too
-  2  the versions cannot be compared";
+  2  the versions cannot be compared: one is missing or has errors, or the new one has more broken references";
 
 /// Arguments of `counterpart diff`.
 #[derive(Debug, Args)]
@@ -53,6 +53,12 @@ Exit codes:
 pub(crate) struct Diff {
     /// The old version: a file or folder, a URL, `-` for the standard input, or `REVISION:PATH` in
     /// the git repository of the current folder.
+    ///
+    /// The path after a revision is relative to the current folder, or else to the top of the
+    /// repository. Files that the document refers to come from the same revision. For the contract
+    /// of the project, so do the overlays that it has today; one that the revision lacks is left
+    /// out. If the files are in a submodule, that has to be checked out, and has to have the commit
+    /// that the revision records.
     #[arg(required_unless_present = "rules")]
     old: Option<PathBuf>,
     /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set;
@@ -67,9 +73,20 @@ pub(crate) struct Diff {
     #[arg(long, value_name = "FOLDER")]
     old_include: Vec<PathBuf>,
     /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
+    ///
+    /// The overlays of the project differ: a revision gets them as they were there. An action that
+    /// selects nothing in either version gets a warning.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
     /// File with the ids of changes that must not fail the command, and with exemptions.
+    ///
+    /// An id depends on the rule, the place and the old and new value, but not on lines or files.
+    /// The ids of earlier releases still match, also where a change now has another rule. A change
+    /// of a schema such as `schemas.yaml#/Pet` is listed once, and its id also depends on the
+    /// places that use the schema.
+    ///
+    /// An exemption that accepts no change is normal, and gets no warning. It gets one if its
+    /// `path=` or `package=` matches nothing in either version, which suggests a misspelling.
     #[arg(long, value_name = "FILE")]
     accept: Option<PathBuf>,
     /// The date with which `exempt sunset` compares, such as 2030-01-31 [default: now]
@@ -79,6 +96,21 @@ pub(crate) struct Diff {
     #[arg(long, value_enum, value_name = "WHOM", value_delimiter = ',')]
     fail_on: Vec<Party>,
     /// Format of the report, which is on the standard output.
+    ///
+    /// With `github`, a change that fails the command is an error, one that breaks only others than
+    /// callers or was not compared is a warning, and an accepted or exempt one is a notice. A
+    /// compatible change has no annotation. A removed part has no line in the new version, so its
+    /// annotation is at the top of the file. GitHub shows only the first ten errors of a step, and
+    /// the log has all.
+    ///
+    /// The Markdown fits into a comment (`gh pr comment --body-file`): it begins with the most
+    /// serious changes and ends after 60,000 bytes. It lists compatible changes too, so you can
+    /// start a changelog from it.
+    ///
+    /// `--format json` prints one object with `changes`, `not_compared`, `unused_entries`, `fails`
+    /// and `version`. A change has `id`, `rule`, `place`, `operations`, `message`, `position`,
+    /// `breaks`, `step`, `example`, `accepted`, `exempt_by` and `reason`. The exit code does not
+    /// show whether anything has changed, so for that, test whether `changes` is empty.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// List the rules by which changes are judged, and compare nothing.

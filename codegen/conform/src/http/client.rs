@@ -1,4 +1,6 @@
 //! A client that sends exactly what it is told to, and prints each request as a command line.
+//!
+//! If a request only fails when it is repeated, its `curl` line sends it twice.
 
 use std::error::Error;
 use std::io::{BufRead, BufReader, Read, Write as _};

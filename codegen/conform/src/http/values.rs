@@ -1,5 +1,7 @@
 //! Builds valid values that a server is likely to accept: plausible ones, with the ids of existing
 //! resources.
+//!
+//! Requests have no `readOnly` properties or parts.
 
 use std::rc::Rc;
 

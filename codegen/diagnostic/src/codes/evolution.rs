@@ -44,6 +44,9 @@ crate::code::codes! {
     ///
     /// Raise the version, or take the change back. `counterpart check` lists whom each change
     /// breaks.
+    ///
+    /// A pre-release may change in any way. Versions that are not semantic, such as dates, only
+    /// have to differ.
     STEP_TOO_SMALL = "CP3006" "version step is too small for the changes";
     /// The version is lower than the highest published one.
     ///

@@ -95,5 +95,15 @@ crate::code::codes! {
     /// ```
     ///
     /// Correct the example, here to `7`, or the schema if the example shows what the server does.
+    ///
+    /// `check` validates the examples of schemas, properties, parameters and JSON bodies. Each
+    /// invalid value in an example gets a warning of its own. If one object both lacks a property
+    /// and has an unknown one, only the first is reported. The example of a request may omit
+    /// `readOnly` properties, and that of a response `writeOnly` ones. The example of a schema may
+    /// show either. The example of a parameter may be the text that a request has, such as
+    /// `limit=5`. If the parameter is an array or an object, such a text is not validated.
+    ///
+    /// `check` does not validate examples of other bodies than JSON, of header fields in responses,
+    /// of error responses with codes, or in `externalValue`.
     INVALID_EXAMPLE = "CP2920" "an example violates its schema";
 }

@@ -2,6 +2,11 @@
 //!
 //! The sender knows nothing about resources or schemas. It tells operations apart only by their
 //! index, so that one which is busy or silent does not hold up the others.
+//!
+//! After status 429, or 403 or 503 with `Retry-After`, the whole run waits as long as that field
+//! says, and sends the request again. It repeats a request up to four times, and waits at least
+//! 0.1, 0.3, 0.9 and 2.7 seconds. If a pause is longer than two seconds and than half of the
+//! remaining time, only that operation waits, and the others go on.
 
 use std::collections::HashMap;
 use std::sync::Arc;

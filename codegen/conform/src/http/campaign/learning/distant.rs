@@ -9,6 +9,15 @@
 //!
 //! The module `ownership` then still needs a proof that the resource is new. That is stricter in
 //! the second case, since a request can also write its text into an existing resource.
+//!
+//! The run deletes the resource of a request to another path if the operation has shown that it
+//! assigns the next free number, or if both of these hold:
+//!
+//! - It has the request's value in each property that the usual creation, `POST /users`, fills with
+//!   a made-up text, except those that no item of the list shows.
+//! - The list has grown by it.
+//!
+//! Otherwise the report lists it.
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::names::{has_word, stem, words};

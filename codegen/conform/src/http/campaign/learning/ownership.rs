@@ -6,6 +6,10 @@
 //! values. The first of the two may still be an existing one, so it needs a proof of its own.
 //!
 //! The module `survey` finds out what was there before. Not even status 201 overrules it.
+//!
+//! A server that creates resources with status 200, random ids and no list keeps the first one, and
+//! the report lists it. If an operation declares 201 and responds with 200, the run never takes
+//! that resource for a new one, and leaves it.
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::json::scalar;

@@ -3,6 +3,15 @@
 //! Such a reference is only sent if the user has named the resource, or if the document and the
 //! server offer no way to create one of that kind and the operation fails without it, as for an
 //! order that needs a product of a fixed catalogue.
+//!
+//! Two kinds of references never get an existing resource, even if the operation fails without one:
+//!
+//! - A list of ids whose name does not tell the kind, such as `member_ids` for users. Deleting the
+//!   owner of such a list often deletes its items.
+//! - A reference to a kind whose creation `--skip` or `--only` excludes.
+//!
+//! Such an operation does not succeed, and its result names the flag to pass:
+//! `--value member_ids=ID`.
 
 use std::ops::ControlFlow::Continue;
 

@@ -1,6 +1,14 @@
 //! Reads the existing resources again after the run, and finds those that are gone or changed.
 //!
 //! A resource is only left out of the result if a response shows that it is as it was.
+//!
+//! The check includes lists whose items have no id. A resource is `unknown`, and a second warning
+//! says that it could not be checked, in these cases:
+//!
+//! - The request for it fails, or `--time` is up.
+//! - It has no `GET` of its own, and is missing from a list that is no shorter than before. It may
+//!   be gone, or on the next page.
+//! - The run had already recorded 500 requests or 10,000 resources.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;

@@ -1,4 +1,8 @@
 //! Follows resources from their creation to their removal.
+//!
+//! At its end, the run checks the *life cycle* of each kind of resource: it creates one, uses it,
+//! deletes it, and expects it to be gone. That counts as one trial of the operation that creates
+//! the resource. If the check is cut short, that operation and the `DELETE` each lack a trial.
 
 use counterpart_model::Method;
 use counterpart_values::resources::{Address, ItemPath, is_reading, item_paths, title};

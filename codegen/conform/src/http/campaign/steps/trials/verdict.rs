@@ -1,5 +1,8 @@
 //! Sends the variants of an operation's baseline, and decides whether the server was right to
 //! accept or refuse each.
+//!
+//! If a trial fails, the report names the changed value only if the same request without that
+//! change does not fail in the same way.
 
 use std::rc::Rc;
 

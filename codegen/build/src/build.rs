@@ -27,6 +27,21 @@ use crate::usage::{self, UsageError};
 /// Build::new("protos/orders.proto").input("protos/stock.proto").interface(Interface::V4).name("shop").compile();
 /// Build::new("crds").interface(Interface::V4).compile();
 /// ```
+///
+/// A build script does not read `counterpart.toml`. Each key of that file except `runtime` has a
+/// method, which has the key's name except for these:
+///
+/// | key | method |
+/// |---|---|
+/// | `client` | `progenitor` |
+/// | `dependencies` | `dependency` |
+/// | `document` | `new` and `input` |
+/// | `formats` | `format_type` |
+/// | `only` | `sides` and `only_types` |
+/// | `package` | `package_key` |
+/// | `progenitor` | `progenitor_options` |
+/// | `schemas` | `schema_type` and `schema_derive` |
+/// | `words` | `word` |
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option with a method of its own")]
 pub struct Build {
@@ -93,6 +108,19 @@ impl Build {
     ///
     /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or
     /// a file or folder with CustomResourceDefinitions.
+    ///
+    /// In a folder of protos, these do not count as entry files:
+    ///
+    /// - hidden files, build output and `node_modules`
+    /// - published versions
+    /// - copies of well-known libraries, such as `google/api`
+    /// - the files of an include folder inside it
+    ///
+    /// The entry files of a descriptor set are those that no other file imports, the rest of their
+    /// packages, and files with services, again without well-known libraries. In an image of `buf`,
+    /// they are the files that it does not mark as imports.
+    ///
+    /// Protos can be UTF-8 or UTF-16, with any line ends.
     pub fn new(document: impl AsRef<Path>) -> Self {
         Self {
             inputs: vec![document.as_ref().to_owned()],
@@ -185,6 +213,8 @@ impl Build {
 
     /// Applies a file in the format OpenAPI Overlay to the root document and its published
     /// versions, after those that were added before.
+    ///
+    /// A diagnostic about an added value points to the object that received it.
     #[must_use]
     pub fn overlay(mut self, path: impl AsRef<Path>) -> Self {
         self.overlays.push(path.as_ref().to_owned());
@@ -333,6 +363,15 @@ impl Build {
     }
 
     /// Generates code, without writing it. `progress` is called at the start of each stage.
+    ///
+    /// It needs neither `OUT_DIR` nor `counterpart.toml`. The `files` of the result's product each
+    /// have a `path` and a `text`, which are both a `String`. If the contract has errors, `files`
+    /// is empty, `has_errors()` is true, and `diagnostics` has the reasons.
+    ///
+    /// Even one proto gives several files, with `mod.rs` as their root. They refer to each other
+    /// with `mod`, `include!` and `include_str!`, so a procedural macro of yours should write them
+    /// all and expand to an `include!` of `mod.rs`. `generate` does not tell cargo which files it
+    /// has read, so the macro also has to make cargo notice a change of the contract.
     ///
     /// # Errors
     ///

@@ -25,6 +25,36 @@ use crate::usage::UsageError;
 ///     .schema_derive("Order", "sqlx::FromRow")
 ///     .compile();
 /// ```
+///
+/// A `date-time` is a string too. chrono's `Display` does not write RFC 3339, so its output is
+/// rewritten. A tolerant client takes a time without an offset as UTC.
+///
+/// # Checks
+///
+/// A value is first checked against the contract, and then converted to your type. For an object
+/// `Point`, the generated type `PointSchema` has these checks. Integers are limited to 64 bits, and
+/// `minimum` and `maximum` are compared exactly if they have at most 15 digits.
+///
+/// If your type refuses the value, that is a violation like any other, so a server responds with
+/// 400 and names the place. The same happens if `FromStr` would round a number, unless its format
+/// is `float` or `double`. The method that applies a `default` panics if your type refuses that
+/// default.
+///
+/// Your type may also write something invalid, such as `NaN` for a number, or a text that is no
+/// date-time. A client then sends nothing, and a server responds with 500.
+///
+/// # Where your types cannot be used
+///
+/// The generator reports an error if you name a type for one of these:
+///
+/// - a format or a schema that the generated code does not have
+/// - a variant of a union with a discriminator
+/// - a schema that has different types for requests and responses
+/// - the item of a stream, although properties inside it can have your types
+/// - a value that `x-counterpart` names, such as a cursor or the ID for a permission
+///
+/// These keep their usual type: the keys of maps, an `enum` with a format, and a schema that
+/// extends or restricts yours.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RustType {
     path: String,

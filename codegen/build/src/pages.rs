@@ -21,6 +21,26 @@ impl Build {
     ///     .pages(PageRule::page_number("page").first(1))
     ///     .compile();
     /// ```
+    ///
+    /// # Responses without items
+    ///
+    /// Some servers report a failure with the status 200, which must not look like the end of the
+    /// list. So a response without items is the error `NotAPage` if `error` or `errors` has
+    /// content, `ok` or `success` is `false`, or `status` is `"error"`. The same holds if `code`,
+    /// `errcode`, `error_code`, `errorCode`, `status_code` or `statusCode` differs from the last
+    /// page with items, unless both are absent, 0 or from 200 to 299. `status` counts as such a
+    /// code if it is `"fail"`, or a number from 400. The codes 400, 404, 416, 422 and `"fail"` end
+    /// a list if no flag, count, cursor or link has announced the page.
+    ///
+    /// If it lacks the array too, it is also that error in these cases:
+    ///
+    /// - It has only properties that the document does not declare, as in
+    ///   `{"message":"try again"}`.
+    /// - It has a filled array that the document does not declare, and that no earlier page with
+    ///   the rule's array had, unless its flag ends a list that had items. `warnings`, `links` and
+    ///   `schemas` do not count.
+    /// - `more`, `done`, `page-count` or `total` has announced this page, and it has none of these
+    ///   four, like `{}`. A cursor alone announces nothing.
     #[must_use]
     pub fn pages(mut self, rule: PageRule) -> Self {
         self.pages.rules.push(rule);

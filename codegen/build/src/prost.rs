@@ -29,6 +29,8 @@ use crate::usage::{UsageError, without_effect};
 ///     .extern_path(".google.protobuf", "::pbjson_types");
 /// Build::new("shop.proto").prost(prost).compile();
 /// ```
+///
+/// The path `Order.value` names the values of all maps in `Order`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Prost {
@@ -100,6 +102,19 @@ impl Prost {
 
     /// Adds an attribute to the matching fields and variants. A field of a `oneof` is named
     /// `Message.oneof.field`.
+    ///
+    /// Paths match names and have no wildcards, so no path selects only the fields that hold a
+    /// `oneof`. List each such field by the name of its `oneof`. For `oneof pay` in the message
+    /// `Order`:
+    ///
+    /// | path | the attribute is put on |
+    /// |---|---|
+    /// | `Order.pay` | the field `pay` of `Order` |
+    /// | `pay` | each field of that name, in any message |
+    /// | `.shop.v1.Order.pay` | the field, and also each variant of its enum |
+    ///
+    /// So for an attribute that only fits a field, such as `#[serde(flatten)]`, write the path
+    /// without the leading dot.
     #[must_use]
     pub fn field_attribute(
         mut self,

@@ -28,6 +28,10 @@ impl Build {
     /// Build::new("openapi.yaml").interface(Interface::V4).compile();
     /// ```
     ///
+    /// rust-analyzer finds the code in `OUT_DIR`, as long as its setting
+    /// `cargo.buildScripts.enable` is on. To write it below another folder, call `compile_into`,
+    /// and change the path in `include!`.
+    ///
     /// # Panics
     ///
     /// If the contract has errors, an option has no effect on it, or `OUT_DIR` cannot be written

@@ -87,11 +87,20 @@ In a cargo project, it generates the crate `api` and adds it to `Cargo.toml`.
 
 In a folder without a project, it creates a service that compiles and runs:
   api/              the generated crate
+  contract/         a copy of the contract, unless that is in the same git repository or workspace
+  overlays/         the same for its overlays
   src/handlers*     a handler for each operation or method, to fill in
   src/              the server, with health checks and graceful shutdown
   examples/, tests/ a client for HTTP, and tests without a network
-  .github/          checks for each change
-A client and CRDs get a small program instead, and with `--sdk` the folder becomes the crate.
+  Dockerfile        an image
+  .github/          checks for each change, with this release of `counterpart`
+`examples/` and `tests/calls.rs` are omitted with `--only server`, if the contract has published
+versions, and if `init` finds no call to write. A gRPC service also gets a test of its health check.
+
+Where there is nothing to serve, the folder gets less:
+  --only client         a package whose `main` makes a first call, if an operation reads without inputs
+  CRDs, and protos      a package with an empty `main`, if the protos have no service or strict ones
+  --sdk, --only types   no package around the crate: the folder itself becomes it
 
 No file is replaced, and nothing is changed if the command fails.";
 
@@ -201,10 +210,26 @@ pub(crate) struct Generate {
     pub(crate) options: CrateOptions,
     /// Add the handlers that your code lacks, as `async fn` to fill in. They are printed if it has
     /// none yet, and with `--dry-run`.
+    ///
+    /// A new operation goes to the end of each `impl` of its trait, also in tests. A new trait,
+    /// such as for a new tag, goes to a new file in `src/handlers/` of a service from `init`, and
+    /// in another project to the end of a file with other handlers. A project without any handler
+    /// gets them on the standard output, with a type `App` to begin with. The code for an `impl`
+    /// whose closing brace is not on a line of its own is printed too.
+    ///
+    /// The command only inserts text, and parses the result before it writes a file. It leaves
+    /// alone a file with a syntax error, and an `impl` that calls a macro.
     #[arg(long, conflicts_with = "check")]
     pub(crate) handlers: bool,
     /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options
     /// of that file.
+    ///
+    /// The search skips hidden folders, build output, symbolic links, other git repositories, what
+    /// git ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`.
+    ///
+    /// Each crate keeps the folder or git revision of the runtime that its `Cargo.toml` has. That
+    /// way, members of a team with different installations do not keep changing the manifest. Only
+    /// a plain version is replaced, with that of the generator.
     #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
     pub(crate) workspace: bool,
     /// Write nothing; list outdated files, and fail if there are any.
@@ -231,6 +256,8 @@ pub(crate) struct CrateOptions {
     pub(crate) name: Option<String>,
     /// Generate an SDK: a tolerant client with a README and a module for your own
     /// code, in a crate that can be published. Its metadata is `[package]` in `counterpart.toml`.
+    ///
+    /// `--sdk` implies tolerance, so the users of an SDK turn it off with `with_tolerance`.
     #[arg(long)]
     pub(crate) sdk: bool,
     /// Generate only the client, only the server, or only the types of a file of schemas that
@@ -270,6 +297,11 @@ pub(crate) struct CrateOptions {
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a
     /// version (`0.1`), a git repository (`https://…`, or `https://…#REVISION`), or the folder of
     /// that crate [default: the source that this command was installed from]
+    ///
+    /// A copy of the program, such as one from an archive, may not know its source. It then writes
+    /// its version, and warns that crates.io may not have it. A version that you name is taken as
+    /// your choice of a registry, so there is no warning that crates.io may lack it. You are warned
+    /// once `Cargo.lock` names an earlier version than that of the generator.
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
 }
@@ -333,6 +365,10 @@ never changes: later changes of the document need a new version. A document with
 
 Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their \
 version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.
+
+Several inputs use the place of the first one, and find it later in any order. A folder that is the root of a repository or a \
+crate has `published/1.0.0/` inside it. If you rename an input, move its versions too. A version of protos has `.proto` files, \
+so exclude it in `buf.yaml` if it is inside a module.
 
 From then on, trait implementations and clients name the version that they were written for. After a change that concerns \
 them, the compiler rejects the old version and lists the changes.

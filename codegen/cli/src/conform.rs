@@ -76,6 +76,17 @@ pub(crate) struct Conform {
     /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
     ///
     /// The `document` of that file can be a URL.
+    ///
+    /// A rule may still lack `first`, so the command also tells you that number. The command sets
+    /// the size with the rule's `limit`, or else with a parameter that has a usual name, such as
+    /// `per_page`. If the operation has neither, it reads the list only in the server's own size.
+    /// The command does not compare items with their schema, which `conform` without `--pages`
+    /// does.
+    ///
+    /// `--header` sends credentials. `--value owner=ada` sets a parameter, or a property of the
+    /// body. A list is skipped if its path has a parameter with neither a value nor an example.
+    /// `--only` and `--skip` select lists. `--time` and `--requests` limit the run. The lists share
+    /// the time, and a long one is compared as far as its share allows.
     #[arg(long, value_name = "FILE")]
     #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
     #[arg(conflicts_with = "fail_on_untested")]

@@ -75,6 +75,10 @@ impl Build {
     /// let options = ProgenitorOptions::new().cli().httpmock().client_path("crate::api");
     /// Build::new("openapi.json").progenitor(InterfaceStyle::Builder).progenitor_options(options).compile();
     /// ```
+    ///
+    /// A patch, replacement or conversion that matches nothing is an error here, while
+    /// `GenerationSettings` ignores it. A conversion is not checked if the client names its type
+    /// anyway, as with `String`.
     #[must_use]
     pub fn progenitor_options(mut self, options: ProgenitorOptions) -> Self {
         self.progenitor.options = Some(options);

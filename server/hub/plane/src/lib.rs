@@ -14,6 +14,62 @@
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! # Supported features
+//!
+//! - Kinds of Kubernetes: `Namespace`, `ConfigMap`, `Secret`, `ServiceAccount`, `Lease`, `Event`,
+//!   `ClusterRole`, `ClusterRoleBinding`, `SubjectAccessReview`, `CustomResourceDefinition`.
+//! - Kinds of kcp: `Workspace`, `WorkspaceType`, `APIResourceSchema`, `APIExport`,
+//!   `APIExportEndpointSlice`, `APIBinding`.
+//! - Reading: pages, label selectors, field selectors for name and namespace, watches with
+//!   bookmarks, discovery.
+//! - Writing: conflicts by `resourceVersion`, merge patch, JSON patch, server-side apply, `status`,
+//!   dry runs, `fieldValidation`, no write if nothing changes.
+//! - Deleting: finalizers, owner references, and the contents of namespaces, workspaces,
+//!   definitions and bindings.
+//! - Schemas: several versions with the conversion `None`, defaults, removal of unknown fields,
+//!   types, the formats of Kubernetes, patterns in the syntax of Go, bounds, list types, `allOf`,
+//!   `anyOf`, `oneOf`, `not`.
+//! - Ratcheting: updates that leave an invalid value unchanged.
+//! - Access: tokens of service accounts, cluster roles for users, groups and service accounts, the
+//!   verbs `access`, `bind`, `escalate` and `use`.
+//! - Endpoints of exports: the export's kinds, its bindings, and permission claims with verbs,
+//!   labels and identities.
+//!
+//! # Rules that are easy to miss
+//!
+//! The following behaves as in kcp 0.32.
+//!
+//! - A user without the verb `access` on `/`: may do nothing in the workspace, whatever their roles
+//!   in the parent.
+//! - A user grants a permission that they lack: 403.
+//! - An `APIResourceSchema` without `singular` or `listKind`, or with a schema that is not
+//!   structural: 403.
+//! - An `APIResourceSchema` with several versions and no `conversion`: 422.
+//! - A field that the storage version lacks: is dropped, in whichever version it is written.
+//! - An export drops a version in which objects are stored: reading them fails with 500 until the
+//!   version is back.
+//! - A claim without `identityHash` on a kind that is not built in: 403.
+//! - An export adds a claim: the binding's conditions stay true, and the provider has no access.
+//! - An export changes the verbs of a claim: the binding's condition `PermissionClaimsValid` is
+//!   false, and the provider has only the verbs that both the export and the binding list.
+//! - Two bindings have kinds with the same names: the later one reports `NamingConflicts` and
+//!   serves its other kinds.
+//! - A binding that is `Bound` gets such a conflict: it stays `Bound`.
+//! - A provider's workspace is deleted and created again: bindings are valid again, and the
+//!   tenants' objects are gone.
+//! - Server-side apply with an unknown field: 500, whatever `fieldValidation` specifies.
+//! - An object whose owners are in another workspace or namespace: is deleted, as if its owners
+//!   were gone.
+//!
+//! # Limits
+//!
+//! - Size of a request body: 3 MiB.
+//! - Size of all annotations of an object: 256 KiB.
+//! - Size of the data of a `ConfigMap` or `Secret`: 1 MiB.
+//! - Levels of nesting in an object: 60.
+//! - Size of the recent changes that are kept, so that a watch can continue from them: 32 MiB.
+//! - Changes that wait for a slow client before its watch is ended: 1,024.
 
 mod access;
 mod admission;

@@ -22,6 +22,9 @@ struct Flags {
     #[arg(long, env = "COUNTERPART_PLANE_URL", hide_env_values = true)]
     url: Option<String>,
     /// File that keeps all objects; without it they are lost when the program ends
+    ///
+    /// The data file survives a killed process, but not necessarily a power failure. It contains
+    /// secrets in plain text, and is compacted at each start.
     #[arg(long, env = "COUNTERPART_PLANE_DATA")]
     data: Option<PathBuf>,
     /// File to write the administrator's kubeconfig to, for `kubectl --kubeconfig`

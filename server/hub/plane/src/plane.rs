@@ -92,6 +92,10 @@ impl Plane {
     }
 
     /// Stops like a drop, and returns when the address is free for another control plane.
+    ///
+    /// To restart it, await this and start another with the same `listen` and `data`. As on kcp,
+    /// the administrator then has a new token unless `admin_token` is set, and the tokens of
+    /// service accounts stay valid.
     pub async fn stop(mut self) {
         if let Some(server) = self.server.take() {
             // A graceful end would wait for clients that do not read their responses.

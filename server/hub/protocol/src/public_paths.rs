@@ -4,6 +4,9 @@ use kube::core::ObjectMeta;
 
 /// The name of the annotation with the public paths of a backend. Its value is a list of prefixes,
 /// separated by commas.
+///
+/// A path is not public if a backend might resolve it to another one: if it contains `..`, `\` or
+/// `;`, or a percent-encoded `.`, `/`, `\`, `;`, `%` or control character below 32.
 pub const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
 
 /// The warning for a catalogue entry with a backend; `None` if the entry has the annotation

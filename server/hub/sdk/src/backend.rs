@@ -24,6 +24,32 @@ impl Provider {
     /// Unless the routes have these paths, `/metrics` counts the responses, and `/readyz` responds
     /// with 503 while the provider cannot use the control plane. After `shutdown`, running requests
     /// get 30 seconds.
+    ///
+    /// It logs each request. `/readyz` responds with 503 in these cases:
+    ///
+    /// - The kubeconfig or the catalogue entry is missing.
+    /// - kcp is unavailable, or rejects the provider's token.
+    /// - The watch of a controller is interrupted on all shards.
+    ///
+    /// When the token is replaced, controllers, clients and heartbeats take the new one from the
+    /// kubeconfig. `Caller` accepts tokens that were signed with the former one for another minute.
+    ///
+    /// # Limits
+    ///
+    /// The server accepts 10,000 open connections, 10,000 concurrent requests, and a header section
+    /// of 32 KiB. A route must respond within an hour.
+    ///
+    /// # Behind the hub
+    ///
+    /// The hub is a reverse proxy:
+    ///
+    /// - It sets `X-Forwarded-For`, `X-Forwarded-Host`, `X-Forwarded-Proto` and
+    ///   `X-Forwarded-Prefix`.
+    /// - It rewrites a `Location` that points to the provider's own address, or to a path there.
+    /// - It passes bodies on as they arrive, and marks streams with `X-Accel-Buffering: no` for
+    ///   nginx; other `X-Accel-*` headers are removed. An upload may take any time, unless it
+    ///   pauses for longer than four fifths of the hub's `--request-timeout`.
+    /// - It removes cookies in both directions, since all providers share the portal's origin.
     pub async fn serve_with(
         &self,
         listener: TcpListener,

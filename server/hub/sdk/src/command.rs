@@ -18,6 +18,8 @@ const MOUNTED: &str = "/var/run/secrets/kedge/kedge-provider-kubeconfig";
 const BAKED: &str = "/etc/kedge/schemas";
 
 /// A provider for a platform with a Counterpart hub. Without a command, it serves
+///
+/// An empty variable counts as not set.
 #[derive(Parser)]
 #[command(max_term_width = 110)]
 struct CommandLine {
@@ -46,6 +48,13 @@ enum Command {
     /// again
     Init(InitFlags),
     /// Run controllers, user interface and backend until SIGTERM or SIGINT
+    ///
+    /// If there is no kubeconfig at the default path, this command logs a warning and serves pages
+    /// and public routes. Until the file appears, controllers wait, handlers with `Caller` and
+    /// tools respond with 503, and heartbeats need `KEDGE_HUB_TOKEN`. A missing file at any other
+    /// path is an error.
+    ///
+    /// If the hub rejects `KEDGE_HUB_TOKEN`, the provider also tries the token of its kubeconfig.
     Serve(ServeFlags),
 }
 
@@ -62,6 +71,9 @@ struct InitFlags {
     url: Option<String>,
     /// Groups that may bind the API directly, without the checks of the hub, such as
     /// `system:authenticated`
+    ///
+    /// The grant is empty unless you pass this flag each time: the hub needs none, and users who
+    /// bind directly bypass its checks.
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
     bind_groups: Vec<String>,
     /// How long to try again while the control plane or the workspace of the provider is not ready
@@ -69,6 +81,13 @@ struct InitFlags {
     wait: u64,
     /// Go on although tenants may lose objects, for example because a kind or a stored version is
     /// dropped
+    ///
+    /// If a version is removed in which objects are stored, kcp can no longer list the kind. A
+    /// removed kind stays in the workspaces of tenants, but your controllers cannot reach its
+    /// objects, nor remove their finalizers.
+    ///
+    /// Without this flag, `init` refuses such a change even if no tenant has such objects, and
+    /// changes nothing.
     #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
     allow_data_loss: bool,
 }

@@ -37,6 +37,12 @@ impl Provider {
     /// `reconcile` receives a client for the workspace of the object. After an error it is called
     /// again in five seconds. Objects that do not fit the type are logged and skipped. After an
     /// interruption, all objects are reconciled again.
+    ///
+    /// The client can access your kinds, and those of the claims that the tenant has accepted.
+    /// Expect 403 for a claim that is rejected or undecided. A panic counts as an error.
+    ///
+    /// A controller follows each shard that has tenants. It reconciles up to 16 objects at the same
+    /// time on each shard.
     pub async fn control<K, F>(
         self,
         reconcile: impl Fn(K, Client) -> F + Clone + Send + Sync + 'static,

@@ -95,6 +95,9 @@ impl Provider {
     ///
     /// If the kubeconfig is that of another workspace, or the manifest would make objects of
     /// tenants unreadable, this fails before it changes anything.
+    ///
+    /// Schemas cannot change, so the name of each contains a digest of the content. The export has
+    /// the permission claims of the manifest. Resources that others have added to it are kept.
     pub async fn bootstrap_with(
         &self,
         options: &BootstrapOptions,

@@ -34,6 +34,11 @@ enum Command {
         provider: String,
     },
     /// Print a token for a user, signed with the secret for development
+    ///
+    /// To try the hub without an issuer, pass `--jwt-secret-file` to `serve`, and get tokens from
+    /// this command.
+    ///
+    /// kcp does not accept these tokens, so they do not work with `kubectl`.
     Token {
         #[command(flatten)]
         flags: TokenFlags<Hub>,

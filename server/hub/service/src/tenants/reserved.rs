@@ -9,6 +9,24 @@
 //!
 //! Nor does it rely on kcp having the prefixes of the hub. If only a prefix makes a name harmless,
 //! the hub asks kcp how it names the caller.
+//!
+//! Take a token with the group `system:masters`, which the hub's prefix turns into the harmless
+//! `oidc:system:masters`. If kcp lacked that prefix, the same token would administer every
+//! workspace. So before the hub passes such a request on, it asks kcp how it names the caller, with
+//! a `SelfSubjectReview` in `root` for each request. If kcp reports a reserved name, the caller
+//! gets 403. If kcp does not accept the token, the caller gets 401.
+//!
+//! Where the hub looks for such names depends on the token:
+//!
+//! - A token of the hub's issuer: the claims of `--username-claim` and `--groups-claim`, with the
+//!   hub's prefixes in front.
+//! - A token of another issuer: those two claims with and without the prefixes, and the plain
+//!   claims `sub` and `groups`.
+//! - A token of a service account of kcp or Kubernetes: the claim of `--groups-claim` with and
+//!   without the prefix, and the plain claim `groups`.
+//! - Any token that is not a JSON Web Token, as in kcp's `--token-auth-file`: nothing.
+//!
+//! The group `system:authenticated` is allowed, since every user has it.
 
 use super::UserNameRule;
 use super::accounts::Accounts;

@@ -41,6 +41,13 @@ use provider_bundles::client::Client;
 use provider_bundles::version;
 
 /// Calls the service for one caller.
+///
+/// The creator of a bundle or a Cloud gets access to it a moment after its creation. `Portal` waits
+/// for that access for up to 15 seconds. If another caller changes a Cloud while `Portal` is
+/// changing it, `Portal` tries again for just as long. `Portal::with_retry` changes this time.
+///
+/// `Portal::promote_all` moves all Clouds of a bundle to another version of that bundle. It moves 4
+/// Clouds at the same time, and `Portal::with_concurrency` changes this number.
 #[derive(Debug, Clone)]
 pub struct Portal {
     client: Client,

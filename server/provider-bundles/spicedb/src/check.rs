@@ -3,6 +3,8 @@
 //! Each call also checks for the recorded marker, which SpiceDB does at the same revision. So no
 //! decision comes from relationships that another database has written, or from a SpiceDB that has
 //! just lost its data.
+//!
+//! A check makes one call, also for a whole page of a list; explaining a denial can take more.
 
 use std::collections::HashSet;
 

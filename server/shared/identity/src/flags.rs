@@ -56,6 +56,17 @@ pub struct RuleFlags {
     jwt_type: Option<String>,
     /// Claim that tokens must have with exactly this text, such as `hd=example.com`. For several
     /// claims, repeat the flag, or give the variable one on each line
+    ///
+    /// A token gets 401 if it lacks the claim, or if the claim is not a string with exactly this
+    /// text. So a list that contains the text is refused, and so is the boolean `true`, as in
+    /// Kubernetes. The tokens of the command `token` have no such claims, and are refused too.
+    ///
+    /// A token must have all required claims. A comma separates nothing, so
+    /// `hd=example.com,team=web` is one claim with a long value, and no token would match it.
+    ///
+    /// The key `required_claim` of a settings file and the value `issuer.requiredClaims` of the
+    /// charts take a list. Keep all claims in one of these places: the flag replaces all claims of
+    /// the variable, and the variable replaces all claims of the file.
     #[arg(long, env = "COUNTERPART_REQUIRED_CLAIM", value_name = "NAME=VALUE")]
     required_claim: Vec<String>,
 }

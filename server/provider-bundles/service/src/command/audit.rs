@@ -17,6 +17,10 @@ pub(super) const BATCH: u32 = 500;
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
     /// Check the hash chain; exit status 0: sound, 1: broken, 2: unreadable
+    ///
+    /// The output `sound: 1204 rows, head 5f0c…` means that no row was changed, removed or
+    /// inserted. With `broken at 817: …`, row 817 is the first that does not match its hash.
+    /// `audit list --after 810` prints the rows around it.
     Verify {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -34,6 +38,12 @@ pub(super) enum Command {
     Archive(archive::Flags),
     /// Print rows as tab-separated columns: sequence, time, decision, relation, subject, object,
     /// number of items, changed properties, correlation id, request id
+    ///
+    /// The subject of a grant or a revocation is `file:PATH` for the relationships file. For a
+    /// command, it is `operator:` followed by `user@machine` or the value of `--author`. Nothing
+    /// authenticates that name.
+    ///
+    /// A take-over first writes one row, and one for each difference.
     List {
         #[command(flatten)]
         database: DatabaseFlag,

@@ -42,6 +42,18 @@ struct CommandLine {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Run the server until SIGTERM or SIGINT, then complete running requests for up to 30 seconds
+    ///
+    /// The server prints its address when it is listening, and logs to standard error. If it cannot
+    /// start, it exits with status 2 for invalid settings, and otherwise with 1. After SIGTERM or
+    /// SIGINT, it exits with status 0.
+    ///
+    /// SIGHUP loads the relationships file again. SIGUSR1 repeats the delivery of dead events.
+    ///
+    /// Behind PgBouncer, the lock of a killed server lasts for up to 15 seconds. Replicas share
+    /// that lock, so a new replica starts at once. If the killed or the new server uses the
+    /// embedded checker, and so must be the only one, the new server waits until the lock has
+    /// expired. It logs `waiting until the lock of a silent server expires`, and then starts by
+    /// itself.
     Serve(Box<ServeFlags>),
     /// Print a token for a user or a service
     Token {
@@ -54,6 +66,11 @@ enum Command {
         principal_type: PrincipalType,
     },
     /// Print the id that the subject of a token has in relationships and in the audit log
+    ///
+    /// An ID in a relationship can only have the characters `A-Z a-z 0-9 / _ | = + -`. A subject
+    /// that has only these is used as it is. Any other subject is encoded: it gets the prefix `==`,
+    /// and each other byte becomes `=` with two hexadecimal digits. A subject that is itself such
+    /// an encoding is encoded again, so no two subjects share an ID.
     Subject {
         /// The claim `sub`, such as `ada@example.com`
         text: String,
@@ -68,6 +85,15 @@ enum Command {
     Migrate(DatabaseFlag),
     /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the
     /// server first
+    ///
+    /// The command copies everything, including the cursor keys, in one transaction, and checks the
+    /// numbers of rows and the audit chain before it commits.
+    ///
+    /// The copy leaves a `.moved` file next to the SQLite file, and commands that still use the
+    /// SQLite file warn until you delete it.
+    ///
+    /// If a server has already used the PostgreSQL database, the copy is refused. Create that
+    /// database anew, and copy before you start a server.
     MigrateData(migrate_data::Flags),
     /// Print, verify or archive the audit log; works while a server is running
     #[command(subcommand)]

@@ -26,6 +26,13 @@ pub(super) enum Command {
     Touch(FileFlags),
     /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them
     /// again
+    ///
+    /// A relationship also stays revoked if the server only now gets to grant it to the creator of
+    /// a new bundle or Cloud.
+    ///
+    /// The command warns about each Cloud that has lost its last administrator, and about the
+    /// platform. A group counts as an administrator only while it has a member, so you also get the
+    /// warning when its last member leaves.
     Delete(FileFlags),
     /// Revoke all relationships of a subject, including those that it is about to get as a creator,
     /// and print them
@@ -47,6 +54,14 @@ pub(super) enum Command {
     Compare(spicedb::Flags),
     /// Make SpiceDB equal to the database, as after a restore. Prints the differences, and asks
     /// first
+    ///
+    /// The command deletes what the database lacks, and copies everything again; running servers
+    /// then recover.
+    ///
+    /// If SpiceDB has no relationships at all, or the database can tell that SpiceDB was emptied or
+    /// restored, a missing relationship is no sign of a revocation. This command and `compare` then
+    /// count nothing as revoked. If such a take-over is interrupted, run it again: it remembers
+    /// that finding.
     TakeOver(spicedb::TakeOverFlags),
 }
 
@@ -57,6 +72,13 @@ pub(super) struct FileFlags {
     #[command(flatten)]
     author: AuthorFlag,
     /// Relationships file (SpiceDB YAML, or one relationship per line); `-` reads standard input
+    ///
+    /// `schema`, or the file in `schemaFile`, is optional and must mean the same as the schema of
+    /// the service. A file can also contain only the lines, as in the YAML form or as
+    /// `zed relationship read` prints them. If one line is invalid, nothing is added.
+    ///
+    /// The commands also refuse a file with a line that names a bundle or a Cloud by its slug, or
+    /// that names another platform.
     file: PathBuf,
 }
 

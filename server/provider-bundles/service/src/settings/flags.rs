@@ -31,6 +31,10 @@ pub(crate) struct ServeFlags {
     #[command(flatten)]
     pub(super) database: DatabaseFlag,
     /// Maximum number of connections of this server to PostgreSQL [default: 16]
+    ///
+    /// If a request times out while PostgreSQL is still running its statement, that session stays
+    /// in use until the statement ends. So a slow database never gets more sessions for requests
+    /// from one server than this. Each server has one further session for its lock on the database.
     #[arg(long, env = "COUNTERPART_DATABASE_CONNECTIONS", value_name = "NUMBER")]
     pub(super) database_connections: Option<String>,
     #[command(flatten)]
@@ -48,9 +52,15 @@ pub(crate) struct ServeFlags {
     /// File with the keys that encrypt pagination cursors, one `id:base64url(32 bytes)` per line;
     /// the first key encrypts, all of them decrypt [default: the database file with `.cursor-keys`
     /// appended, created if it is missing; keys in the database on PostgreSQL]
+    ///
+    /// To rotate the cursor keys, add a first line to their file and restart; the other keys still
+    /// decrypt old cursors.
     #[arg(long, env = "COUNTERPART_CURSOR_KEYS_FILE", value_name = "FILE")]
     pub(super) cursor_keys_file: Option<String>,
     /// Relationships file (SpiceDB YAML); loaded at startup and on SIGHUP
+    ///
+    /// If a line names a bundle or a Cloud by its slug, or names another platform, the server logs
+    /// the line, and adds the other lines.
     #[arg(long, env = "COUNTERPART_RELATIONSHIPS_FILE", value_name = "FILE")]
     pub(super) relationships_file: Option<String>,
     /// Pause between polls of an empty outbox, such as `200ms` or `1s` [default: 200ms]
@@ -61,6 +71,10 @@ pub(crate) struct ServeFlags {
     pub(super) provider_bundles: Option<String>,
     /// Beginning of the `type` of each problem, to which its code is appended with `-` for `_`,
     /// such as the address of your documentation [default: `https://errors.example.com/`]
+    ///
+    /// The setting also applies to `/openapi.json`. Generated clients read only `code`, so the
+    /// setting does not affect them. Before you change it, tell the callers that compare `type`, or
+    /// that validate responses against the contract's file.
     #[arg(long, env = "COUNTERPART_PROBLEM_TYPE_BASE", value_name = "URL")]
     pub(super) problem_type_base: Option<String>,
     /// Format of the log on standard error: `text` or `json` [default: text]
@@ -81,6 +95,8 @@ pub(crate) struct SpiceDbFlags {
     )]
     pub(super) url: Option<String>,
     /// File with the preshared key of SpiceDB
+    ///
+    /// The key is read at the start.
     #[arg(
         id = "spicedb_token_file",
         long = "spicedb-token-file",

@@ -12,6 +12,8 @@ const MOST_HEADER_BYTES: usize = 64 << 10;
 pub struct ConnectionFlags {
     /// Time after which a connection without a request is closed, from `1s` to `24h`. Behind a load
     /// balancer, choose more than its own idle time, such as `75s` [default: 10s]
+    ///
+    /// A request that has begun still has only 10 seconds for its header section.
     #[arg(long, env = "COUNTERPART_IDLE_TIMEOUT", value_name = "DURATION")]
     idle_timeout: Option<String>,
     /// Maximum size of the header section of a request, up to 65536. Raise it if tokens with many

@@ -26,6 +26,27 @@
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! Each start makes these checks, and the first failure ends it:
+//!
+//! 1. The lock file is valid.
+//! 2. It has an entry for the provider, with this host's major version of the protocol and a digest
+//!    for this platform.
+//! 3. The executable or archive is a regular file, not a link. It belongs to you or to root, and no
+//!    other user can change it.
+//! 4. The installed files are copied to memory, so later changes have no effect.
+//! 5. The signer from the lock file has signed that file, or a checksum file that lists its digest.
+//!    For a key pair, the signature matches the locked key. For an identity:
+//!    - A trusted authority has issued the certificate, and a trusted log has recorded it.
+//!    - The certificate names exactly this identity and this issuer. There are no patterns.
+//!    - The signature matches the certificate's key and the digest.
+//!    - A trusted log has recorded the signature while the certificate was valid. The bundle proves
+//!      the inclusion in the log; the old format of Cosign 2 has only the log's signed promise.
+//! 6. The executable has the digest from the lock file. An archive is unpacked anew for this, after
+//!    its signature was verified.
+//! 7. The started copy connects with mutual TLS, which HashiCorp's go-plugin calls AutoMTLS.
+//! 8. It is healthy, reports the ID and the versions of the lock file, and supports the operations
+//!    that the command needs.
 
 #![expect(
     clippy::result_large_err,

@@ -1,5 +1,7 @@
 //! The files that `cosign sign-blob` writes: Sigstore bundles, the older bundles of Cosign 2, and
 //! bare signatures.
+//!
+//! Attestations are refused, since they can state anything about a file.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;

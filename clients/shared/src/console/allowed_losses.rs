@@ -6,6 +6,11 @@
 pub struct AllowedLosses {
     /// Accept that this part, such as `terraform_data.migrate`, is replaced, deleted, or missing,
     /// even under protection; can be repeated
+    ///
+    /// A refusal prints the flags that it lacks. A name such as `terraform_data.migrate` also
+    /// covers its instances, such as `terraform_data.migrate[0]`, but the address of a module does
+    /// not include its contents. A terminal still asks, but a script needs no `--yes` for these
+    /// parts.
     #[arg(long = "allow-loss", value_name = "ADDRESS")]
     allowed_losses: Vec<String>,
 }

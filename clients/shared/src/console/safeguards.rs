@@ -42,10 +42,15 @@ pub enum UnknownEffects {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, clap::Args)]
 pub struct RiskFlags {
     /// Accept changes whose effect is unknown, even if they may delete protected data
+    ///
+    /// A script that passes it needs no `--yes` for an unknown effect, unless the text of a
+    /// provisioner suggests a loss.
     #[arg(long)]
     pub allow_unknown_effect: bool,
     /// Accept that resources which are not found are created again without their data, even if they
     /// are protected
+    ///
+    /// A script that passes it needs no `--yes` to recreate what is not found.
     #[arg(long)]
     pub allow_missing: bool,
 }

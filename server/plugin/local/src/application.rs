@@ -1,7 +1,9 @@
 //! The web application: a list of notes.
 //!
-//! `GET /` shows the notes, `POST /notes` adds one, and `GET /health` tells whether the application
-//! works. Adding needs a token in the header `Authorization`.
+//! The provider runs it if the setting `command` is missing. Its data is the file `site/notes.txt`.
+//! `GET /` shows the notes under the setting `title`, by default `Notes`. `POST /notes` adds one,
+//! and needs the password or a token from `credentials ENVIRONMENT application` as bearer token.
+//! `GET /health` tells whether the application works. It keeps running during a backup.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};

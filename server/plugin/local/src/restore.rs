@@ -1,4 +1,7 @@
 //! Replaces the data and the state of a stack by verified backups.
+//!
+//! `restore` checks the digest and unpacks the archive next to the data, then stops the command,
+//! swaps the folders, and restarts it.
 
 use std::path::Path;
 

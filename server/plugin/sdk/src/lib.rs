@@ -47,6 +47,18 @@
 //!   print to standard output.
 //! - Received messages have at most [`MAX_MESSAGE_SIZE`] bytes.
 //!
+//! After Ctrl-C, SIGTERM, SIGHUP or the time limit of the operation, the call is cancelled, and
+//! `counterpart-plugins` waits until the handler returns. For `logs` and `exec` it waits at most 10
+//! seconds, and after the time limit of a call that changes nothing at most 15. After Ctrl-C during
+//! that wait, or if the host is killed, the provider gets SIGTERM, after which the SDK gives
+//! handlers 1.5 seconds. SIGKILL follows after 5 seconds.
+//!
+//! The signals go to the provider's process group, and so does SIGTERM when the provider has ended.
+//! Start a process in another group if it has to outlive the provider.
+//!
+//! With `RUST_LOG` below `info`, the SDK sends only the entries of the crate that implements
+//! `Provider`.
+//!
 //! [go-plugin]: https://github.com/hashicorp/go-plugin
 
 #![warn(missing_docs)]

@@ -2,6 +2,10 @@
 //! saved plans.
 //!
 //! Send the lines with [`Steps::log`](crate::event::Steps::log).
+//!
+//! A preview can describe its changes in a text, which the host prints unlabelled, and give the
+//! action on a resource a more exact word. The host warns about the word `forget`, which is for a
+//! resource that leaves the state and continues to exist.
 
 use counterpart_grpc::Call;
 use counterpart_plugin_protocol::preview::{
@@ -38,6 +42,10 @@ impl FingerprintRequest {
 /// The line that answers a [`FingerprintRequest`] with a short text in printable ASCII.
 ///
 /// Everyone who reviews the plan can read it, so a digest that covers secrets needs a random key.
+///
+/// If a fingerprint has named parts, as in `template=9f3a.values=c41d`, the refusal names those
+/// that differ. To tell the reviewer what it does not cover, send a line with the level `warn` and
+/// another source, which the host prints.
 pub fn fingerprint(text: &str) -> LogLine {
     LogLine {
         at: now(),

@@ -35,6 +35,8 @@ pub type Migration = fn(Value) -> Result<Value, String>;
 /// assert_eq!(Site::load(Some(&state))?.ports, [80]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
+///
+/// An older release then refuses the new format instead of misreading it.
 pub trait State: Serialize + DeserializeOwned {
     /// The format that the first migration reads. Increase it when you remove that migration.
     const OLDEST_FORMAT: u32 = 1;

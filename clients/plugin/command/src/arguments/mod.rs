@@ -56,6 +56,12 @@ pub(crate) enum Command {
     #[command(flatten)]
     Providers(ProviderCommand),
     /// Check the configuration
+    ///
+    /// The check includes the settings of providers.
+    ///
+    /// `validate`, `plan`, `preview`, `cost` and `apply` need the values of `!env` and `!file` of
+    /// the environment that they are called for, and `validate` without a name needs all. A
+    /// variable or file that is missing or empty is an error.
     Validate {
         /// Only this environment
         environment: Option<String>,
@@ -63,26 +69,73 @@ pub(crate) enum Command {
     /// Plan a stack, without changing anything
     Plan(Plan),
     /// Show what `apply` would change
+    ///
+    /// For an OpenTofu module, the list of changes also has the words `import`, `move` and
+    /// `forget`. With `--json`, their `action` is `update`, and OpenTofu's text of the plan arrives
+    /// as events.
     Preview(Preview),
     /// List the expected items of the cloud's bill
     Cost(Stack),
     /// Create a stack, or change it to match the configuration
+    ///
+    /// An empty value of `--state` or `COUNTERPART_STATE` is an error, so a CI job without its
+    /// secret cannot start an empty state. Only `apply` and `state import` create a state.
+    ///
+    /// `--allow-loss` has no effect if the provider does not name all resources that are lost or
+    /// missing.
+    ///
+    /// While there is a live stack that is no longer in the configuration, `apply` in a terminal
+    /// asks before it creates a new one. If the new stack would use the domain of the old one, a
+    /// script needs `--yes` too.
+    ///
+    /// A state contains secrets, so only the provider that made it receives it. Before you select
+    /// another provider for a stack, run `destroy` and `teardown --delete-backups`.
     Apply(Apply),
     /// Read the present state of a stack from the cloud
+    ///
+    /// It asks before it forgets resources that are not found. If you decline, nothing changes.
     Refresh(Refresh),
     /// Delete all resources of a stack
+    ///
+    /// If the plan of an incomplete `apply` has another region, runtime or `state_backend`,
+    /// resources may now exist in both the old and the new place. So the host keeps the previous
+    /// plan too, and `destroy` and `teardown` delete in both places. `teardown` also covers the
+    /// regions of known backups.
+    ///
+    /// Before it asks, it shows the regions, the number of resources, those that a dry run of
+    /// `teardown` finds, and the latest backup of each kind of data.
     Destroy(Destroy),
     /// Delete what remains after a stack was destroyed
+    ///
+    /// Before it asks, it shows the resources that its dry run deletes and keeps.
     Teardown(Teardown),
     /// Show the health of a stack
+    ///
+    /// `status` exits with 0 if the health is known, even if it is bad. With `--check`, it exits
+    /// with 0 only if the stack is healthy.
+    ///
+    /// After a crash, each command that reads the stack tells which operation is incomplete.
+    /// `outputs` and `status` exit with 1; the stack is not called healthy.
     Status(Status),
     /// Show the logs of a stack
     Logs(Logs),
     /// Run a command in a workload
+    ///
+    /// The history has each `exec`, but not its command. Secrets in the output of `exec` are not
+    /// redacted.
+    ///
+    /// `exec` exits with the code of its command, or with 128 plus the number of the signal that
+    /// ended it.
     Exec(Exec),
     /// Run a phase of a deployment, such as a migration
+    ///
+    /// It locks the stack and runs a step that the provider defines. It asks no question, but
+    /// needs `--allow-unknown-effect` on a protected stack.
     Deploy(Deploy),
     /// Show the outputs of a stack, such as its URL
+    ///
+    /// A table shows each value on one line and without control characters; `--json` gives it
+    /// exactly.
     Outputs(Outputs),
     /// Create short-lived credentials
     Credentials(Credentials),
@@ -91,8 +144,12 @@ pub(crate) enum Command {
     /// List the backups of a stack
     Backups(Stack),
     /// Replace the data of a stack by that of backups
+    ///
+    /// Before it asks, it shows the backups, after the provider has verified them.
     Restore(Restore),
     /// List the operations on a stack
+    ///
+    /// Locks and `history` show `COUNTERPART_AUTHOR`, or else `user@machine`.
     History(History),
     /// List the stacks in the state
     Stacks,
@@ -100,8 +157,12 @@ pub(crate) enum Command {
     #[command(subcommand)]
     State(StateCommand),
     /// Manage the resources in a state file of OpenTofu as a new stack
+    ///
+    /// It changes no resource, and is refused if the stack exists.
     ImportState(ImportState),
     /// Write the state file of OpenTofu for a stack
+    ///
+    /// It writes a new file with all secrets, from the host's state, so it works on any machine.
     ExportState(ExportState),
 }
 
@@ -125,6 +186,9 @@ pub(crate) struct Plan {
     #[command(flatten)]
     pub(crate) stack: Stack,
     /// Show the changes, and save them for `apply ENVIRONMENT FILE`
+    ///
+    /// A plan that was saved with `--upgrade-modules` upgrades them when it is applied, and is
+    /// stale if they have other changes by then.
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
     /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
@@ -141,6 +205,9 @@ pub(crate) struct Preview {
     #[command(flatten)]
     pub(crate) stack: Stack,
     /// Exit with 3 if the stack differs from the configuration
+    ///
+    /// It gives 0 for an edit of an OpenTofu module that changes no resource, such as
+    /// `prevent_destroy`, although only `apply` takes it in.
     #[arg(long)]
     pub(crate) exit_code: bool,
     /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
@@ -156,9 +223,16 @@ pub(crate) struct Apply {
     pub(crate) stack: Stack,
     /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
     /// since
+    ///
+    /// `apply` refuses it for another state, or if the state, the settings, the provider's version
+    /// or the preview has changed.
     #[arg(value_name = "PLAN")]
     pub(crate) saved: Option<PathBuf>,
     /// Manage resources that exist already, although the state does not know the stack
+    ///
+    /// If the preview finds resources of a stack that the state does not know, another checkout
+    /// probably manages them with its own state. `apply` is then refused, even with `--yes`. Use
+    /// the same state as that checkout, or pass `--take-over` if its state is lost.
     #[arg(long)]
     pub(crate) take_over: bool,
     /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones
@@ -179,6 +253,8 @@ pub(crate) struct Refresh {
     #[command(flatten)]
     pub(crate) stack: Stack,
     /// Accept that the state forgets resources which are not found, even if the stack is protected
+    ///
+    /// A script that passes it needs no `--yes` for these resources.
     #[arg(long)]
     pub(crate) allow_missing: bool,
     #[command(flatten)]
@@ -206,6 +282,9 @@ pub(crate) struct Destroy {
     #[command(flatten)]
     pub(crate) stack: Stack,
     /// Delete what the state has without reading it first, as when a data source is gone
+    ///
+    /// For an OpenTofu module, `destroy` otherwise first reads all resources and data sources, and
+    /// fails if it cannot, as when the file of a `data "local_file"` is gone.
     #[arg(long)]
     pub(crate) no_refresh: bool,
     #[command(flatten)]
@@ -222,12 +301,21 @@ pub(crate) struct Teardown {
     #[arg(long)]
     pub(crate) delete_backups: bool,
     /// Delete a stack that is not known to be destroyed, with its live data
+    ///
+    /// The OpenTofu provider's `teardown` deletes no resources: it only empties the stack's folder
+    /// after `destroy`. So `teardown --without-destroy` is refused, on every machine, while the
+    /// stack has resources. Run `destroy` first, or use `state forget` to leave the resources where
+    /// they are, unmanaged.
     #[arg(long)]
     pub(crate) without_destroy: bool,
     /// Only list what would be deleted
     #[arg(long)]
     pub(crate) dry_run: bool,
     /// Look only in this region [default: all regions in which the state knows the stack]
+    ///
+    /// An incomplete `apply` can leave resources in several places. If one of these places cannot
+    /// be reached, run `teardown --without-destroy --region REGION` for each of the others. Then
+    /// remove the stack from the state with `state forget`.
     #[arg(long)]
     pub(crate) region: Option<String>,
     #[command(flatten)]
@@ -284,6 +372,9 @@ pub(crate) struct Outputs {
     /// Only these outputs
     pub(crate) names: Vec<String>,
     /// Print secret values
+    ///
+    /// Secret values are printed only with `--show-secrets`; add `--json` to get values with
+    /// several lines unchanged.
     #[arg(long)]
     pub(crate) show_secrets: bool,
 }

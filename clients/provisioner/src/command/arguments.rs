@@ -16,6 +16,14 @@ use counterpart_clients::journal::Location;
 /// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown,
 /// 2 if the command line or a file is wrong, or a confirmation is needed, and 3 if
 /// `drift --exit-code` finds drift.
+///
+/// The code is 0 also with pending changes or drift. It is also 1 if a change is not possible or
+/// you have answered no, and also 2 if a saved plan is stale. With 2, nothing was changed.
+///
+/// `drift`, `status` and `history` end with 2 if the state does not know the application, since
+/// `--state` may be mistyped.
+///
+/// A missing value of `!env` or `!file` stops only the commands that need it.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-control", version, max_term_width = 110)]
 pub(super) struct CommandLine {
@@ -34,6 +42,26 @@ pub(super) struct CommandLine {
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
     /// Ask the provisioners for the present state, and show the changes that `apply` would make
+    ///
+    /// A provisioner's text suggests a loss with an English word such as "replace", "recreate",
+    /// "delete", "drop" or "lost". Text in double quotes does not count, nor do the names of the
+    /// resource and its settings, nor a clause such as "0 to destroy".
+    ///
+    /// The earlier value of a changed secret cannot be found, since only its digest is stored. The
+    /// provisioner's text of the plan is then left out, unless the provisioner has named that
+    /// setting in `x-sensitive`.
+    ///
+    /// If the state has no record of a resource, the provisioner is also asked for its earlier
+    /// names from `moved`, unless another resource uses them.
+    ///
+    /// If an inspection fails, the resource is unknown. The effect of its update is unknown too,
+    /// and a successful change makes it known. If the inspection of a new resource fails, nothing
+    /// shows whether it exists already. So its creation is "not possible", even without protection.
+    /// Try again when the provisioner can inspect it, or pass `--allow-unknown-effect`.
+    ///
+    /// If a provisioner has no `inspect`, its resources are planned from the state alone. `plan`
+    /// and `apply` report that they were not checked and end with 0, while `drift` ends with 1.
+    /// Tools cannot be inspected, and are only counted.
     Plan {
         #[command(flatten)]
         planning: PlanningFlags,
@@ -44,8 +72,27 @@ pub(super) enum Command {
     /// Make the changes; ask before data is deleted
     ///
     /// If an earlier `apply` was killed, its operations are continued first.
+    ///
+    /// An `apply` that has waited for your answer to a question checks the provisioners'
+    /// fingerprints as for a saved plan. With `--yes` or without a question, it does not.
+    ///
+    /// An update that refers to the output of another resource is planned again once that output is
+    /// known. If its effect is then worse than the one that the plan has shown, it is not sent.
+    ///
+    /// `--allow-loss` covers neither a removal, nor a resource that has vanished as a whole, nor a
+    /// type with `updates: may-delete-data`. A saved plan needs it again.
+    ///
+    /// Every change is written to the state before it is sent, so a kill or a power failure loses
+    /// nothing. The next `apply` continues accepted operations, and repeats the changes without a
+    /// response; provisioners must accept that.
     Apply(ApplyFlags),
     /// Show resources that were changed or removed by others
+    ///
+    /// Only settings that the provisioner reports can drift. Settings with references are never
+    /// compared. A failed change is listed as unfinished, not as drift.
+    ///
+    /// The text `x-damage` in the inspected settings reports another defect, such as a role that
+    /// cannot log in. That is drift too, and `apply` sends an update.
     Drift {
         #[command(flatten)]
         environment: EnvironmentFlag,
@@ -54,14 +101,22 @@ pub(super) enum Command {
         exit_code: bool,
     },
     /// Show the recorded resources with their outputs, without asking the provisioners
+    ///
+    /// `status --json` hides the settings that a provisioner names as sensitive once a change of
+    /// the resource has been sent, such as by `apply --refresh`.
     Status(EnvironmentFlag),
     /// Show the latest changes with their outcomes
+    ///
+    /// `history` prints the latest changes, their author (`COUNTERPART_AUTHOR`, or `user@machine`),
+    /// and why some `failed`, were `refused` unsent, or were `blocked` by another.
     History {
         /// The number of changes
         #[arg(long, default_value_t = 50)]
         limit: u32,
     },
     /// Record a declared resource that exists already, without changing it
+    ///
+    /// The provisioner has to find it. The next `apply` updates it.
     Import {
         #[arg(value_name = "ENVIRONMENT/ID")]
         resource: String,
@@ -70,6 +125,8 @@ pub(super) enum Command {
         known_as: Option<String>,
     },
     /// Delete the record of a resource, and leave the resource and its data as they are
+    ///
+    /// Delete it from the file too, or `apply` demands `--take-over`.
     Forget {
         /// The name as `status` shows it
         #[arg(value_name = "ENVIRONMENT/ID")]
@@ -78,6 +135,9 @@ pub(super) enum Command {
         yes: YesFlag,
     },
     /// Copy the state of the application, for a backup or to move it, or return to an earlier one
+    ///
+    /// `export` and `import` copy the records and history of one application; a state can hold
+    /// several.
     #[command(subcommand)]
     State(StateCommand),
 }
@@ -95,6 +155,10 @@ pub(super) enum StateCommand {
         file: PathBuf,
         /// Overwrite the records that the state has for the application, after saving them in
         /// `.counterpart`
+        ///
+        /// If the state has changes that are newer than the export, it lists them and asks, as for
+        /// an unknown effect. If the import would end the protection of a resource, it also needs
+        /// `--end-protection`.
         #[arg(long)]
         replace: bool,
         #[command(flatten)]
@@ -103,6 +167,11 @@ pub(super) enum StateCommand {
     /// List the earlier states that are kept
     Versions,
     /// Return to an earlier state, and leave the resources as they are
+    ///
+    /// A rollback replaces the records in the state, and changes no resource. It first lists the
+    /// changes that are newer than the copy, and asks. A protected resource stays protected. If the
+    /// copy lacks a protected resource, the rollback is refused, since the state would forget that
+    /// resource.
     Rollback {
         /// The number as `state versions` shows it
         #[arg(value_name = "VERSION")]
@@ -116,6 +185,12 @@ pub(super) enum StateCommand {
 pub(super) struct ApplyFlags {
     /// A file of `plan --out`; it is applied without a question, or refused if anything has changed
     /// since
+    ///
+    /// `apply` refuses the plan for another state, or if files, settings, state, resources or
+    /// effects have changed; the provisioners' wording may differ. With `plan --environment`, only
+    /// the state of that environment and of its tools counts, so the plan can wait while others are
+    /// applied. An edit of the application file still makes it stale, also one for another
+    /// environment.
     #[arg(value_name = "PLAN", conflicts_with_all = ["environment", "refresh"])]
     pub(super) saved: Option<PathBuf>,
     #[command(flatten)]
@@ -204,6 +279,9 @@ pub(super) struct PollingFlags {
     )]
     operation_limit: humantime::Duration,
     /// Keep polling if a provisioner does not respond properly, instead of giving up its operation
+    ///
+    /// Without it, if a request for the progress fails, the change has failed, although the
+    /// provisioner may still complete it. The flag is for provisioners that restart often.
     #[arg(long, global = true)]
     keep_polling: bool,
 }

@@ -62,6 +62,9 @@ pub struct ServerFlags {
 
 /// The whole `main` of a provisioner. `create` receives the flags that the program has
 /// besides [`ServerFlags`]: a struct that derives [`clap::Args`], or `()`.
+///
+/// Values from the settings file or from variables appear neither in `--help` nor in the errors of
+/// your flags' parsers.
 pub fn run<Own: clap::Args>(
     create: impl AsyncFnOnce(Own) -> Result<Provisioner, Failure>,
 ) -> ExitCode {

@@ -25,6 +25,9 @@ pub const DAMAGE: &str = "x-damage";
 /// Changes of one application are applied one after another, so a resource is never changed twice
 /// at the same time. Methods can be cancelled or killed at any point; the control plane then
 /// repeats the change.
+///
+/// The changes of a change set run concurrently. Change sets of one application and type are
+/// applied in order of arrival.
 pub trait Resource: Send + Sync + 'static {
     /// The category of the type in the catalogue.
     const KIND: Kind;
@@ -74,6 +77,8 @@ pub trait Resource: Send + Sync + 'static {
     ///
     /// The default is [`UPDATE_EFFECT`](Self::UPDATE_EFFECT), which also counts while a setting is
     /// not known yet.
+    ///
+    /// The text of `describe_apply` does not take its place.
     fn effect_of_apply(
         &self,
         target: &Target,

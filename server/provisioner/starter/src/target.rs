@@ -112,6 +112,8 @@ impl Target {
     /// While a saved plan is applied, the fingerprint that was reported for it. Fail without a
     /// change if the present one differs. If the plan has several changes, it lacks a part such as
     /// `.values=c41d`, since they may alter each other's values.
+    ///
+    /// A plan that the operator has confirmed counts as a saved one.
     pub fn saved_fingerprint(&self) -> Option<&str> {
         self.saved_fingerprint.as_deref()
     }

@@ -28,6 +28,8 @@ pub(super) struct Flags {
     id: String,
     /// Present name of the database, which is renamed [default: the name that the resource's
     /// database has]
+    ///
+    /// The database must have no connections. Omit the flag if the name is right.
     #[arg(long, value_name = "DATABASE")]
     from: Option<String>,
     #[command(flatten)]

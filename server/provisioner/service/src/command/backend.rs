@@ -15,9 +15,17 @@ pub(super) struct BackendFlags {
     /// PostgreSQL server for resources of the type `managed-resource/postgres`, such as
     /// `postgres://admin:password@db.example.com`. The user must be allowed to create databases and
     /// roles
+    ///
+    /// Without a database in the URL, the provisioner connects to `postgres`.
     #[arg(long, env = "COUNTERPART_POSTGRES_URL", hide_env_values = true, value_name = "URL")]
     postgres: Option<String>,
     /// Folder for generated passwords and keys, one file for each; created if it is missing
+    ///
+    /// If the file of an existing database or directory is missing, as with a wrong `--secrets`,
+    /// its state is unknown and `apply` fails.
+    ///
+    /// In a file, a byte order mark and line ends at the end are ignored. A file that is empty, has
+    /// several lines or is not UTF-8 is refused.
     #[arg(
         long,
         env = "COUNTERPART_SECRETS",
@@ -32,6 +40,10 @@ pub(super) struct BackendFlags {
     secrets_url: Option<String>,
     /// Do not log in as the roles of the databases, for a server that only admits the administrator
     /// from this machine. A changed password is then not noticed
+    ///
+    /// Without it, if PostgreSQL refuses the login for another reason than the password, such as
+    /// too many connections, the state of the resource is unknown. With `--skip-login-check`,
+    /// neither passwords nor tables are checked.
     #[arg(long, env = "COUNTERPART_SKIP_LOGIN_CHECK", hide_env_values = true)]
     skip_login_check: bool,
 }

@@ -42,6 +42,10 @@ pub(super) struct Flags {
     /// Address that control planes use, such as `http://localhost:8080`
     url: String,
     /// File that describes the resource type to work with
+    ///
+    /// By default, `second-environment` is the first followed by `-2`. The outputs in `sensitive`
+    /// must be https references, and `outputs` is a JSON schema as in the catalogue. Each hook
+    /// returns when its work is complete.
     #[arg(long, value_name = "FILE")]
     fixture: Option<PathBuf>,
     /// Only send the requests that this rule needs, such as `P-17`. Can be repeated
@@ -59,6 +63,12 @@ pub(super) struct Flags {
     #[arg(long, value_name = "DURATION", default_value = "60s")]
     timeout: humantime::Duration,
     /// Form of the report: `text`, `json` or `junit`
+    ///
+    /// The result of a rule is `pass`, `skip` if it was not checked, `warn` if a rule of the level
+    /// `should` is broken, `fail` if one of the level `must` is, or `error` if a hook has failed.
+    ///
+    /// `--format junit` prints XML for CI systems, and `--format json` prints
+    /// `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: Format,
 }

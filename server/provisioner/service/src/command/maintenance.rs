@@ -24,6 +24,8 @@ pub(super) struct ImportFlags {
     #[command(flatten)]
     resource: ResourceFlags,
     /// The value that the module's `name_variable` has had; the resource keeps it
+    ///
+    /// Leave it out if the type has no such variable.
     #[arg(long, value_name = "TEXT")]
     name: Option<String>,
     #[command(flatten)]

@@ -29,16 +29,39 @@ struct CommandLine {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Run the provisioner until SIGTERM or SIGINT. Unfinished work continues after the next start
+    ///
+    /// In the file of `--config`, repeatable flags take arrays.
     Serve(Box<serve::Flags>),
     /// Make an existing PostgreSQL database, such as a restored one, that of a resource
+    ///
+    /// The provisioner marks its databases and roles with a line in their comments. A database
+    /// without the mark, such as one of an earlier version, is also its own if the role of the same
+    /// name owns it and the password file exists. It gets the mark with its next change.
+    ///
+    /// The password file is kept, or created if it is missing.
     Adopt(Box<adopt::Flags>),
     /// Give a module's resource the state of plain OpenTofu, so that nothing is created anew
+    ///
+    /// The import is refused if the resource has a state already, or if another resource of the
+    /// type has a version of the same state.
     ImportState(Box<maintenance::ImportFlags>),
     /// Write the OpenTofu state of a module's resource, for plain OpenTofu
     ExportState(Box<maintenance::ExportFlags>),
     /// Download the newest modules and providers that the modules allow, like `tofu init -upgrade`
+    ///
+    /// The commits and versions in use are in `pins.json` in the type's folder in
+    /// `--module-states`.
     UpgradeModules(Box<maintenance::UpgradeFlags>),
     /// Check whether a provisioner, in any language, keeps to the provisioner API
+    ///
+    /// Each run has its own application ids and names.
+    ///
+    /// Each failure has its request as a `curl` command. The run's resources are gone by then: for
+    /// a rule about repetition, run the command twice. Large or unprintable bodies are in temporary
+    /// files.
+    ///
+    /// Reports hide the token, and values of `--header` and of settings whose names contain a word
+    /// such as `password`, `secret`, `token`, `credential` or `key`.
     Check(check::Flags),
     /// Print a rule that `check` checks, or all of them
     Explain {

@@ -22,13 +22,27 @@ pub(super) struct ModuleFlags {
     /// file, or the same as JSON here: `type`, `folder`, and optionally `kind`, `variables` that
     /// users cannot set, and a `name_variable` that gets a unique name. Can be repeated. Runs
     /// COUNTERPART_TOFU, or else `tofu`
+    ///
+    /// An apply deletes, replaces or recreates a part only if an earlier plan has shown that. The
+    /// provisioner cannot tell which plan you have seen. So if there were several plans for the
+    /// same settings since the last apply, all of them must have shown it. Otherwise the change
+    /// fails before anything is deleted, and you have to plan again.
     #[arg(long, value_name = "TABLE")]
     module: Vec<Table>,
     /// Folder for the OpenTofu states of these resources; created if it is missing. Back it up
+    ///
+    /// The key of the fingerprints is `fingerprint.key` in the type's folder.
+    ///
+    /// The folder `provisioner.db.modules`, next to `--database`, lists the resources that have a
+    /// state. If that state is missing, the resource is unknown and its changes fail, until you
+    /// restore the state or delete the file that the message names.
     #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "module-states")]
     module_states: PathBuf,
     /// The time for inspecting all resources of modules in one request, eight at a time
+    ///
+    /// A resource is unknown if its inspection takes longer, together with the others of its type
+    /// and environment. `counterpart-control` learns the limit from the provisioner.
     #[arg(long, env = "COUNTERPART_MODULE_INSPECTION_LIMIT", hide_env_values = true)]
     #[arg(value_name = "TIME", default_value = "5m", value_parser = parse_limit)]
     module_inspection_limit: Duration,

@@ -31,6 +31,9 @@ pub(super) struct Flags {
     slow: Option<humantime::Duration>,
     /// Plants the fault that a rule of the conformance kit is about, to test the kit. The rule
     /// decides whether change sets become operations
+    ///
+    /// The faults of P-59 and P-68 only show with hooks, and that of P-55 takes as long as
+    /// `check --operation-limit`.
     #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
     broken: Option<&'static Rule>,
 }

@@ -1,4 +1,7 @@
 //! Removes a resource completely, or not at all.
+//!
+//! If neither the database nor the role exists, the password file is kept, since they may be on
+//! another server.
 
 use counterpart_provisioner_starter::Failure;
 

@@ -1,4 +1,10 @@
 //! The fingerprints with which a saved plan is bound to the module and to OpenTofu's plan.
+//!
+//! The description of a planned change names the arguments that a saved plan cannot compare, with
+//! or without `--out`. All parts of all fingerprints are compared before the first change. The
+//! provisioner compares each fingerprint once more when it makes that change. If the plan has
+//! several changes, this second comparison omits the part `values`. The reason is that an earlier
+//! change may alter the values of a later one, or write into the folder of a called module.
 
 use counterpart_provisioner_starter::{Failure, Target};
 use counterpart_tofu::{Fingerprint, Plan, Variables, Workspace};

@@ -46,6 +46,46 @@ const VARIABLES: &str = "variables";
 /// As text, it has named parts and at most 80 characters:
 /// `configuration=9f3a….providers=c41d….values=07be…`. Only `values` can be changed by the apply
 /// of another instance.
+///
+/// If a plan can run a program, the digests cover all files of the module. In the provisioner,
+/// "all" includes the scripts outside of the modules that the configuration names by a relative
+/// path, such as `../scripts/migrate.sh`, and those that they name in turn. A script is a file that
+/// begins with `#!`, or ends with `.sh`, `.bash`, `.py`, `.rb`, `.pl`, `.js`, `.mjs`, `.ps1` or
+/// `.sql`.
+///
+/// `.git`, `.terraform`, `.counterpart`, OpenTofu's states, and the provisioner's database and
+/// secrets never count. The following files are not part of "all", or of a folder that counts:
+///
+/// - saved plans, and the state file of the plugin host or the control plane
+/// - `.tfvars` files and `.terraform.lock.hcl`
+/// - names that end with `.log`, `.swp` or `~` or begin with `.#`, and `.DS_Store`
+///
+/// One of these counts if a value is exactly its path, such as `"${path.module}/seed.log"`.
+///
+/// A report in the top folder of a module, as from `> plan.txt`, is treated like the files of this
+/// list. Its name has the word `plan`, `tfplan`, `preview`, `apply`, `report`, `out`, `output` or
+/// `outputs`, and ends with `.txt`, `.md`, `.json`, `.jsonl` or `.out`. But it counts like any
+/// other file if the configuration, or a script that it names, has its name or a pattern such as
+/// `*.json`.
+///
+/// If a file that counts has changed, the part `configuration` differs, or `values` for a secret
+/// and for a file outside of the root module's folder.
+///
+/// An argument is left out of the comparison if it is computed from the time of the plan or the
+/// path of the working folder. A local value counts as a whole. If one property of `local.c`
+/// contains the path, `trimspace(local.c.size)` is left out too.
+///
+/// The attributes that the provider computes for the resource of such an argument are left out with
+/// it. If the argument is in a `provider` block, that applies to the computed attributes of every
+/// resource.
+///
+/// A configuration file with more than 100 levels of nested interpolations has no fingerprint, and
+/// causes an error.
+///
+/// In the provisioner, a change can wait for another resource's output, and has no plan yet. Its
+/// fingerprint then covers all files, and has the part `variables` in place of the planned values.
+/// That part covers the operator's `variables` and `TF_VAR_…`, but no `.tfvars` files. The
+/// description of such a change does not name the arguments that a saved plan cannot compare.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Fingerprint {
     configuration: String,

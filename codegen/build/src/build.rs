@@ -170,6 +170,8 @@ impl Build {
     /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto
     /// that is in no such folder also finds its imports in its own folder and in those above it.
     /// With `PREFIX=FOLDER`, the files of the folder are imported as `PREFIX/…`.
+    ///
+    /// The search in the folders above a proto stays within its git repository.
     #[must_use]
     pub fn include(mut self, folder: impl AsRef<Path>) -> Self {
         self.includes.push(folder.as_ref().to_owned());

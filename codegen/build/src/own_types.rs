@@ -68,6 +68,9 @@ impl RustType {
     }
 
     /// Converts strings and numbers with `Serialize` and `Deserialize`, too.
+    ///
+    /// Otherwise a number is converted from and to the digits of the JSON number. Serde goes
+    /// through `serde_json`.
     #[must_use]
     pub fn via_serde(self) -> Self {
         Self { via: Via::Serde, ..self }

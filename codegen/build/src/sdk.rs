@@ -28,6 +28,9 @@ impl Build {
     /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
+    ///
+    /// `--check` ignores the content of these two files. The first can also be `src/extra/mod.rs`,
+    /// and a client of progenitor with `extra` has it too.
     #[must_use]
     pub fn sdk(mut self) -> Self {
         self.is_sdk = true;

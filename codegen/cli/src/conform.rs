@@ -87,6 +87,12 @@ pub(crate) struct Conform {
     /// body. A list is skipped if its path has a parameter with neither a value nor an example.
     /// `--only` and `--skip` select lists. `--time` and `--requests` limit the run. The lists share
     /// the time, and a long one is compared as far as its share allows.
+    ///
+    /// A list has the result `pass` if both sizes give the same items, and no others were found. It
+    /// has `fail` if items are missing, repeated or in another array, or the list ends with an
+    /// error. It has `warn` if only a part was compared, the list kept changing, or the rule lacks
+    /// the `first` that the message gives. It has `skip` if the list has only one page, or could
+    /// not be requested. The exit code is 1 if a list fails, or if all are skipped.
     #[arg(long, value_name = "FILE")]
     #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
     #[arg(conflicts_with = "fail_on_untested")]

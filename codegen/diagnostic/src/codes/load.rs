@@ -30,6 +30,10 @@ crate::code::codes! {
     /// ```
     ///
     /// If the file is only a part of a larger document, pass the root document instead.
+    ///
+    /// Other descriptions of an API, such as AsyncAPI, Swagger 1.2 or a Postman collection, are an
+    /// error too, so convert them to OpenAPI first. The same holds for a language such as TypeSpec:
+    /// pass the OpenAPI document that its compiler writes.
     NO_VERSION = "CP0002" "missing `openapi` version";
     /// The OpenAPI version must be a string with three numbers.
     ///
@@ -101,6 +105,9 @@ crate::code::codes! {
     ///   name: { type: string }
     ///   number: { type: integer }
     /// ```
+    ///
+    /// Like invalid JSON or YAML, a duplicate name stops the generator. An overlay cannot correct
+    /// these, so edit the file.
     DUPLICATE_MEMBER = "CP0016" "duplicate name in an object";
     /// The file contains HTML or XML. This happens if the address of a download leads to a page
     /// that shows the document, to a login form, or to an error.

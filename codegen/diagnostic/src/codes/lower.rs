@@ -32,6 +32,13 @@ crate::code::codes! {
     ///
     /// `exclusiveMinimum` and `exclusiveMaximum` are booleans in OpenAPI 3.0 and numbers in OpenAPI
     /// 3.1.
+    ///
+    /// A file of JSON Schema is read as a schema of OpenAPI, whatever draft its `$schema` names.
+    /// These forms of earlier drafts are reported and ignored:
+    ///
+    /// - For a list in `items`, with `additionalItems`, write `prefixItems`, with `items`.
+    /// - For `exclusiveMinimum: true` or `exclusiveMaximum: true`, in a file with `$schema`, write
+    ///   the limit itself, as in `exclusiveMinimum: 0`.
     MISTYPED_KEYWORD = "CP1102" "invalid value for a keyword";
     /// This version of OpenAPI does not have the keyword, so it is ignored. It may be misspelt, or
     /// a keyword of OpenAPI 3.1 in a document of version 3.0.
@@ -100,6 +107,9 @@ crate::code::codes! {
     ///
     /// `regex` accepts regular expressions of ECMA-262 with the flag `u`. `idn-hostname` is not
     /// supported because it needs large Unicode tables.
+    ///
+    /// The values have the plain type, so a string with `format: int64`, `decimal` or `base64url`
+    /// is a `String`, and an integer with `format: int128` is an `i64`.
     UNKNOWN_FORMAT = "CP1105" "`format` is not enforced";
     /// Only `contentEncoding: base64` is decoded. Strings in other encodings are passed on as they
     /// are.
@@ -369,6 +379,9 @@ crate::code::codes! {
     /// type: string
     /// enum: [small, large, '3']
     /// ```
+    ///
+    /// In YAML, `NO`, `on` and `2020-01-01` are strings, even without quotes. Numbers, `true` and
+    /// `false` are not, so quote them in an `enum` of strings.
     ENUM_IMPOSSIBLE = "CP1132" "impossible value in `enum`";
     /// `enum` contains a value twice. The numbers `1` and `1.0` are the same value.
     ///
@@ -576,6 +589,8 @@ crate::code::codes! {
     /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
     /// Next to `unevaluatedProperties` or `additionalProperties: false`, both changes exempt the
     /// properties from that keyword. In a multipart body, `{}` stands for a file, so name a type.
+    ///
+    /// A property that only `if` or `not` names has no field either, and gets no warning.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
     /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
     /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.

@@ -53,6 +53,10 @@ crate::code::codes! {
     ///
     /// With `--only types`, the file has no schemas, so the crate is empty. They have to be in
     /// `components.schemas`, `$defs` or `definitions`, or at the top of the file.
+    ///
+    /// The generator infers no types from sample data, such as `{"name": "Tom"}`. With
+    /// `--only types`, such a file gives diagnostics, and either no types or only aliases of
+    /// `Json`. Without that option it is an error (CP0002). Write a schema for the data first.
     NO_OPERATIONS = "CP1505" "no operations, or no schemas";
     /// Schemas are always read by the rules of OpenAPI 3.1, which is JSON Schema 2020-12. Other
     /// dialects are not supported.
@@ -286,6 +290,9 @@ crate::code::codes! {
     /// - lists in lists and objects in objects, except with `deepObject` up to a depth of 16
     ///
     /// `style: cookie` of OpenAPI 3.2 needs the interface `v3` or later.
+    ///
+    /// For an object inside an object or an array, give the parameter `style: deepObject` or
+    /// `content`, whichever the server reads.
     PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
     /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or
     /// `Authorization`.
@@ -376,6 +383,9 @@ crate::code::codes! {
     ///
     /// To handle a multipart body yourself, use `type: string` with `format: binary`: the handler
     /// then gets the raw bytes.
+    ///
+    /// An operation whose multipart body is only a `oneOf` is skipped, so list the parts of all
+    /// alternatives as optional properties.
     BODY_FIELDS = "CP1542" "form without fields";
     /// A field of a form, or a part of a multipart body, cannot be serialized as its `encoding`
     /// specifies. The media type is skipped.

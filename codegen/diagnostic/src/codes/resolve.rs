@@ -81,6 +81,9 @@ crate::code::codes! {
     ///
     /// In OpenAPI 3.1, schemas can have any keyword next to `$ref`. Parameters, responses and other
     /// objects still cannot.
+    ///
+    /// In OpenAPI 3.0, `{ $ref: …, nullable: true }` does not allow `null`. Write
+    /// `{ allOf: [{ $ref: … }], nullable: true }`, which gives an `Option`.
     IGNORED_SIBLINGS = "CP1006" "property next to `$ref` is ignored";
     /// Several schemas of a document have the same `$anchor`, so a reference to it is ambiguous.
     ///

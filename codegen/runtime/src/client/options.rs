@@ -115,5 +115,20 @@ pub enum Tolerance {
     ///
     /// Values that an enumeration does not list need open enumerations, which `--tolerant`
     /// generates.
+    ///
+    /// A 2xx status that is not listed stays an error if its meaning is unclear. That is the case
+    /// if successes with different types can hold its body, or if the error for `default` can.
+    ///
+    /// These are the special cases of a body under another media type:
+    ///
+    /// | case | result |
+    /// |---|---|
+    /// | a web page without `Content-Disposition`, such as the sign-in page of a proxy | `Undocumented` |
+    /// | `application/problem+json` or `application/problem+xml` | `Undocumented` |
+    /// | a file or JSON lines that are labelled `text/html`, without `Content-Disposition` | read into memory first, to check that they are no web page, so `with_body_limit` applies |
+    /// | the error for `default` lists the media type, and can hold the body | that error |
+    /// | a form or a stream of events that does not look like one | `Undocumented` |
+    /// | a stream of events under another media type | delivered only after it has ended, which must be within the timeout |
+    /// | `application/json; version=3`, if the status lists `application/json` only with other versions | `Undocumented` |
     Tolerant,
 }

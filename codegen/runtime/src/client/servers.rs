@@ -8,6 +8,20 @@ use std::sync::Arc;
 
 /// A server that the contract names for some of its operations. The generated module `client` has a
 /// constant for each.
+///
+/// A client that you create with `Client::new(url)` sends such an operation to the first of its
+/// servers, by these rules:
+///
+/// | the operation's server | the request goes to |
+/// |---|---|
+/// | a relative URL | that URL, resolved against `url` |
+/// | an absolute URL, if `url` is the document's first server, `SERVERS[0]` | that URL |
+/// | an absolute URL, with any other `url` | `url` |
+///
+/// All servers get the same credentials, which is why a client for a staging host or a mock stays
+/// there. A client that you create from a transport sends all operations to that transport.
+///
+/// To choose yourself, call `client.with_server(SERVER_UPLOADS_GITHUB_COM, transport)`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OperationServer(&'static str);
 

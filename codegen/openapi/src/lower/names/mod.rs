@@ -19,6 +19,11 @@
 //! | the empty string | `Empty` | `empty` | |
 //! | `type`, `self` | `Type`, `Self_` | `r#type`, `self_` | keywords |
 //! | `Option` | `OptionSchema` | `option` | generated code uses the type `Option` itself |
+//! | the schemas `String`, `Self` | `StringSchema`, `SelfSchema` | | the same |
+//! | `shop.v1.Order` | `ShopV1Order` | | dots give no modules |
+//! | `@id`, `$filter`, `+1` | | `id`, `filter`, `plus_1` | |
+//! | `userID`, `address1`, `ipv4Address` | | `user_id`, `address1`, `ipv4_address` | |
+//! | `podIPs`, `IPv6`, `OAuth2Token` | | `pod_i_ps`, `i_pv6`, `o_auth2_token` | |
 //!
 //! No name is split within one of the [`Naming::words`] of the user: with `IDs`, `messageIDs` is
 //! `message_ids` and not `message_i_ds`.
@@ -47,9 +52,25 @@
 //! request body. A schema in a component is named by that component, whoever refers to it:
 //! `UserResponse` for `components/responses/UserResponse`.
 //!
+//! Schemas of other files keep their names, and one that is a whole file is named after it. If the
+//! root document has that name too, the file's name goes in front: `other.yaml#/Pet` becomes
+//! `OtherPet`.
+//!
 //! Inline schemas with the same content are one type. It has a name for each of its places, the
 //! shortest one as its main name and the others as aliases, so that one more place with the same
 //! content renames nothing.
+//!
+//! # Constructors and setters
+//!
+//! For the choice between the two forms of `new`, all integers count as one type, as do `f32` and
+//! `f64`, and an alias and its target. The path parameters and the body of a request do not count,
+//! since they have their places. The struct of the fields is next to its type, and for a shared
+//! type in the crate that declares it. If a schema has its name, it gets a trailing underscore.
+//!
+//! A setter gets a trailing underscore while its name is taken, by a field or by another setter.
+//! With the properties `tag` and `with_tag`, the setter of `tag` is `with_tag_`. With `due` and
+//! `null_due`, the method that sends `null` is `with_null_due_`. A property `new` has no method for
+//! its default.
 //!
 //! # Names that are published
 //!

@@ -8,6 +8,26 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 /// A type that [`encode`] can write as JSON. All generated types are.
+///
+/// Clients and servers write JSON without indentation, and no option changes that. The properties
+/// of a struct are in the order of the document, after the required ones with a `const`, and before
+/// undeclared ones.
+///
+/// | value | JSON |
+/// |---|---|
+/// | `None` in an optional field | no property |
+/// | `None` in a required and nullable field | `null` |
+/// | `Some(None)` | `null` |
+/// | an empty `Vec` or map | `[]` or `{}` |
+/// | a variant of an enumeration | the value that the document lists, and not the variant's name |
+/// | a variant of a union | the value inside it, with the discriminator if there is one |
+/// | an integer | all its digits, also beyond the 53 bits that JavaScript keeps |
+/// | a whole `f64` | no fraction, as in `300` |
+/// | NaN or an infinity | `null` |
+/// | `Base64` | the standard alphabet, with padding |
+/// | `DateTime`, `Decimal` and `Json` | the text that they hold |
+///
+/// Only the bodies of operations are XML: `encode` and `decode` always use JSON.
 pub trait Encode {
     /// Writes the value without white space.
     #[doc(hidden)]
@@ -15,6 +35,9 @@ pub trait Encode {
 }
 
 /// Encodes a value as JSON.
+///
+/// JSON has no way to skip a position, so a tuple with a gap is an error for clients, servers and
+/// serde. This function cannot fail, and moves the later items forward.
 pub fn encode(value: &(impl Encode + ?Sized)) -> Vec<u8> {
     written(value).into_bytes()
 }

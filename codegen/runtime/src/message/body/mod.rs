@@ -162,6 +162,8 @@ impl Body {
     }
 
     /// Sets the file name, for parts of a multipart body.
+    ///
+    /// A file without it gets the name of its property as its file name.
     #[must_use]
     pub fn with_file_name(self, file_name: impl Into<Box<str>>) -> Self {
         let file_name: Box<str> = file_name.into();

@@ -3,6 +3,39 @@
 //! They are expanded thousands of times in large contracts, so they avoid everything that is
 //! expensive for rustc: `const` blocks, attributes for each operation, `?`, and nested macros.
 //! Parameters that some operations leave unused start with `_`.
+//!
+//! # Operations and problems
+//!
+//! In a field of `request!`, before `=>` is the place of a value in the message, and after it how
+//! the value is decoded.
+//!
+//! | text | meaning |
+//! |---|---|
+//! | `[["bearer"]]` | the alternatives of `security`, each with its schemes |
+//! | `problems!`, `by "code"` | the responses of the error enum above it, whose variant is selected by the status and this property |
+//! | `status NotFound` | this variant converts from `status::NotFound` |
+//! | `body Conflict(types::Reason)` | only this variant has that body, so `?` converts it |
+//! | `closed` in `multipart!` | a server refuses other parts |
+//! | `group` in `conversions!` | error enums that `?` converts into each other, if their variants follow after `with` |
+//! | `from { GetPetError }` | the group that begins with this enum has no other errors, so `?` converts it into this one |
+//! | `shows detail` | `Display` of the problem includes this field |
+//! | `says detail` | the same, and `new` takes only this field |
+//! | `pin`, `code`, `instance` | properties of a problem that the runtime fills in |
+//!
+//! # Calls
+//!
+//! `call!` declares a type for each operation, which the method of the client returns. Each line
+//! between the braces is a setter, with the field of the request that it sets. `output` is the
+//! value that awaiting the call gives. The macro `generated_client!` declares the client, with the
+//! methods that all clients have.
+//!
+//! # Tables of the server
+//!
+//! | text | meaning |
+//! |---|---|
+//! | `(Fault::TooLarge, Prepared::BODY_TOO_LARGE)` | the response with which the operation rejects a body that is too large |
+//! | `Prepared::BAD_REQUEST_3FA2` | a response without an error code, named after its status and a checksum of its content |
+//! | `security: &[&[(Schemes::OAUTH, &["read"])]]` | the alternatives of `security`, each with its schemes and their scopes |
 
 mod bodies;
 #[cfg(feature = "client")]

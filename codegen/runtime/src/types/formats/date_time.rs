@@ -20,6 +20,9 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// assert!(berlin == utc && berlin.as_str() != utc.as_str());
 /// # Ok::<(), counterpart::Invalid>(())
 /// ```
+///
+/// A value from `DateTime::now()` or a `SystemTime` is in UTC, with up to nine digits after the
+/// second.
 #[derive(Clone)]
 pub struct DateTime {
     /// Milliseconds with an offset, and nanoseconds in UTC, need no allocation, which saves about

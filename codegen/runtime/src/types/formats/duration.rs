@@ -5,6 +5,9 @@ use counterpart_formats::duration::is_duration;
 
 super::validated_string! {
     /// A duration, such as `P1DT12H`. From a tolerant client, it can be any text.
+    ///
+    /// A `duration` follows RFC 3339, which allows neither fractions nor a gap between units, so
+    /// `PT1H5S` has to be `PT1H0M5S`.
     pub struct Duration: Format::Duration, is_duration, super::any_text;
 }
 

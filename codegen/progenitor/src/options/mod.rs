@@ -52,6 +52,8 @@ impl ProgenitorOptions {
 
     /// Also generates progenitor's commands for clap, as `cli.rs`. They need the builder interface,
     /// and the types then derive `schemars::JsonSchema`.
+    ///
+    /// As with progenitor, the CLI needs schemars 0.8.
     #[must_use]
     pub fn cli(self) -> Self {
         Self { cli: true, ..self }

@@ -105,6 +105,9 @@ impl Credential {
 
     /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not
     /// allow, such as `;`. Then it is percent-encoded.
+    ///
+    /// To send a cookie that the document lacks, pass this to `with_credential` of the client. It
+    /// is sent next to the cookie parameters.
     pub fn cookie(name: &str, value: impl Into<String>) -> Self {
         let value = value.into();
         let value =

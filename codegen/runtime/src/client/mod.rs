@@ -11,6 +11,10 @@
 //!
 //! Awaiting a call gives the body of the response or an [`Error`], and its method `reply` gives a
 //! [`Reply`] with the status and the header fields. The call of a list has [`ListItems`].
+//!
+//! A call borrows nothing, so you can return it from a function or pass it to `tokio::spawn`. It
+//! takes its body by value, so clone a body that you still need. A call itself cannot be cloned,
+//! and `.await` consumes it, so a loop has to build a new one each time.
 
 // How the files fit together, in the order of a call:
 //

@@ -37,6 +37,8 @@ pub trait SendRaw {
     ///
     /// A response with any status is `Ok`, and is not checked. The body of a success arrives like a
     /// download, and any other body within the client's limit for bodies.
+    ///
+    /// A token from `OAuth2` has only the scopes that your program names.
     fn send_raw(
         &self,
         request: http::Request<impl Into<Body>>,

@@ -31,6 +31,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 ///
 /// The client checks responses as usual, so a response that violates the contract fails the test.
 /// To test against handlers, use a service as the transport instead.
+///
+/// A test double responds at once. To test a timeout, write a transport whose `send` gives
+/// `Err(TransportError::TimedOut)`.
+///
+/// A double chooses its response only by the operation, and not by parameters or the body. A call
+/// of an operation without a prepared response fails with the kind `Transport`, and is not in
+/// `requests`.
 #[derive(Clone, Default)]
 pub struct TestDouble(Arc<Mutex<Vec<Calls>>>);
 

@@ -13,6 +13,15 @@ pub type TransportFuture<'t> =
 /// server.
 ///
 /// Implement it to use another HTTP library, or to return prepared responses in tests.
+///
+/// To use hyper, a tower service or the HTTP functions of a Wasm host, implement this trait, and
+/// pass that value to `Client::new`. `Body` is an `http_body::Body`, and `Body::from_http` converts
+/// that of your library. Return a failure as `TransportError::new(error)`, or as
+/// `TransportError::not_sent(error)` if nothing was sent, so that even a `POST` is repeated. The
+/// generated crate then needs only its feature `client`.
+///
+/// In a browser, write a transport for other options of `fetch`, such as cookies for another
+/// origin. Its future has to be `Send`, so wrap it in a `SendWrapper` of the crate `send_wrapper`.
 pub trait Transport: Send + Sync {
     /// Sends a request. The future completes as soon as the header fields of the response have
     /// arrived.

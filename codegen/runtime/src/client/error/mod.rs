@@ -55,6 +55,9 @@ pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
 ///
 /// If the connection fails, it also names the scheme, host and port of the server. `Debug` output
 /// has this text too, but neither the values of header fields nor the body.
+///
+/// The text also says if the client has none of the credentials that the operation's `security`
+/// names, or if its URL lacks the path of the document's server.
 pub struct Error<E = AnyProblem> {
     details: Box<Details>,
     problem: PhantomData<fn() -> E>,
@@ -73,6 +76,11 @@ pub enum ErrorKind {
     /// The contract does not document the response, which can come from a newer server or a proxy.
     Undocumented,
     /// The content of a documented response violates the contract.
+    ///
+    /// `Error::violations` names each wrong value by its JSON pointer, and `Error::body` still has
+    /// the bytes. There is no partial result: one wrong value in one item of a list fails the whole
+    /// call. If the body of a documented error cannot be read, `problem()` is `None`, but
+    /// `status()` still has its status.
     InvalidResponse,
     /// The body of the response or its decoded values exceed a limit of the client.
     TooLarge,

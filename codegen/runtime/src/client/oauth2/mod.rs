@@ -103,6 +103,8 @@ impl OAuth2 {
     /// Like that one, it can be relative to the base URL of the client: for
     /// `https://api.example/v1`, `token` is `https://api.example/v1/token`, and `/token` is
     /// `https://api.example/token`.
+    ///
+    /// `OAuth2` has no discovery, so a scheme `openIdConnect` always needs this method.
     #[must_use]
     pub fn with_token_url(self, url: impl Into<String>) -> Self {
         Self { token_url: Some(url.into()), ..self }

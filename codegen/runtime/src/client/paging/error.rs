@@ -21,6 +21,9 @@ pub enum PageErrorKind {
     /// end.
     Repeated,
     /// The URL of the next page is invalid, or is not below the base URL. It was not requested.
+    ///
+    /// Some servers name another origin, as Gitea does when its `ROOT_URL` differs from your URL.
+    /// For these, use a rule with page numbers.
     ForeignUrl,
     /// The list continues, but the response has nothing that selects the next page.
     NoPosition,
@@ -29,6 +32,9 @@ pub enum PageErrorKind {
     NotAPage,
     /// The responses contradict the numbers of pages or items that the rule leads to, so items
     /// would be missing or repeated. Usually its `first` is wrong.
+    ///
+    /// To be sure, the client may send a few further requests. If items can change between two
+    /// requests, set `id` in the rule, so that they are still recognized.
     Miscounted,
     /// The server sent more empty pages in a row than the
     /// [limit](super::ListItems::with_empty_page_limit) allows, so the list may never end.

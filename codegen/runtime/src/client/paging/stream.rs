@@ -34,6 +34,30 @@ const MOST_EMPTY_PAGES: u32 = 1000;
 /// ```
 ///
 /// The timeout, the deadline and the header fields of the call apply to each page.
+///
+/// Each page is an ordinary call, with credentials and repetition. The stream borrows nothing, so a
+/// function can return it.
+///
+/// Pages are never requested in parallel. A parameter such as `limit` sets the size of each page,
+/// so to get only the first items, stop reading the stream, or use `take` of futures' `StreamExt`.
+///
+/// The client always sends the number of a page or offset, also for the first page, since some
+/// servers divide a list in another way without it. If you set the parameter on the call, the list
+/// begins there.
+///
+/// # Resuming a list
+///
+/// To resume a list later, save the cursor from `page.reply().value()`, and set it on a new call:
+/// `client.list_orders().cursor(saved).items()`. A list cannot begin at a saved URL, so set the
+/// parameters that this URL has. If the operation does not declare one of them, add it with an
+/// overlay to get its setter. You need that only to resume, since a list follows the server's URLs
+/// with all their parameters.
+///
+/// # URLs of pages
+///
+/// If a server names the URL of the next page, the client only follows it below its own base URL,
+/// so your credentials reach no other server. If the URL lacks a query parameter that the operation
+/// requires, such as `api-version`, the client repeats that of your call.
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct ListItems<I, E> {
     pages: ListPages<(), I, E>,
@@ -93,6 +117,9 @@ impl<I, E> ListItems<I, E> {
     }
 
     /// All remaining items, or the first error.
+    ///
+    /// After an error, the items that have arrived before it are dropped. To keep them, read the
+    /// list with `next`.
     pub async fn collect_all(mut self) -> Result<Vec<I>, Error<E>> {
         let mut items = Vec::new();
         while let Some(item) = self.next().await {

@@ -36,6 +36,49 @@ use std::sync::Arc;
 /// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and a
 /// streamed upload is collected in memory first. **The browser follows redirects**, and an error
 /// never tells whether the request was sent.
+///
+/// # Defaults and proxies
+///
+/// A transport from a URL waits 10 seconds for a connection, and sends `counterpart/` and its
+/// version as `User-Agent`. [`with_builder`](Self::with_builder) takes both from your builder
+/// instead. To change only `User-Agent`, the client's `with_header` is enough.
+///
+/// The transport follows the variables `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY`. The
+/// runtime does not enable reqwest's features `socks`, `system-proxy` and `http2`, so add those
+/// that you need to your program.
+///
+/// # The connection pool
+///
+/// A transport and its clones share one pool, which keeps an idle connection for 90 seconds. If the
+/// server closes idle connections sooner, a call can fail with "connection closed before message
+/// completed", and a `POST` is then not repeated. Set `pool_idle_timeout` of reqwest's builder
+/// below the server's keep-alive time, or turn reuse off with `pool_max_idle_per_host(0)`.
+///
+/// The pool has no maximum size, and with HTTP/1.1 each concurrent call needs a connection. So
+/// after "too many open files", make fewer calls at once.
+///
+/// # Compression
+///
+/// The transport asks for gzip, and decompresses responses. If you set `Accept-Encoding` or
+/// `Range`, you get the bytes as they were sent, unless your program enables reqwest's own feature
+/// for their coding. So for brotli, enable the feature `brotli` of reqwest, and write
+/// `client.with_header("accept-encoding", "br")`. Requests are never compressed, unless your
+/// transport does it.
+///
+/// # TLS
+///
+/// With the feature `reqwest`, the client trusts the certificates that the operating system trusts.
+/// On Linux, the variable `SSL_CERT_FILE` names a file to use in their place. A container image
+/// needs one of the two, or each HTTPS call fails.
+///
+/// rustls uses aws-lc-rs, so cross-compiling, as for musl, needs a C compiler for the target. If
+/// your program uses ring and should not compile both, enable `reqwest-no-tls`, reqwest's feature
+/// `rustls-no-provider`, and the feature `ring` of rustls without its defaults. Then call
+/// `rustls::crypto::ring::default_provider().install_default()` before you create a client, which
+/// panics otherwise.
+///
+/// On Android, initialize rustls-platform-verifier before the first call, or name your authorities
+/// with `tls_certs_only` of reqwest's builder.
 #[derive(Debug, Clone)]
 pub struct ReqwestTransport {
     /// An invalid base URL is reported when a request is sent.

@@ -29,6 +29,9 @@ macro_rules! generated_client {
             ///
             /// It lasts until the response is complete, and for a stream until its header fields
             /// have arrived. For uploads and downloads, it starts again with each chunk.
+            ///
+            /// `None` removes only the timeout. A deadline still applies, and so does the longest
+            /// pause in a stream of events or lines, which `with_stream_timeout` sets.
             #[must_use]
             pub fn with_timeout(self, timeout: impl $crate::Optional<::std::time::Duration>) -> Self {
                 Self(self.0.with_timeout($crate::Optional::into_option(timeout)))
@@ -97,6 +100,8 @@ macro_rules! generated_client {
 
             /// Sets a header field of every request that does not set it itself. An invalid name or
             /// value is reported by each call.
+            ///
+            /// It yields to a parameter, a credential or a `Content-Type` with the same name.
             #[must_use]
             pub fn with_header(
                 self,
@@ -110,6 +115,8 @@ macro_rules! generated_client {
             ///
             /// It is sent with every operation except those with `security: []`, unless the
             /// credential of a security scheme needs the same header field, parameter or cookie.
+            ///
+            /// A second `with_credential` replaces the first.
             #[must_use]
             pub fn with_credential(self, credential: $crate::client::Credential) -> Self {
                 Self(self.0.with_undocumented_credential(credential))

@@ -1,5 +1,5 @@
 //! The ways of calling the generator that came before [`Build`]. They only translate their
-//! arguments. See `docs/upgrading.md`.
+//! arguments.
 
 use std::path::{Path, PathBuf};
 
@@ -60,11 +60,15 @@ impl Settings {
 
 /// Generates code from an OpenAPI document, without writing it. `progress` is called at the start
 /// of each stage.
+///
+/// Its successor is `Build::new(path)`, with its methods and `generate`.
 pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
     generate_with_interface(settings, Interface::default(), progress)
 }
 
 /// Like [`generate`], with the shapes and names of an interface.
+///
+/// Its successor is `Build::new(path)`, with its methods and `generate`.
 pub fn generate_with_interface(
     settings: &Settings,
     interface: Interface,
@@ -75,6 +79,8 @@ pub fn generate_with_interface(
 
 /// Generates a client with progenitor's interface instead of Counterpart's own: see
 /// [`Build::progenitor`].
+///
+/// Its successor is `Build::new(path)`, with its methods and `generate`.
 #[cfg(feature = "progenitor")]
 pub fn generate_progenitor_client(
     settings: &Settings,
@@ -86,11 +92,15 @@ pub fn generate_progenitor_client(
 
 /// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is
 /// the one to run again after a change, for the headers of files.
+///
+/// Its successor is `Build::from(&project)`, with `generate`.
 pub fn generate_proto(project: &Project, command: &str) -> Product {
     generate_proto_with_interface(project, command, Interface::default())
 }
 
 /// Like [`generate_proto`], with the shapes and names of an interface.
+///
+/// Its successor is `Build::from(&project)`, with `generate`.
 pub fn generate_proto_with_interface(
     project: &Project,
     command: &str,
@@ -101,16 +111,20 @@ pub fn generate_proto_with_interface(
 }
 
 /// Generates modules from a contract into `OUT_DIR`, with the default interface.
+///
+/// Its successor is `Build::new(path).compile()`.
 pub fn compile(document: impl AsRef<Path>) {
     Build::new(document).compile();
 }
 
 impl LoadedDocument {
+    /// Its successor is `open`, with a path or a `DocumentInput`.
     #[doc(hidden)]
     pub fn read(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
         Self::read_with_includes(path, &[], overlays, files)
     }
 
+    /// Its successor is `open`, with a path or a `DocumentInput`.
     #[doc(hidden)]
     pub fn read_with_includes(
         path: &Path,

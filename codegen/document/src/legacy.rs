@@ -7,6 +7,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use crate::load::{Files, Workspace};
 
 impl Workspace {
+    /// Its successor is `load_with_overlays`.
     #[doc(hidden)]
     pub fn load(
         path: &Path,

@@ -16,6 +16,7 @@ use crate::scope::Scope;
 use crate::types::{Serde, typed_value};
 use crate::{File, Interface, Options, Settings, emit_with_settings, rpc};
 
+/// Its successor is `emit_with_settings`.
 #[doc(hidden)]
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
     emit_with_settings(contract, options, &Settings::default())

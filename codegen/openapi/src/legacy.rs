@@ -1,4 +1,7 @@
 //! Earlier paths, functions and options. See `docs/upgrading.md`.
+//!
+//! The options `is_v3`, `knows_frameworks`, `has_webhooks` and `holds_all_values` have the
+//! successor `differences`, from `Interface::differences`.
 
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::resolve::Resolver;
@@ -42,6 +45,7 @@ pub(crate) fn with_differences(options: &Options) -> Options {
     options
 }
 
+/// Its successor is `lower_with_options`.
 #[doc(hidden)]
 pub fn lower<'w>(
     resolver: &'w Resolver<'w>,

@@ -1,15 +1,17 @@
-//! Functions that have a successor. See `docs/upgrading.md`.
+//! Functions that have a successor.
 
 use crate::{BootstrapOptions, Error, Hub, Provider};
 use axum::Router;
 use tokio::net::TcpListener;
 
 impl Provider {
+    /// Its successor is `bootstrap_with`.
     #[doc(hidden)]
     pub async fn bootstrap(&self, report: impl FnMut(&str, &str)) -> Result<(), Error> {
         self.bootstrap_with(&BootstrapOptions::default(), report).await
     }
 
+    /// Its successor is `serve_with`.
     #[doc(hidden)]
     pub async fn serve(
         &self,

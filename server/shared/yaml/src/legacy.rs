@@ -1,17 +1,20 @@
-//! Functions that have a successor. See `docs/upgrading.md`.
+//! Functions that have a successor.
 
 use crate::{Node, Problem, ReadOptions, Tagged};
 
+/// Its successor is `ReadOptions`.
 #[doc(hidden)]
 pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
     ReadOptions::default().read(text, problems)
 }
 
+/// Its successor is `ReadOptions`.
 #[doc(hidden)]
 pub fn read_with_aliases(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
     ReadOptions::default().with_aliases().read(text, problems)
 }
 
+/// Its successor is `ReadOptions`.
 #[doc(hidden)]
 pub fn read_with_tags(
     text: &str,
@@ -21,6 +24,7 @@ pub fn read_with_tags(
     ReadOptions::default().with_tags(tagged).read(text, problems)
 }
 
+/// Its successor is `ReadOptions`.
 #[doc(hidden)]
 pub fn read_with_aliases_and_tags(
     text: &str,

@@ -47,6 +47,20 @@ enum Command {
     /// compile.
     Demo,
     /// Run the tests of the toolkit and of all systems.
+    ///
+    /// A run of one part, or with `--filter`, reuses the build of the whole run, whereas
+    /// `cargo test -p` compiles dependencies again for each package.
+    ///
+    /// The part `toolkit` builds no system. It skips the frozen programs of the releases, since
+    /// they need the systems; `--all` includes them. Its dependencies have fewer features than in
+    /// the whole workspace. So if you also run all tests, cargo compiles many crates a second time.
+    ///
+    /// The output of each test program is in `target/test-logs`, and the build time of each crate
+    /// in `target/cargo-timings`. Each suite reports its CPU time. Builds have no debug
+    /// information, which saves time; for a debugger, set `CARGO_PROFILE_DEV_DEBUG=true`.
+    ///
+    /// If no test ends and nothing is compiled for 20 minutes, the running test programs are
+    /// killed, and fail.
     #[cfg(unix)]
     Test(test::Arguments),
     /// Generate `generated/` and `docs/contracts/` from `contracts/`.
@@ -57,6 +71,9 @@ enum Command {
     /// Check the rules of this repository that neither the compiler nor clippy knows.
     Tidy,
     /// Check that the commands of the README compile with only the packages that they select.
+    ///
+    /// Cargo merges the features of a whole workspace, which hides a feature that one package
+    /// forgets to enable.
     #[cfg(unix)]
     CheckReadme,
     /// Check that the README's program compiles for Windows, for macOS and with the oldest Rust.

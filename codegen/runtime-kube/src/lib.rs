@@ -57,8 +57,7 @@
 //! not get it. A rule that the library cannot evaluate is left to it too: one with `cel.bind`,
 //! `sortBy`, optional values or a macro with two variables, and one with `size` on a value that is
 //! not ASCII. The library's `duration()` ignores what follows the first valid part of a text, so it
-//! accepts some that the API server refuses. The library panics on some expressions, such as
-//! `Point{x: 1}`; that rule is skipped too, but with `panic = "abort"` the program aborts.
+//! accepts some that the API server refuses.
 //!
 //! A violation has the rule's `message`, and not its `messageExpression`, which could show a
 //! secret.

@@ -85,7 +85,7 @@ crate::code::codes! {
     /// }
     /// ```
     ///
-    /// Its other fields become fields of the generated errors.
+    /// The other fields become fields of the generated errors.
     ERROR_DETAIL = "CP5012" "`error_detail` is not an error message";
     /// Each error code, except the value 0, must specify its gRPC status (1 to 16) and whether
     /// callers may retry:

@@ -16,8 +16,7 @@ macro_rules! proto_json {
         ///
         /// To convert a `Struct` or a `Value` to a `serde_json::Value`, call
         /// `serde_json::to_value(WellKnown(value))`. The way back is
-        /// `serde_json::from_value::<WellKnown<Struct>>(json)?.0`. Their numbers are `f64`, so an
-        /// integer above 2^53 can lose digits.
+        /// `serde_json::from_value::<WellKnown<Struct>>(json)?.0`.
         #[derive(Debug, Clone, Default, PartialEq)]
         #[allow(dead_code, unreachable_pub, reason = "a program need not use all of a contract")]
         pub struct WellKnown<T>(pub T);

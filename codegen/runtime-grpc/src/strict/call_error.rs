@@ -9,8 +9,9 @@ use crate::redacted::ShownStatus;
 
 /// The reason why a call returned no response.
 ///
-/// A request above the client's `max_encoding_message_size` fails as `CallError::Transport`,
-/// without `OUT_OF_RANGE` and the sizes, because tonic reports it as a broken connection.
+/// A request above the `max_encoding_message_size` of tonic's client, which `from_tonic_client`
+/// takes, fails as `CallError::Transport`, without `OUT_OF_RANGE` and the sizes, because tonic
+/// reports it as a broken connection.
 ///
 /// Details that are not base64 make tonic panic; the client reports a `ContractViolation`, but with
 /// `panic = "abort"` the program aborts.

@@ -87,8 +87,6 @@ pub trait Validate {
     ///
     /// | rule | the default budget is enough for about |
     /// |---|---|
-    /// | `this.all(n, n > 0)` | 200,000 items |
-    /// | `this.all(n, n in this)` | 1,000 items |
     /// | `this.matches('^[a-z]+$')` | 32 MB of text |
     /// | `this.name.matches(this.pattern)` | 190 calls |
     ///

@@ -53,6 +53,10 @@ impl Violations {
     /// of `address` and of the resource as a whole, but not those of `address.city`. A missing or
     /// empty mask and `*` keep all.
     ///
+    /// The mask `labels.env` keeps the violations of that entry and of `labels` as a whole, but not
+    /// those of other entries. A field of a `oneof` in the mask keeps those of that `oneof`, but
+    /// not those of others. A message with more than 100 violations stays invalid under any filter.
+    ///
     /// A rule over several fields sees only the request. If the mask can name some of them without
     /// the others, validate the merged resource instead.
     ///
@@ -64,11 +68,6 @@ impl Violations {
     ///     request.validate().or_else(|all| all.filter_by_mask("user", mask))
     /// }
     /// ```
-    ///
-    /// The mask `labels.env` keeps the violations of that entry and of `labels` as a whole, but not
-    /// those of other entries. A field of a `oneof` in the mask keeps those of that `oneof`, but
-    /// not those of others. The rules outside the resource, and its own rules in CEL, always apply.
-    /// A message with more than 100 violations stays invalid under any filter.
     pub fn filter_by_mask(self, resource: &str, mask: Option<&FieldMask>) -> Result<(), Self> {
         let paths = mask.map_or(&[][..], |mask| &mask.paths);
         self.filter(|violation| update_mask::concerns(violation, resource, paths))

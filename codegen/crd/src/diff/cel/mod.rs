@@ -6,9 +6,6 @@
 //!
 //! Only the logic of a rule is interpreted, and any other part is a variable. The rule has to be
 //! true for all values of the variables with which the rules of the old schema are true.
-//!
-//! The interpreted parts are `has`, `!`, `&&`, `||`, `?:`, `all`, `exists`, and sums and
-//! comparisons of their results.
 
 mod formula;
 mod parser;

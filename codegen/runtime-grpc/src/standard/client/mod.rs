@@ -33,7 +33,7 @@ use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 /// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind
 /// layers and interceptors.
 ///
-/// The feature `tls` uses rustls. For another library, such as `openssl`, call the server through
+/// The feature `tls` uses rustls. For another library, such as OpenSSL, call the server through
 /// hyper in place of a channel. Build a `hyper_util::client::legacy::Client` with
 /// `http2_only(true)`, and with a connector for that library which offers `h2` by ALPN. Pass it to
 /// `Client::with_origin(hyper_client, uri)`, where `uri` is a `Uri` such as `https://shop.example`.

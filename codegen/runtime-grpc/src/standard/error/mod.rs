@@ -28,7 +28,8 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
 
     /// The most specific error that a status fits. Further details, and their order, do not matter.
     ///
-    /// `reason` counts most, then `detail`, `message` and `domain`.
+    /// Among the keys of a declared error, `reason` counts most, then `detail`, `message` and
+    /// `domain`.
     fn from_status(status: &Status) -> Option<Self>;
 
     /// The status that a server sends. `service` is the domain of a `reason` that is declared

@@ -25,9 +25,6 @@ const HEAD_START: Duration = Duration::from_millis(2);
 /// `remote_addr()` and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the
 /// same call.
 ///
-/// Behind a proxy, `call.remote_addr()` is the address of the proxy. Read the caller's IP address
-/// from a header that your proxy sets, such as `x-forwarded-for`, in `call.metadata()`.
-///
 /// On a Unix socket, `call.remote_addr()` is `None`, and `call.extensions()` has tonic's
 /// `transport::server::UdsConnectInfo`, whose `peer_cred` identifies the caller's user and process.
 #[derive(Clone)]
@@ -94,12 +91,11 @@ impl Call {
     ///
     /// Write keys in lower case, or `insert` panics.
     ///
-    /// Over REST, the values are header fields such as `Cache-Control`, also with an error.
-    ///
-    /// Headers that belong to the connection, such as `Transfer-Encoding`, get the prefix
-    /// `Grpc-Metadata-`. So does `Content-Encoding`, unless the response is an `HttpBody`.
-    /// `Content-Type`, `Content-Length` and `Grpc-*` of a handler are not sent. A caller of
-    /// gRPC-Web receives none of the headers in this paragraph.
+    /// Over REST, the values are header fields such as `Cache-Control`, also with an error. Headers
+    /// that belong to the connection, such as `Transfer-Encoding`, get the prefix `Grpc-Metadata-`
+    /// there. So does `Content-Encoding`, unless the response is an `HttpBody`. `Content-Type`,
+    /// `Content-Length` and `Grpc-*` of a handler are not sent. A caller of gRPC-Web receives
+    /// neither these three, nor `Content-Encoding`, nor the headers of the connection.
     pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
         edit(&mut self.reply().headers)
     }

@@ -133,8 +133,8 @@ impl<Q> Stream for Receiver<Q> {
 /// Sends the messages of a response stream, which ends when the handler returns.
 ///
 /// Other tasks can send with clones of a handler's `Sender`, but only while the handler runs. To
-/// keep the stream open for them, let the handler await `responses.closed()`. When the caller
-/// leaves, the handler is dropped. In the other tasks, `send` then fails, and `closed()` completes.
+/// keep the stream open for them, let the handler await `closed()`. When the caller leaves, the
+/// handler is dropped. In the other tasks, `send` then fails, and `closed()` completes.
 ///
 /// The server sends queued messages as soon as it can, so there is nothing to flush.
 #[derive(Debug)]

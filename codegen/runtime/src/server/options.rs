@@ -28,11 +28,11 @@ pub struct Options {
     /// item of a stream. A short text can need much: each `{}` in a list takes the size of its Rust
     /// type. Beyond the limit, the status is 413.
     ///
-    /// With `None`, it is 128 MiB. Code with an interface before `v4` then has no limit.
-    ///
     /// For example, 2 MiB of `[{},{},…]` would take 487 MiB if the items have 30 optional strings.
     /// Such a request gets 413 when it reaches `decoded_limit`, on any server, and the response
     /// names the limit. With `maxItems: 100`, it gets 400 before any item is decoded.
+    ///
+    /// With `None`, the limit is 128 MiB. Code with an interface before `v4` then has no limit.
     pub decoded_limit: Option<usize>,
     /// The time in which a request body must arrive. For streamed and multipart bodies it is the
     /// longest pause between two chunks.

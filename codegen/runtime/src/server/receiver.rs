@@ -46,8 +46,6 @@ pub(super) struct SelectedPath(pub(super) &'static str);
 /// It receives the whole body within the [`Options`](crate::server::Options) of the service, checks
 /// the signature, and selects the webhook. The service then validates the request like any other.
 ///
-/// An invalid parameter or body is refused as for operations.
-///
 /// The service of the webhooks also works without a `Receiver`, and then has each webhook at its
 /// name, such as `/order.paid`.
 #[derive(Clone)]
@@ -82,10 +80,10 @@ impl Receiver {
     }
 
     /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the
-    /// response is the 401 or else the 403 that the webhooks document, by default a 401.
+    /// response is the 401 or else the 403 that the webhooks document.
     ///
-    /// A wrong signature gets a plain 401 if the webhook documents neither status, or if the
-    /// webhooks of `Receiver::select` differ in it.
+    /// It is a plain 401 if the webhook documents neither status, or if the webhooks of
+    /// `Receiver::select` differ in that response.
     #[must_use]
     pub fn with_signature_check(
         self,

@@ -256,9 +256,9 @@ impl Service {
     /// internal error or a panic. It gets neither the cause of that 500, nor the documented errors
     /// that a handler returns.
     ///
-    /// Your response is not checked against the document. The messages are in English. The function
-    /// does not see the request's header fields, so to translate by `Accept-Language`, write a
-    /// layer.
+    /// Your response is not checked against the document. The messages of a refusal are in English.
+    /// The function does not see the request's header fields, so to translate by `Accept-Language`,
+    /// write a layer.
     #[must_use]
     pub fn on_refusal<F>(self, respond: F) -> Self
     where
@@ -328,22 +328,21 @@ impl Service {
 
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
     ///
-    /// The path has to include a base path of the service.
+    /// The path has to include a base path of the service, but not the prefix of a nested router.
     ///
     /// # Another implementation for some requests
     ///
     /// A middleware cannot replace the handlers of a service, but it can pass a request to another
     /// service. Build one for each implementation, such as
-    /// `let beta = Router { api: BetaJokes }.into_service()`, and give `beta` to axum's
+    /// `let beta = Router { api: Beta }.into_service()`, and give `beta` to axum's
     /// `from_fn_with_state`. For the requests that it selects, the middleware returns
     /// `beta.handle(request).await.into_response()`, with axum's `IntoResponse`, instead of calling
     /// `next.run`.
     ///
     /// Such a request skips the remaining layers of the router, and gets the authenticator, the
-    /// options and the `with_layers` of `beta`. `handle` expects the paths of the document, so if
-    /// you nest the router under a prefix, add the middleware to the inner router. If only the data
-    /// differs, such as the database of a tenant, keep one service and pass the data as an
-    /// extension.
+    /// options and the `with_layers` of `beta`. If you nest the router under a prefix, add the
+    /// middleware to the inner router. If only the data differs, such as the database of a tenant,
+    /// keep one service and pass the data as an extension.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {
         self.handle_from(Entrance::Direct, request)
     }

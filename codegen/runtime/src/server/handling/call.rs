@@ -157,7 +157,7 @@ impl<W> Call<W> {
     /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of
     /// them.
     ///
-    /// It returns the type that `Accept` ranks highest, and the first one if there is no `Accept`.
+    /// Without an `Accept`, it is the first of `media_types`.
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {
         crate::server::content::accept::preferred(&self.context.parts.headers, media_types)
     }

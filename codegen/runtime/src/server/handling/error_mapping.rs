@@ -40,15 +40,13 @@ impl<P: Write + fmt::Display + 'static> MappedRouter<P> {
     /// declares, preferably with all its properties. If it declares none, the error stays internal,
     /// and the log names the problem.
     ///
-    /// For example, one operation may describe its 404 with a `Reason`, and another with a
-    /// `Report`. Call `map_error` twice for the type then, with a function for each body. If the
-    /// operation declares none with all its properties, the caller does not get the properties that
-    /// its body lacks.
+    /// If one operation describes its 404 with a schema `Reason`, and another with `Report`, call
+    /// `map_error` twice for the type, with a function for each body. If an operation declares
+    /// neither problem with all its properties, the caller does not get those that its body lacks.
     ///
-    /// - Each operation sends the problem as it declares that status. If its 403 has no body, the
-    ///   caller gets the 403 without the `Reason`.
-    /// - A response `4XX` or `default` counts as a declaration of each status that it covers, if
-    ///   the problem's body is valid for it.
+    /// Each operation sends the problem as it declares that status. If its 404 has no body, the
+    /// caller gets the 404 without the `Reason`. A response `4XX` or `default` counts as a
+    /// declaration of each status that it covers, if the problem's body is valid for it.
     ///
     /// Errors of the authenticator are not mapped, so that a missing session does not become the
     /// 404 of an operation.

@@ -21,10 +21,6 @@ pub struct ConnectionLimits {
     ///
     /// [`serve`](super::serve) raises the soft limit on open files for them, and serves fewer if
     /// the hard limit is too low. It then logs their number when it starts.
-    ///
-    /// With HTTP/2, a caller can cancel a `POST` and send the next one at once, while the first
-    /// handler runs to its end. So one connection can have more handlers than requests. While 400
-    /// of them are running, its further requests get 503.
     pub connections: usize,
     /// Further connections, whose requests get the status 503. Still more wait in the listen queue.
     /// Default: 64.
@@ -42,10 +38,9 @@ pub struct ConnectionLimits {
     /// all requests except `GET` and `HEAD` are. Each connection needs up to 512 KiB more, or 2 MiB
     /// with HTTP/2.
     ///
-    /// A caller that does not read a response beyond the limit would block the others, so its
-    /// `send_timeout` is only 5 s. The server cuts the response off between 5 and 13 s after the
-    /// caller has stopped reading. The handler has done its work by then, but the caller does not
-    /// get the result.
+    /// A caller that does not read a response for which there was no room would block the others,
+    /// so its `send_timeout` is at most 5 s. If the server then cuts the response off, the handler
+    /// has done its work, but the caller does not get the result.
     ///
     /// A request counts with its body, and with the arrays, maps and boxes that are decoded from it
     /// or from its parameters. They count before they are allocated, and until the handler has

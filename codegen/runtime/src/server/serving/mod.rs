@@ -202,15 +202,15 @@ impl Serve {
     ///
     /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
     ///
-    /// Swagger UI has no settings. Its button "Authorize" takes the credentials of the document's
-    /// `securitySchemes`, and forgets them when the page is reloaded. Its links are relative, so it
-    /// also works behind a reverse proxy that removes a prefix. It has no page for OAuth's
-    /// redirect, so it cannot log a user in at an identity provider. For Redoc, Scalar or another
-    /// path, serve `api/openapi.json` and the viewer's page on routes of your own.
+    /// It is Swagger UI, and has no settings. Its button "Authorize" takes the credentials of the
+    /// document's `securitySchemes`, and forgets them when the page is reloaded. Its links are
+    /// relative, so it also works behind a reverse proxy that removes a prefix. It has no page for
+    /// OAuth's redirect, so it cannot log a user in at an identity provider. For Redoc, Scalar or
+    /// another path, serve `api/openapi.json` and the viewer's page on routes of your own.
     ///
-    /// The generated `openapi.json` lacks the operations outside a selection. It still shows those
-    /// that the generator has skipped, and those that respond with 501. To hide operations that you
-    /// serve, pass a document without them to `with_docs`.
+    /// If you generate only a part of a document, `openapi.json` lacks the other operations. It
+    /// still shows those that the generator has skipped, and those that respond with 501. To hide
+    /// operations that you serve, pass a document without them to `with_docs`.
     pub fn with_docs(mut self, document: &'static str) -> Self {
         self.site.docs = Some(Docs { document, find_page: DocsPage::find });
         self
@@ -225,9 +225,9 @@ impl Serve {
     /// [`with_refusals_of`](Self::with_refusals_of), which names the service.
     ///
     /// If the service is below a base path or nested under a prefix, the operation is too, so point
-    /// the probe there. A probe of `/healthz` without the prefix then goes to your router, where a
-    /// layer can refuse it. If the router responds with 404, the probe gets `ok`, although your
-    /// handler has not run.
+    /// the probe there. A probe without the base path gets `ok`, although your handler has not run.
+    /// A probe without the prefix goes to your router, where a layer can refuse it, and gets that
+    /// `ok` if the router responds with 404.
     pub fn with_health(mut self, path: impl Into<String>) -> Self {
         let path = format!("/{}", path.into().trim_start_matches('/'));
         self.site.health = Some(Health { path, is_declared: false });

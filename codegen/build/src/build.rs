@@ -29,7 +29,7 @@ use crate::usage::{self, UsageError};
 /// ```
 ///
 /// A build script does not read `counterpart.toml`. Each key of that file except `runtime` has a
-/// method, which has the key's name except for these:
+/// method, which has the key's name with `_` for `-`, except for these:
 ///
 /// | key | method |
 /// |---|---|
@@ -109,7 +109,8 @@ impl Build {
     /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or
     /// a file or folder with CustomResourceDefinitions.
     ///
-    /// In a folder of protos, these do not count as entry files:
+    /// All services and types of the *entry files* of protos are generated. In a folder, these do
+    /// not count as entry files:
     ///
     /// - hidden files, build output and `node_modules`
     /// - published versions

@@ -26,8 +26,8 @@ use crate::usage::UsageError;
 ///     .compile();
 /// ```
 ///
-/// A `date-time` is a string too. chrono's `Display` does not write RFC 3339, so its output is
-/// rewritten. A tolerant client takes a time without an offset as UTC.
+/// A `date-time` is converted like any other string. chrono's `Display` does not write RFC 3339, so
+/// its output is rewritten. A tolerant client takes a time without an offset as UTC.
 ///
 /// # Checks
 ///
@@ -52,9 +52,6 @@ use crate::usage::UsageError;
 /// - a schema that has different types for requests and responses
 /// - the item of a stream, although properties inside it can have your types
 /// - a value that `x-counterpart` names, such as a cursor or the ID for a permission
-///
-/// These keep their usual type: the keys of maps, an `enum` with a format, and a schema that
-/// extends or restricts yours.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RustType {
     path: String,
@@ -69,8 +66,8 @@ impl RustType {
 
     /// Converts strings and numbers with `Serialize` and `Deserialize`, too.
     ///
-    /// Otherwise a number is converted from and to the digits of the JSON number. Serde goes
-    /// through `serde_json`.
+    /// The conversion goes through `serde_json`. Without this method, `FromStr` and `Display`
+    /// convert a number from and to the digits of the JSON number.
     #[must_use]
     pub fn via_serde(self) -> Self {
         Self { via: Via::Serde, ..self }

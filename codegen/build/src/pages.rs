@@ -32,7 +32,7 @@ impl Build {
     /// code if it is `"fail"`, or a number from 400. The codes 400, 404, 416, 422 and `"fail"` end
     /// a list if no flag, count, cursor or link has announced the page.
     ///
-    /// If it lacks the array too, it is also that error in these cases:
+    /// If the response has no array for the items at all, it is also `NotAPage` in these cases:
     ///
     /// - It has only properties that the document does not declare, as in
     ///   `{"message":"try again"}`.

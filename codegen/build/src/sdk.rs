@@ -17,7 +17,8 @@ impl Build {
     ///
     /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the
     /// crate: `src/extra.rs` for handwritten code once it exists, and `README.md` once its first
-    /// line is deleted.
+    /// line is deleted. `counterpart generate --check` ignores the content of these two files. The
+    /// first can also be `src/extra/mod.rs`, and a client of progenitor with `extra` has it too.
     ///
     /// ```no_run
     /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
@@ -28,9 +29,6 @@ impl Build {
     /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
-    ///
-    /// `--check` ignores the content of these two files. The first can also be `src/extra/mod.rs`,
-    /// and a client of progenitor with `extra` has it too.
     #[must_use]
     pub fn sdk(mut self) -> Self {
         self.is_sdk = true;

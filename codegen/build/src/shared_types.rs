@@ -44,13 +44,6 @@ impl Build {
     /// Build::new("common.yaml").only_types().compile();
     /// Build::new("orders.yaml").extern_schemas("common.yaml", "crate::common").compile();
     /// ```
-    ///
-    /// The file can also be the root document itself, so that one document gives a crate of types
-    /// and another with the server or the client. The second crate then declares only the schemas
-    /// outside `components.schemas`, such as one that is written inside a response.
-    ///
-    /// A contract cannot give a shared schema a subtype, a cursor or a type of yours. That is an
-    /// error.
     #[must_use]
     pub fn extern_schemas(mut self, file: impl AsRef<Path>, module: impl Into<String>) -> Self {
         self.extern_schemas.insert(file.as_ref().to_owned(), module.into());

@@ -98,9 +98,9 @@ In a folder without a project, it creates a service that compiles and runs:
 versions, and if `init` finds no call to write. A gRPC service also gets a test of its health check.
 
 Where there is nothing to serve, the folder gets less:
-  --only client         a package whose `main` makes a first call, if an operation reads without inputs
-  CRDs, and protos      a package with an empty `main`, if the protos have no service or strict ones
-  --sdk, --only types   no package around the crate: the folder itself becomes it
+  - With `--only client`, `main` makes a first call, if an operation reads without inputs.
+  - For CRDs, and for protos with no service or with strict ones, `main` is empty.
+  - With `--sdk` or `--only types`, the folder itself becomes the crate.
 
 No file is replaced, and nothing is changed if the command fails.";
 
@@ -211,10 +211,10 @@ pub(crate) struct Generate {
     /// Add the handlers that your code lacks, as `async fn` to fill in. They are printed if it has
     /// none yet, and with `--dry-run`.
     ///
-    /// A new operation goes to the end of each `impl` of its trait, also in tests. A new trait,
-    /// such as for a new tag, goes to a new file in `src/handlers/` of a service from `init`, and
-    /// in another project to the end of a file with other handlers. A project without any handler
-    /// gets them on the standard output, with a type `App` to begin with. The code for an `impl`
+    /// The handler of a new operation goes to the end of each `impl` of its trait, also in tests. A
+    /// new trait, such as for a new tag, goes to a new file in `src/handlers/` of a service from
+    /// `init`, and in another project to the end of a file with other handlers. For a project
+    /// without any handler, the printed code has a type `App` to begin with. The code for an `impl`
     /// whose closing brace is not on a line of its own is printed too.
     ///
     /// The command only inserts text, and parses the result before it writes a file. It leaves
@@ -227,9 +227,9 @@ pub(crate) struct Generate {
     /// The search skips hidden folders, build output, symbolic links, other git repositories, what
     /// git ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`.
     ///
-    /// Each crate keeps the folder or git revision of the runtime that its `Cargo.toml` has. That
-    /// way, members of a team with different installations do not keep changing the manifest. Only
-    /// a plain version is replaced, with that of the generator.
+    /// A crate without the key `runtime` keeps the folder or git revision of the runtime that its
+    /// `Cargo.toml` has. That way, members of a team with different installations do not keep
+    /// changing the manifest. Only a plain version is replaced, with that of the generator.
     #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
     pub(crate) workspace: bool,
     /// Write nothing; list outdated files, and fail if there are any.
@@ -257,7 +257,7 @@ pub(crate) struct CrateOptions {
     /// Generate an SDK: a tolerant client with a README and a module for your own
     /// code, in a crate that can be published. Its metadata is `[package]` in `counterpart.toml`.
     ///
-    /// `--sdk` implies tolerance, so the users of an SDK turn it off with `with_tolerance`.
+    /// The users of an SDK can turn its tolerance off with `with_tolerance`.
     #[arg(long)]
     pub(crate) sdk: bool,
     /// Generate only the client, only the server, or only the types of a file of schemas that
@@ -361,7 +361,7 @@ const PUBLISH_HELP: &str =
     "\
 The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It \
 never changes: later changes of the document need a new version. A document with another name than `openapi`, such as \
-`orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.
+`orders.yaml`, uses `published/orders/`.
 
 Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their \
 version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.

@@ -77,22 +77,24 @@ pub(crate) struct Conform {
     ///
     /// The `document` of that file can be a URL.
     ///
-    /// A rule may still lack `first`, so the command also tells you that number. The command sets
-    /// the size with the rule's `limit`, or else with a parameter that has a usual name, such as
-    /// `per_page`. If the operation has neither, it reads the list only in the server's own size.
-    /// The command does not compare items with their schema, which `conform` without `--pages`
-    /// does.
+    /// Each list is read with a large page size and a small one. It has the result `pass` if both
+    /// sizes give the same items, and no others were found. It has `fail` if items are missing,
+    /// repeated or in another array, or the list ends with an error. It has `warn` if only a part
+    /// was compared, the list kept changing, or the rule lacks the `first` that the message gives.
+    /// It has `skip` if the list has only one page, or could not be requested. The exit code is 1
+    /// if a list fails, or if all are skipped.
+    ///
+    /// You can leave `first` out of a rule for this check, and the command tells you that number.
+    ///
+    /// The command sets the size with the rule's `limit`, or else with a parameter that has a usual
+    /// name, such as `per_page`. If the operation has neither, it reads the list only in the
+    /// server's own size. The command does not compare items with their schema, which `conform`
+    /// without `--pages` does.
     ///
     /// `--header` sends credentials. `--value owner=ada` sets a parameter, or a property of the
     /// body. A list is skipped if its path has a parameter with neither a value nor an example.
     /// `--only` and `--skip` select lists. `--time` and `--requests` limit the run. The lists share
     /// the time, and a long one is compared as far as its share allows.
-    ///
-    /// A list has the result `pass` if both sizes give the same items, and no others were found. It
-    /// has `fail` if items are missing, repeated or in another array, or the list ends with an
-    /// error. It has `warn` if only a part was compared, the list kept changing, or the rule lacks
-    /// the `first` that the message gives. It has `skip` if the list has only one page, or could
-    /// not be requested. The exit code is 1 if a list fails, or if all are skipped.
     #[arg(long, value_name = "FILE")]
     #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
     #[arg(conflicts_with = "fail_on_untested")]
@@ -148,8 +150,7 @@ pub(crate) struct Conform {
     /// Never call these operations, or turn off the checks `security`, `life-cycle` or
     /// `acceptance`. Can be repeated.
     ///
-    /// An operation that `--only` or `--skip` excludes gets no request, not even to clean up. To
-    /// skip a tag that is named like a check, write `--skip tag:security`.
+    /// To skip a tag that is named like a check, write `--skip tag:security`.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) skip: Vec<String>,
     /// Maximum number of requests to each operation.
@@ -168,8 +169,8 @@ pub(crate) struct Conform {
     /// the existing data again. No request is started after `--time`.
     ///
     /// After status 429, or 403 or 503 with `Retry-After`, the whole run waits as long as that
-    /// field says, and sends the request again. The document has to declare these statuses like any
-    /// other.
+    /// field says, and sends the request again, up to four times. The document has to declare these
+    /// statuses like any other.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) time: u64,
     /// Fail if an operation has not succeeded, or if some of its trials did not take place.
@@ -195,20 +196,21 @@ pub(crate) struct Conform {
     /// File with the ids of differences that are known, and must not fail the command.
     ///
     /// The id in an entry stands for one violated rule in one operation, and is the same for every
-    /// seed. All server errors of an operation with the same status share one id. An entry is
-    /// *stale* if the run no longer finds its difference, and a warning names such entries. An
-    /// entry is not stale if its operation lacks trials, or if its trial was withheld.
+    /// seed. All server errors of an operation with the same status share one id. An entry is stale
+    /// if the run no longer finds its difference, and a warning names such entries. An entry is not
+    /// stale if its operation lacks trials, or if its trial was withheld.
     #[arg(long, value_name = "FILE")]
     pub(crate) accept: Option<PathBuf>,
     /// Format of the report, which is on the standard output.
     ///
     /// The report has one entry for each cause, with failures before warnings. `--format json` has
     /// these entries in `causes`, and the results for each operation in `checks`. `--format junit`
-    /// has the results for each operation. JSON has the numbers of trials for each operation in
-    /// `coverage.operations[].trials`, and the start of the server's response in `response`. JSON
-    /// has the existing data that has changed in `changes`, each with `resource`, `properties`, and
-    /// a `state` of `gone`, `changed` or `unknown`. The test data that stays on the server is in
-    /// `leftovers`.
+    /// has the results for each operation.
+    ///
+    /// JSON also has the numbers of trials for each operation in `coverage.operations[].trials`,
+    /// and the start of the server's response in `response`. It has the existing data that has
+    /// changed in `changes`, each with `resource`, `properties`, and a `state` of `gone`, `changed`
+    /// or `unknown`. The test data that stays on the server is in `leftovers`.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }

@@ -38,7 +38,7 @@
 //! - A valid request gets 400, 415 or 422. It is only a warning if the document sets no limit for
 //!   the value, such as an empty string without `minLength` and `maxLength`, if the value may be an
 //!   unknown id, or if the response says that it already exists.
-//! - A server error, or no response.
+//! - A request gets a server error, or no response.
 //! - A request succeeds with missing or wrong credentials, or gets 401 although they are optional
 //!   or one of the declared alternatives.
 //! - A new resource cannot be read, or a deleted one can. It is only a warning if a `PUT` without a

@@ -46,11 +46,10 @@ const STATE: &str = "/_mock/state";
 ///
 /// # Examples and generated values
 ///
-/// Examples with the same name belong together. If the parameters and the body of a request equal
-/// their examples named `sold-out`, the mock sends the response that has an example `sold-out`,
-/// even if it is an error. The names `default` and `example`, also with a number as in `example-1`,
-/// are an exception. Editors give them to examples that have nothing to do with each other, so a
-/// request that equals such an example still gets a successful response.
+/// A request that equals a named example gets the response with an example of that name. The names
+/// `default` and `example`, also with a number as in `example-1`, are an exception. Editors give
+/// them to examples that have nothing to do with each other, so a request that equals such an
+/// example still gets a successful response.
 ///
 /// The invalid parts of an example are replaced, and `Mock-Note` names the example. Generated
 /// values are the same for the same path and query. They suit the name of their property, repeat
@@ -64,18 +63,17 @@ const STATE: &str = "/_mock/state";
 /// # Preferences
 ///
 /// The header field `Prefer` selects a response. If the operation lacks the status in `code=404`,
-/// the mock sends its `4XX` or `default`. Preferences can be combined, as in
-/// `Prefer: code=404, example=unknown`, or sent in the query, as in `?__code=404`. One that cannot
-/// be met gets the status 400 with a list of `choices`. An invalid request is rejected whatever it
-/// prefers. No flag sets a preference such as `dynamic=true` for all requests.
+/// the mock sends its `4XX` or `default`. A preference that cannot be met gets the status 400 with
+/// a list of `choices`. An invalid request is rejected whatever it prefers.
 ///
 /// # Protos
 ///
-/// A list has an empty `nextPageToken`. For a route such as `/v1/{name=shelves/*/books/*}`, the
-/// `name` in a response repeats the path, as in `shelves/1/books/a`. A wrong method gets 405 with
-/// `Allow`. The mock knows fields only by their JSON names, matches `**` with one segment, and
-/// invents the type of an `Any`, also in the `details` of an error that declares a `detail`. Unlike
-/// the server, it requires the media type `application/json`, and padding in base64.
+/// In the REST interface of protos, a list has an empty `nextPageToken`. For a route such as
+/// `/v1/{name=shelves/*/books/*}`, the `name` in a response repeats the path, as in
+/// `shelves/1/books/a`. A wrong method gets 405 with `Allow`. The mock knows fields only by their
+/// JSON names, matches `**` with one segment, and invents the type of an `Any`, also in the
+/// `details` of an error that declares a `detail`. Unlike a generated server, it requires the media
+/// type `application/json`, and padding in base64.
 ///
 /// # Limits
 ///
@@ -155,24 +153,25 @@ impl Mock {
     /// Keeps the resources that callers create, so that they can read, list, change and delete
     /// them. Beyond `limit` resources or 64 MiB, a request that adds more gets the status 507.
     ///
-    /// `PUT` also creates the resource at its path, if it declares 201 or if no `POST` creates such
-    /// resources. A property that responses require keeps its stored value if a change omits or
-    /// clears it, since no server could remove it. In a list, that holds for an item with the same
-    /// `id`, or one that was sent without a change. `PATCH` takes a merge patch or a JSON Patch,
-    /// and follows an `updateMask` in the query. A resource may be in an envelope such as
-    /// `{"data": …}` or `{"todo": …}`.
+    /// `PUT` replaces a resource. It also creates the resource at its path, if it declares 201 or
+    /// if no `POST` creates such resources. A property that responses require keeps its stored
+    /// value if a change omits or clears it, since no server could remove it. In a list, that holds
+    /// for an item with the same `id`, or one that was sent without a change. `PATCH` takes a merge
+    /// patch or a JSON Patch, and follows an `updateMask` in the query. A resource may be in an
+    /// envelope such as `{"data": …}` or `{"todo": …}`.
     ///
-    /// Lists are empty at the start. A task that `POST /projects/1/tasks` creates at `/tasks/7` is
-    /// in the list `/projects/1/tasks`, but is not deleted with the project. A request for a
-    /// missing resource, or for anything below it, gets the operation's 404, and `Mock-Note` names
-    /// the operation that creates it. If the operation declares no 404, the mock sends that status
-    /// anyway, except that a `DELETE` then succeeds.
+    /// A task that `POST /projects/1/tasks` creates at `/tasks/7` is in the list
+    /// `/projects/1/tasks`, but is not deleted with the project. A request for a missing resource,
+    /// or for anything below it, gets the operation's 404, and `Mock-Note` names the operation that
+    /// creates it. If the operation declares no 404, the mock sends that status anyway, except that
+    /// a `DELETE` then succeeds.
     ///
     /// Resources that no operation creates, such as `/settings` or `/countries/{code}`, exist from
     /// the start with generated values. A change of such a resource shows when you read it, but not
-    /// in a list such as `/countries`, which is always generated. Any other operation, such as
-    /// `POST /todos/1/archive`, changes nothing. Its response repeats the values of the request
-    /// wherever a property of that name allows them.
+    /// in a list such as `/countries`, which is always generated.
+    ///
+    /// The response of an action such as `POST /todos/1/archive`, which changes nothing, repeats
+    /// the values of the request wherever a property of that name allows them.
     ///
     /// # Ids and other values
     ///

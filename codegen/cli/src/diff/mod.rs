@@ -53,12 +53,6 @@ Exit codes:
 pub(crate) struct Diff {
     /// The old version: a file or folder, a URL, `-` for the standard input, or `REVISION:PATH` in
     /// the git repository of the current folder.
-    ///
-    /// The path after a revision is relative to the current folder, or else to the top of the
-    /// repository. Files that the document refers to come from the same revision. For the contract
-    /// of the project, so do the overlays that it has today; one that the revision lacks is left
-    /// out. If the files are in a submodule, that has to be checked out, and has to have the commit
-    /// that the revision records.
     #[arg(required_unless_present = "rules")]
     old: Option<PathBuf>,
     /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set;
@@ -74,8 +68,8 @@ pub(crate) struct Diff {
     old_include: Vec<PathBuf>,
     /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
     ///
-    /// The overlays of the project differ: a revision gets them as they were there. An action that
-    /// selects nothing in either version gets a warning.
+    /// An action that selects nothing in either version gets a warning. The overlays in
+    /// `counterpart.toml` work differently: a revision gets them as they were in that revision.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
     /// File with the ids of changes that must not fail the command, and with exemptions.

@@ -35,7 +35,8 @@ crate::code::codes! {
     /// need.
     ///
     /// A change that breaks callers needs a major step, and an addition a minor one. Below 1.0.0,
-    /// the first number that is not zero counts as the major one.
+    /// the first number that is not zero counts as the major one. A pre-release may change in any
+    /// way. Versions that are not semantic, such as dates, only have to differ.
     ///
     /// ```yaml
     /// info:
@@ -44,9 +45,6 @@ crate::code::codes! {
     ///
     /// Raise the version, or take the change back. `counterpart check` lists whom each change
     /// breaks.
-    ///
-    /// A pre-release may change in any way. Versions that are not semantic, such as dates, only
-    /// have to differ.
     STEP_TOO_SMALL = "CP3006" "version step is too small for the changes";
     /// The version is lower than the highest published one.
     ///

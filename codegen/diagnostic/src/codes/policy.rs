@@ -181,7 +181,8 @@ crate::code::codes! {
     ///
     /// To write such responses yourself, call `on_refusal` on the service, and accept this warning.
     ///
-    /// It is an error if `denied` or `gate-unavailable` can occur and no response fits.
+    /// If the fault `denied` or `gate-unavailable` can occur and no response fits, this diagnostic
+    /// is an error, which cannot be accepted.
     FAULT_UNANSWERED = "CP2021" "no response for a fault";
     /// Generated code responds to faults by itself. It cannot do so here because the response has a
     /// required property or header without a known value.

@@ -17,7 +17,7 @@
 //!   a made-up text, except those that no item of the list shows.
 //! - The list has grown by it.
 //!
-//! Otherwise the report lists it.
+//! Otherwise the resource stays, and the report lists it.
 
 use counterpart_model::{Method, Operation};
 use counterpart_values::names::{has_word, stem, words};

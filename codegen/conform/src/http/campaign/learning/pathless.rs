@@ -1,10 +1,10 @@
 //! Counts the resources that a run has created and cannot delete, because it knows no path to them.
 //!
-//! If the responses of a creation lead to no path, the run cannot delete its resources, and counts
-//! one for each successful request. Any `POST` counts as a creation if its responses have different
-//! ids that the run has not seen before. If the body is a list of objects, it counts one for each
-//! of them. That is too many for a server that merges equal resources. The run corrects the number
-//! if the same path has a `GET` that returns an array without pages.
+//! The run counts one resource for each successful request of a creation whose responses lead to no
+//! path. Any `POST` counts as a creation if its responses have different ids that the run has not
+//! seen before. If the body is a list of objects, the run counts one for each of them. That is too
+//! many for a server that merges equal resources. The run corrects the number if the same path has
+//! a `GET` that returns an array without pages.
 
 use std::collections::HashSet;
 

@@ -5,9 +5,6 @@
 //!
 //! The search looks at the finished request, so it does not matter whether a value is an example,
 //! a limit or a fault. The module `referents` decides whose resource a reference means.
-//!
-//! The run recognises a reference by a name such as `notes` or `assigneeId`, by the URL of a
-//! resource, or by a schema such as `format: uuid`.
 
 use counterpart_model::{Format, Method, Place, Presence, Shape, Text, Type};
 use counterpart_values::json::{constant, scalar};

@@ -589,8 +589,6 @@ crate::code::codes! {
     /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
     /// Next to `unevaluatedProperties` or `additionalProperties: false`, both changes exempt the
     /// properties from that keyword. In a multipart body, `{}` stands for a file, so name a type.
-    ///
-    /// A property that only `if` or `not` names has no field either, and gets no warning.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
     /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
     /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.

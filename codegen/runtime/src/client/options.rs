@@ -119,7 +119,8 @@ pub enum Tolerance {
     /// A 2xx status that is not listed stays an error if its meaning is unclear. That is the case
     /// if successes with different types can hold its body, or if the error for `default` can.
     ///
-    /// These are the special cases of a body under another media type:
+    /// These are the special cases of a body under another media type, where `Undocumented` is the
+    /// kind of the error:
     ///
     /// | case | result |
     /// |---|---|

@@ -21,7 +21,8 @@ use std::sync::Arc;
 /// All servers get the same credentials, which is why a client for a staging host or a mock stays
 /// there. A client that you create from a transport sends all operations to that transport.
 ///
-/// To choose yourself, call `client.with_server(SERVER_UPLOADS_GITHUB_COM, transport)`.
+/// To choose yourself, pass the server's constant to `with_server`, as in
+/// `client.with_server(SERVER_UPLOADS_GITHUB_COM, transport)`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OperationServer(&'static str);
 

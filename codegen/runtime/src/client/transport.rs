@@ -12,13 +12,13 @@ pub type TransportFuture<'t> =
 /// Sends requests to a server. The request target contains no host, because the transport knows its
 /// server.
 ///
-/// Implement it to use another HTTP library, or to return prepared responses in tests.
+/// Implement it to use hyper, a tower service or the HTTP functions of a WebAssembly host, or to
+/// return prepared responses in tests. Pass your value to `Client::new`. The generated crate then
+/// needs only its feature `client`.
 ///
-/// To use hyper, a tower service or the HTTP functions of a Wasm host, implement this trait, and
-/// pass that value to `Client::new`. `Body` is an `http_body::Body`, and `Body::from_http` converts
-/// that of your library. Return a failure as `TransportError::new(error)`, or as
-/// `TransportError::not_sent(error)` if nothing was sent, so that even a `POST` is repeated. The
-/// generated crate then needs only its feature `client`.
+/// `Body` is an `http_body::Body`, and `Body::from_http` converts that of your library. Return a
+/// failure as `TransportError::new(error)`, or as `TransportError::not_sent(error)` if nothing was
+/// sent, so that even a `POST` is repeated.
 ///
 /// In a browser, write a transport for other options of `fetch`, such as cookies for another
 /// origin. Its future has to be `Send`, so wrap it in a `SendWrapper` of the crate `send_wrapper`.

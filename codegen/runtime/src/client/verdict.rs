@@ -17,8 +17,8 @@ use http::StatusCode;
 /// It follows from `retry` and `effect` of a problem in the contract, from the status, and from all
 /// attempts of the call.
 ///
-/// Earlier attempts count too. If the first attempt of a `DELETE` times out and the second one gets
-/// 404, the first one may have deleted the thing, so the outcome is unknown.
+/// For example, if the first attempt of a `DELETE` times out and the second one gets 404, the first
+/// one may have deleted the thing, so the outcome is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
     /// The same call may succeed later, and making it again does no harm: it had no effect, it is

@@ -60,18 +60,6 @@
 //! shortest one as its main name and the others as aliases, so that one more place with the same
 //! content renames nothing.
 //!
-//! # Constructors and setters
-//!
-//! For the choice between the two forms of `new`, all integers count as one type, as do `f32` and
-//! `f64`, and an alias and its target. The path parameters and the body of a request do not count,
-//! since they have their places. The struct of the fields is next to its type, and for a shared
-//! type in the crate that declares it. If a schema has its name, it gets a trailing underscore.
-//!
-//! A setter gets a trailing underscore while its name is taken, by a field or by another setter.
-//! With the properties `tag` and `with_tag`, the setter of `tag` is `with_tag_`. With `due` and
-//! `null_due`, the method that sends `null` is `with_null_due_`. A property `new` has no method for
-//! its default.
-//!
 //! # Names that are published
 //!
 //! Once a version of the contract is published, its names are kept: see [`keep`].

@@ -1,13 +1,5 @@
 //! `x-ms-paths`, where `AutoRest` lists further operations for a path and a method. A query tells
 //! their keys apart: `/pets?color={color}`.
-//!
-//! | in the query of the key | sent |
-//! |---|---|
-//! | a constant, such as `export=true` | yes |
-//! | a parameter that the operation declares | with the caller's value |
-//! | `color={color}`, a bare word, or a name that begins with `_` | no |
-//!
-//! If no constant tells two operations apart, only clients have the second one (CP1514).
 
 use super::super::context::Lowering;
 use super::site::Found;

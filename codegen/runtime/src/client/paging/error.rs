@@ -33,7 +33,7 @@ pub enum PageErrorKind {
     /// The responses contradict the numbers of pages or items that the rule leads to, so items
     /// would be missing or repeated. Usually its `first` is wrong.
     ///
-    /// To be sure, the client may send a few further requests. If items can change between two
+    /// To confirm that, the client may send a few further requests. If items can change between two
     /// requests, set `id` in the rule, so that they are still recognized.
     Miscounted,
     /// The server sent more empty pages in a row than the

@@ -47,11 +47,12 @@ const MOST_EMPTY_PAGES: u32 = 1000;
 ///
 /// # Resuming a list
 ///
-/// To resume a list later, save the cursor from `page.reply().value()`, and set it on a new call:
-/// `client.list_orders().cursor(saved).items()`. A list cannot begin at a saved URL, so set the
-/// parameters that this URL has. If the operation does not declare one of them, add it with an
-/// overlay to get its setter. You need that only to resume, since a list follows the server's URLs
-/// with all their parameters.
+/// To resume a list later, read it with `pages`, save the cursor from `page.reply().value()`, and
+/// set it on a new call: `client.list_orders().cursor(saved).items()`.
+///
+/// A list cannot begin at a saved URL, so set the parameters that this URL has. If the operation
+/// does not declare one of them, add it with an overlay to get its setter. You need that only to
+/// resume, since a list follows the server's URLs with all their parameters.
 ///
 /// # URLs of pages
 ///

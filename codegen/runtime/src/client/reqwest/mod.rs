@@ -62,14 +62,17 @@ use std::sync::Arc;
 /// The transport asks for gzip, and decompresses responses. If you set `Accept-Encoding` or
 /// `Range`, you get the bytes as they were sent, unless your program enables reqwest's own feature
 /// for their coding. So for brotli, enable the feature `brotli` of reqwest, and write
-/// `client.with_header("accept-encoding", "br")`. Requests are never compressed, unless your
-/// transport does it.
+/// `client.with_header("accept-encoding", "br")`. Requests are never compressed, unless you wrap
+/// this transport in one that does it.
 ///
 /// # TLS
 ///
 /// With the feature `reqwest`, the client trusts the certificates that the operating system trusts.
 /// On Linux, the variable `SSL_CERT_FILE` names a file to use in their place. A container image
 /// needs one of the two, or each HTTPS call fails.
+///
+/// `https` works with rustls. To use another TLS library, replace the feature `reqwest` by
+/// `reqwest-no-tls`, and enable a TLS feature of the crate `reqwest`.
 ///
 /// rustls uses aws-lc-rs, so cross-compiling, as for musl, needs a C compiler for the target. If
 /// your program uses ring and should not compile both, enable `reqwest-no-tls`, reqwest's feature
@@ -125,13 +128,6 @@ impl ReqwestTransport {
     /// Creates a transport for the server at this base URL. A path in the URL precedes the path of
     /// every operation. Its query parameters and credentials are added to each request, unless the
     /// request sets them.
-    ///
-    /// Unless a request has `Accept-Encoding` or `Range`, the transport asks for gzip and
-    /// decompresses the response.
-    ///
-    /// `https` works with rustls, and trusts the certificates that the operating system trusts. To
-    /// use another TLS library, replace the feature `reqwest` by `reqwest-no-tls`, and enable a TLS
-    /// feature of the crate `reqwest`.
     ///
     /// Redirects are not followed, because the credentials are meant for this server only; they
     /// reach the caller like any other response. reqwest's own retries are disabled, because the

@@ -23,7 +23,7 @@ use std::fmt;
 /// | a variant of a union | the value inside it, with the discriminator if there is one |
 /// | an integer | all its digits, also beyond the 53 bits that JavaScript keeps |
 /// | a whole `f64` | no fraction, as in `300` |
-/// | NaN or an infinity | `null` |
+/// | NaN or an infinity | `null`, but a client does not send such a request |
 /// | `Base64` | the standard alphabet, with padding |
 /// | `DateTime`, `Decimal` and `Json` | the text that they hold |
 ///

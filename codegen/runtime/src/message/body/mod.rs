@@ -163,7 +163,7 @@ impl Body {
 
     /// Sets the file name, for parts of a multipart body.
     ///
-    /// A file without it gets the name of its property as its file name.
+    /// By default, a part with a file has the name of its property as its file name.
     #[must_use]
     pub fn with_file_name(self, file_name: impl Into<Box<str>>) -> Self {
         let file_name: Box<str> = file_name.into();

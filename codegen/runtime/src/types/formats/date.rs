@@ -13,8 +13,7 @@ super::validated_string! {
     /// A time of day with its offset from UTC, such as `12:30:00Z`. From a tolerant client, it can
     /// be any text.
     ///
-    /// A `time` needs an offset, as in `12:30:00Z`, so remove the `format` for a local time such as
-    /// `12:30`.
+    /// For a local time without an offset, such as `12:30`, remove `format: time` from the schema.
     pub struct Time: Format::Time, is_time, super::any_text;
 }
 

@@ -1,12 +1,4 @@
 //! Creates types for schemas.
-//!
-//! Redundant parts of a document get no type of their own.
-//!
-//! | document | Rust |
-//! |---|---|
-//! | an `enum` next to a reference, with all of its values | the type of the reference |
-//! | an `enum` of items next to `type: array` | `Vec<T>`, with the warning CP1132 |
-//! | `type: [string, 'null']` next to a union that lets `null` pass | `Option<T>` |
 
 use super::format::{self, Known};
 use crate::lower::schema::reading::facts::{All, Facts};

@@ -1,8 +1,5 @@
 //! Discriminators that cannot be the tag of a union: those that the variants only inherit, and
 //! those whose values are no strings. They stay properties of the variants, and select one of them.
-//!
-//! A variant may have neither a `const` nor an entry in `mapping`. The property can then have other
-//! values too, and an object with such a value is read as in a union without a discriminator.
 
 use super::super::SchemaReader;
 use super::super::reading::facts::{Facts, Union};

@@ -12,13 +12,6 @@
 //! Generated code does not state such tags, so a *survey* asks the variants for their lists. Each
 //! reads a copy of the object whose values no list has, and the failing checks record what they
 //! expected. The copy has no nested values, so a survey costs little and never causes another.
-//!
-//! A variant without `kind` can take an object with a new tag, but only if it keeps at least one of
-//! its properties.
-//!
-//! A property such as `status`, for which each variant lists several values, is treated more
-//! leniently. If the other properties fit only one variant, an object with a new `status` becomes
-//! that variant.
 
 use super::slots::{Rule, Union};
 use crate::json::{Kind, Tape, Value};

@@ -13,12 +13,10 @@ use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
 ///
-/// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown,
-/// 2 if the command line or a file is wrong, or a confirmation is needed, and 3 if
-/// `drift --exit-code` finds drift.
-///
-/// The code is 0 also with pending changes or drift. It is also 1 if a change is not possible or
-/// you have answered no, and also 2 if a saved plan is stale. With 2, nothing was changed.
+/// The exit code is 0 for success, also with pending changes or drift. It is 1 if the work has
+/// failed, a change is not possible, the state of a resource is unknown, or you have answered no.
+/// It is 2 if the command line or a file is wrong, a saved plan is stale, or a confirmation is
+/// needed; nothing was changed then. It is 3 if `drift --exit-code` finds drift.
 ///
 /// `drift`, `status` and `history` end with 2 if the state does not know the application, since
 /// `--state` may be mistyped.
@@ -42,10 +40,6 @@ pub(super) struct CommandLine {
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
     /// Ask the provisioners for the present state, and show the changes that `apply` would make
-    ///
-    /// A provisioner's text suggests a loss with an English word such as "replace", "recreate",
-    /// "delete", "drop" or "lost". Text in double quotes does not count, nor do the names of the
-    /// resource and its settings, nor a clause such as "0 to destroy".
     ///
     /// The earlier value of a changed secret cannot be found, since only its digest is stored. The
     /// provisioner's text of the plan is then left out, unless the provisioner has named that
@@ -71,7 +65,9 @@ pub(super) enum Command {
     },
     /// Make the changes; ask before data is deleted
     ///
-    /// If an earlier `apply` was killed, its operations are continued first.
+    /// Every change is written to the state before it is sent, so a kill or a power failure loses
+    /// nothing. The next `apply` first continues accepted operations, and repeats the changes
+    /// without a response; provisioners must accept that.
     ///
     /// An `apply` that has waited for your answer to a question checks the provisioners'
     /// fingerprints as for a saved plan. With `--yes` or without a question, it does not.
@@ -81,17 +77,12 @@ pub(super) enum Command {
     ///
     /// `--allow-loss` covers neither a removal, nor a resource that has vanished as a whole, nor a
     /// type with `updates: may-delete-data`. A saved plan needs it again.
-    ///
-    /// Every change is written to the state before it is sent, so a kill or a power failure loses
-    /// nothing. The next `apply` continues accepted operations, and repeats the changes without a
-    /// response; provisioners must accept that.
     Apply(ApplyFlags),
     /// Show resources that were changed or removed by others
     ///
-    /// Only settings that the provisioner reports can drift. Settings with references are never
-    /// compared. A failed change is listed as unfinished, not as drift.
+    /// A failed change is listed as unfinished, not as drift.
     ///
-    /// The text `x-damage` in the inspected settings reports another defect, such as a role that
+    /// Besides a changed setting, a provisioner can report another defect, such as a role that
     /// cannot log in. That is drift too, and `apply` sends an update.
     Drift {
         #[command(flatten)]
@@ -107,8 +98,8 @@ pub(super) enum Command {
     Status(EnvironmentFlag),
     /// Show the latest changes with their outcomes
     ///
-    /// `history` prints the latest changes, their author (`COUNTERPART_AUTHOR`, or `user@machine`),
-    /// and why some `failed`, were `refused` unsent, or were `blocked` by another.
+    /// Each has its author (`COUNTERPART_AUTHOR`, or `user@machine`), and the reason if it has
+    /// `failed`, was `refused` unsent, or was `blocked` by another.
     History {
         /// The number of changes
         #[arg(long, default_value_t = 50)]
@@ -168,10 +159,9 @@ pub(super) enum StateCommand {
     Versions,
     /// Return to an earlier state, and leave the resources as they are
     ///
-    /// A rollback replaces the records in the state, and changes no resource. It first lists the
-    /// changes that are newer than the copy, and asks. A protected resource stays protected. If the
-    /// copy lacks a protected resource, the rollback is refused, since the state would forget that
-    /// resource.
+    /// A rollback first lists the changes that are newer than the copy, and asks. A protected
+    /// resource stays protected. If the copy lacks a protected resource, the rollback is refused,
+    /// since the state would forget that resource.
     Rollback {
         /// The number as `state versions` shows it
         #[arg(value_name = "VERSION")]

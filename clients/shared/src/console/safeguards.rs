@@ -43,8 +43,8 @@ pub enum UnknownEffects {
 pub struct RiskFlags {
     /// Accept changes whose effect is unknown, even if they may delete protected data
     ///
-    /// A script that passes it needs no `--yes` for an unknown effect, unless the text of a
-    /// provisioner suggests a loss.
+    /// A script that passes it needs no `--yes` for an unknown effect. In `counterpart-control`, it
+    /// still needs `--yes` if the provisioner's text suggests a loss.
     #[arg(long)]
     pub allow_unknown_effect: bool,
     /// Accept that resources which are not found are created again without their data, even if they

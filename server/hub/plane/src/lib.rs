@@ -40,27 +40,26 @@
 //!
 //! The following behaves as in kcp 0.32.
 //!
-//! - A user without the verb `access` on `/`: may do nothing in the workspace, whatever their roles
+//! - A user without the verb `access` on `/` may do nothing in the workspace, whatever their roles
 //!   in the parent.
-//! - A user grants a permission that they lack: 403.
+//! - A user who grants a permission that they lack gets 403.
 //! - An `APIResourceSchema` without `singular` or `listKind`, or with a schema that is not
-//!   structural: 403.
-//! - An `APIResourceSchema` with several versions and no `conversion`: 422.
-//! - A field that the storage version lacks: is dropped, in whichever version it is written.
-//! - An export drops a version in which objects are stored: reading them fails with 500 until the
-//!   version is back.
-//! - A claim without `identityHash` on a kind that is not built in: 403.
-//! - An export adds a claim: the binding's conditions stay true, and the provider has no access.
-//! - An export changes the verbs of a claim: the binding's condition `PermissionClaimsValid` is
+//!   structural, gets 403.
+//! - An `APIResourceSchema` with several versions and no `conversion` gets 422.
+//! - A field that the storage version lacks is dropped, in whichever version it is written.
+//! - If an export drops a version in which objects are stored, reading them fails with 500 until
+//!   the version is back.
+//! - A claim without `identityHash` on a kind that is not built in gets 403.
+//! - If an export adds a claim, the binding's conditions stay true, and the provider has no access.
+//! - If an export changes the verbs of a claim, the binding's condition `PermissionClaimsValid` is
 //!   false, and the provider has only the verbs that both the export and the binding list.
-//! - Two bindings have kinds with the same names: the later one reports `NamingConflicts` and
-//!   serves its other kinds.
-//! - A binding that is `Bound` gets such a conflict: it stays `Bound`.
-//! - A provider's workspace is deleted and created again: bindings are valid again, and the
+//! - If two bindings have kinds with the same names, the later one reports `NamingConflicts` and
+//!   serves its other kinds. A binding that is `Bound` when it gets such a conflict stays `Bound`.
+//! - If a provider's workspace is deleted and created again, bindings are valid again, and the
 //!   tenants' objects are gone.
-//! - Server-side apply with an unknown field: 500, whatever `fieldValidation` specifies.
-//! - An object whose owners are in another workspace or namespace: is deleted, as if its owners
-//!   were gone.
+//! - Server-side apply with an unknown field gets 500, whatever `fieldValidation` specifies.
+//! - An object whose owners are in another workspace or namespace is deleted, as if its owners were
+//!   gone.
 //!
 //! # Limits
 //!

@@ -25,7 +25,7 @@ impl Provider {
     /// with 503 while the provider cannot use the control plane. After `shutdown`, running requests
     /// get 30 seconds.
     ///
-    /// It logs each request. `/readyz` responds with 503 in these cases:
+    /// The server logs each request. The provider cannot use the control plane in these cases:
     ///
     /// - The kubeconfig or the catalogue entry is missing.
     /// - kcp is unavailable, or rejects the provider's token.

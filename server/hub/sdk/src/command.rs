@@ -72,8 +72,8 @@ struct InitFlags {
     /// Groups that may bind the API directly, without the checks of the hub, such as
     /// `system:authenticated`
     ///
-    /// The grant is empty unless you pass this flag each time: the hub needs none, and users who
-    /// bind directly bypass its checks.
+    /// The grant to bind the export is empty unless you pass this flag each time: the hub needs
+    /// none, and users who bind directly bypass its checks.
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
     bind_groups: Vec<String>,
     /// How long to try again while the control plane or the workspace of the provider is not ready

@@ -36,7 +36,7 @@ pub type Migration = fn(Value) -> Result<Value, String>;
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 ///
-/// An older release then refuses the new format instead of misreading it.
+/// Once a state has the new format, an older release refuses it instead of misreading it.
 pub trait State: Serialize + DeserializeOwned {
     /// The format that the first migration reads. Increase it when you remove that migration.
     const OLDEST_FORMAT: u32 = 1;

@@ -22,12 +22,9 @@ pub const DAMAGE: &str = "x-damage";
 /// Each method works on a single resource. Any error converts into a [`Failure`] with `?`. Its text
 /// is shown to the users of the control plane, so it must not contain secrets.
 ///
-/// Changes of one application are applied one after another, so a resource is never changed twice
-/// at the same time. Methods can be cancelled or killed at any point; the control plane then
-/// repeats the change.
-///
 /// The changes of a change set run concurrently. Change sets of one application and type are
-/// applied in order of arrival.
+/// applied in order of arrival, so a resource is never changed twice at the same time. Methods can
+/// be cancelled or killed at any point; the control plane then repeats the change.
 pub trait Resource: Send + Sync + 'static {
     /// The category of the type in the catalogue.
     const KIND: Kind;
@@ -78,7 +75,7 @@ pub trait Resource: Send + Sync + 'static {
     /// The default is [`UPDATE_EFFECT`](Self::UPDATE_EFFECT), which also counts while a setting is
     /// not known yet.
     ///
-    /// The text of `describe_apply` does not take its place.
+    /// The text of `describe_apply` does not state an effect.
     fn effect_of_apply(
         &self,
         target: &Target,

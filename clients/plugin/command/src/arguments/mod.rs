@@ -97,13 +97,13 @@ pub(crate) enum Command {
     Refresh(Refresh),
     /// Delete all resources of a stack
     ///
-    /// If the plan of an incomplete `apply` has another region, runtime or `state_backend`,
-    /// resources may now exist in both the old and the new place. So the host keeps the previous
-    /// plan too, and `destroy` and `teardown` delete in both places. `teardown` also covers the
-    /// regions of known backups.
-    ///
     /// Before it asks, it shows the regions, the number of resources, those that a dry run of
     /// `teardown` finds, and the latest backup of each kind of data.
+    ///
+    /// If the plan of an incomplete `apply` has another region, runtime or `state_backend`,
+    /// resources may exist in both the old and the new place. So the host keeps the previous plan
+    /// too, and `destroy` and `teardown` delete in both places. `teardown` also covers the regions
+    /// of known backups.
     Destroy(Destroy),
     /// Delete what remains after a stack was destroyed
     ///
@@ -206,7 +206,7 @@ pub(crate) struct Preview {
     pub(crate) stack: Stack,
     /// Exit with 3 if the stack differs from the configuration
     ///
-    /// It gives 0 for an edit of an OpenTofu module that changes no resource, such as
+    /// The exit code is 0 for an edit of an OpenTofu module that changes no resource, such as
     /// `prevent_destroy`, although only `apply` takes it in.
     #[arg(long)]
     pub(crate) exit_code: bool,
@@ -373,8 +373,7 @@ pub(crate) struct Outputs {
     pub(crate) names: Vec<String>,
     /// Print secret values
     ///
-    /// Secret values are printed only with `--show-secrets`; add `--json` to get values with
-    /// several lines unchanged.
+    /// Add `--json` to get values with several lines unchanged.
     #[arg(long)]
     pub(crate) show_secrets: bool,
 }

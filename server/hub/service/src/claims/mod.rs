@@ -3,10 +3,6 @@
 //! kcp only accepts such a claim with the identity hash of the other export, which a provider
 //! cannot read. So `init` skips the claim, and the leader adds it to the export from the catalogue
 //! entry. An annotation of the export lists these claims, so that the next leader can remove them.
-//!
-//! The hub takes the kind from a provider in `dependencies`, or else from the only export that has
-//! it. If several have it, the hub keeps the one that the claim already names; without one, it logs
-//! their names and adds no claim.
 
 mod exports;
 

@@ -144,8 +144,7 @@ pub(crate) struct OptionFlags {
     /// the issuer and `#`; none for `email`, and without --username-claim]
     ///
     /// If you set neither a prefix for users nor `--username-claim`, kcp needs
-    /// `--oidc-username-prefix=-`, which means no prefix. With `--username-claim`, the hub has the
-    /// same default for the prefix as kcp.
+    /// `--oidc-username-prefix=-`.
     #[arg(long, env = "COUNTERPART_USERNAME_PREFIX", value_name = "TEXT")]
     pub(super) username_prefix: Option<String>,
     /// Claim that lists the groups of a user, like kcp's `--oidc-groups-claim` [default: groups]

@@ -25,8 +25,6 @@
 //! - A token of a service account of kcp or Kubernetes: the claim of `--groups-claim` with and
 //!   without the prefix, and the plain claim `groups`.
 //! - Any token that is not a JSON Web Token, as in kcp's `--token-auth-file`: nothing.
-//!
-//! The group `system:authenticated` is allowed, since every user has it.
 
 use super::UserNameRule;
 use super::accounts::Accounts;

@@ -43,7 +43,7 @@ pub(super) enum Command {
     /// command, it is `operator:` followed by `user@machine` or the value of `--author`. Nothing
     /// authenticates that name.
     ///
-    /// A take-over first writes one row, and one for each difference.
+    /// `relationships take-over` first writes one row, and one for each difference.
     List {
         #[command(flatten)]
         database: DatabaseFlag,

@@ -77,8 +77,8 @@ pub(super) struct FileFlags {
     /// the service. A file can also contain only the lines, as in the YAML form or as
     /// `zed relationship read` prints them. If one line is invalid, nothing is added.
     ///
-    /// The commands also refuse a file with a line that names a bundle or a Cloud by its slug, or
-    /// that names another platform.
+    /// A file is also refused if a line names a bundle or a Cloud by its slug, or names another
+    /// platform.
     file: PathBuf,
 }
 

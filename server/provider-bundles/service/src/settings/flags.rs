@@ -33,8 +33,9 @@ pub(crate) struct ServeFlags {
     /// Maximum number of connections of this server to PostgreSQL [default: 16]
     ///
     /// If a request times out while PostgreSQL is still running its statement, that session stays
-    /// in use until the statement ends. So a slow database never gets more sessions for requests
-    /// from one server than this. Each server has one further session for its lock on the database.
+    /// in use until the statement ends. So a slow database never gets more than this number of
+    /// sessions for requests from one server. Each server has one further session for its lock on
+    /// the database.
     #[arg(long, env = "COUNTERPART_DATABASE_CONNECTIONS", value_name = "NUMBER")]
     pub(super) database_connections: Option<String>,
     #[command(flatten)]

@@ -34,10 +34,6 @@ enum Command {
     Serve(Box<serve::Flags>),
     /// Make an existing PostgreSQL database, such as a restored one, that of a resource
     ///
-    /// The provisioner marks its databases and roles with a line in their comments. A database
-    /// without the mark, such as one of an earlier version, is also its own if the role of the same
-    /// name owns it and the password file exists. It gets the mark with its next change.
-    ///
     /// The password file is kept, or created if it is missing.
     Adopt(Box<adopt::Flags>),
     /// Give a module's resource the state of plain OpenTofu, so that nothing is created anew

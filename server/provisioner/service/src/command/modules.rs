@@ -22,11 +22,6 @@ pub(super) struct ModuleFlags {
     /// file, or the same as JSON here: `type`, `folder`, and optionally `kind`, `variables` that
     /// users cannot set, and a `name_variable` that gets a unique name. Can be repeated. Runs
     /// COUNTERPART_TOFU, or else `tofu`
-    ///
-    /// An apply deletes, replaces or recreates a part only if an earlier plan has shown that. The
-    /// provisioner cannot tell which plan you have seen. So if there were several plans for the
-    /// same settings since the last apply, all of them must have shown it. Otherwise the change
-    /// fails before anything is deleted, and you have to plan again.
     #[arg(long, value_name = "TABLE")]
     module: Vec<Table>,
     /// Folder for the OpenTofu states of these resources; created if it is missing. Back it up

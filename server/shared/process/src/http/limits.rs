@@ -9,10 +9,6 @@ use std::time::Duration;
 /// The systems run on the toolkit's `serve`, whose `ConnectionLimits` have other defaults. What is
 /// called `drain_timeout` here is called `shutdown_timeout` there. Its `buffered_bytes` and
 /// `send_timeout` keep their defaults.
-///
-/// If the memory for messages is used up, the server sends 503 in place of a large response to
-/// `GET`, although the handler has succeeded. The log and the metrics show the 503 for that
-/// request, and the log also has a warning with the reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
     /// Connections served at the same time. The default is below the 1,024 open files that many

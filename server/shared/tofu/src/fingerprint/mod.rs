@@ -47,11 +47,11 @@ const VARIABLES: &str = "variables";
 /// `configuration=9f3a….providers=c41d….values=07be…`. Only `values` can be changed by the apply
 /// of another instance.
 ///
-/// If a plan can run a program, the digests cover all files of the module. In the provisioner,
-/// "all" includes the scripts outside of the modules that the configuration names by a relative
-/// path, such as `../scripts/migrate.sh`, and those that they name in turn. A script is a file that
-/// begins with `#!`, or ends with `.sh`, `.bash`, `.py`, `.rb`, `.pl`, `.js`, `.mjs`, `.ps1` or
-/// `.sql`.
+/// If a plan can run a program, or read a file whose name is not known, the digests cover "all"
+/// files of the module. In the provisioner, "all" includes the scripts outside of the modules that
+/// the configuration names by a relative path, such as `../scripts/migrate.sh`, and those that they
+/// name in turn. A script is a file that begins with `#!`, or ends with `.sh`, `.bash`, `.py`,
+/// `.rb`, `.pl`, `.js`, `.mjs`, `.ps1` or `.sql`.
 ///
 /// `.git`, `.terraform`, `.counterpart`, OpenTofu's states, and the provisioner's database and
 /// secrets never count. The following files are not part of "all", or of a folder that counts:
@@ -70,14 +70,6 @@ const VARIABLES: &str = "variables";
 ///
 /// If a file that counts has changed, the part `configuration` differs, or `values` for a secret
 /// and for a file outside of the root module's folder.
-///
-/// An argument is left out of the comparison if it is computed from the time of the plan or the
-/// path of the working folder. A local value counts as a whole. If one property of `local.c`
-/// contains the path, `trimspace(local.c.size)` is left out too.
-///
-/// The attributes that the provider computes for the resource of such an argument are left out with
-/// it. If the argument is in a `provider` block, that applies to the computed attributes of every
-/// resource.
 ///
 /// A configuration file with more than 100 levels of nested interpolations has no fingerprint, and
 /// causes an error.

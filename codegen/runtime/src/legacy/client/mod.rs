@@ -47,6 +47,7 @@ impl client::ReqwestTransport {
     }
 
     /// By default, a client of reqwest follows redirects, and takes API keys and signatures along.
+    /// The successor, `with_builder`, follows none.
     #[doc(hidden)]
     pub fn with_client(client: reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_unknown_client(client, base)
@@ -55,6 +56,7 @@ impl client::ReqwestTransport {
 
 #[cfg(feature = "reqwest-middleware")]
 impl client::MiddlewareTransport {
+    /// Its successor is `with_builder`, which follows no redirects.
     #[doc(hidden)]
     pub fn with_client(
         client: reqwest_middleware::ClientWithMiddleware,
@@ -66,6 +68,7 @@ impl client::MiddlewareTransport {
 
 #[cfg(feature = "reqwest-no-tls")]
 impl crate::webhooks::Subscriber {
+    /// Its successor is `SubscriberPool`, which follows no redirects.
     #[doc(hidden)]
     pub fn with_client(client: reqwest::Client, url: &str) -> Self {
         Self::with_built_client(client, url)

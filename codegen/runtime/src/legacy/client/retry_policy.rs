@@ -11,6 +11,8 @@ use std::time::Duration;
 /// header field `Idempotency-Key`, and calls that are declared idempotent. Problems for which the
 /// contract defines a retry policy follow that one.
 ///
+/// Its successor is `Repetition`, which also repeats other calls.
+///
 /// ```
 /// use counterpart::client::{ClientOptions, RetryPolicy};
 ///

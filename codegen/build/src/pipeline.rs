@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart_check::evolution::{Versioned, check_version};
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_emit::outline::Outline;
 use counterpart_emit::{Evolution, Options};
 
 use crate::build::Build;
@@ -51,8 +52,8 @@ pub(crate) trait Stages: Sized {
         Diagnostics::default()
     }
 
-    /// Sets the files and the page.
-    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product);
+    /// Sets the files and the page, and returns the traits in those files.
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline;
 
     /// Hands the model over to the caller.
     fn finish(self, _generation: &mut Generation) {}
@@ -100,7 +101,7 @@ pub(crate) fn run<S: Stages>(
     if !product.has_errors() {
         progress(Stage::Emit);
         let options = build.options(Evolution::new(present.contract(), &published));
-        present.emit(build, &options, product);
+        generation.outline = present.emit(build, &options, product);
         reserved_names::avoid(&mut product.files);
     }
     // Emitting can fail too.

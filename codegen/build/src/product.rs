@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::File;
+use counterpart_emit::outline::Outline;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
 
@@ -19,6 +20,7 @@ use crate::usage::UsageError;
 #[derive(Debug)]
 pub struct Generation {
     pub(crate) product: Product,
+    pub(crate) outline: Outline,
     pub(crate) language: Language,
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
@@ -61,6 +63,7 @@ impl Generation {
     pub(crate) fn new(language: Language) -> Self {
         Self {
             product: Product::default(),
+            outline: Outline::default(),
             language,
             summary: None,
             version: None,
@@ -89,6 +92,12 @@ impl Generation {
     /// Like [`product`](Self::product), by value.
     pub fn into_product(self) -> Product {
         self.product
+    }
+
+    /// The traits in the files of the product, for the command.
+    #[doc(hidden)]
+    pub fn outline(&self) -> &Outline {
+        &self.outline
     }
 
     /// The language of the contract.

@@ -8,6 +8,7 @@ use crate::features::Features;
 use crate::interface::Interface;
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Layout, Options, Settings, Sides};
+use crate::outline::Outline;
 use crate::own::shared;
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
@@ -29,6 +30,16 @@ pub fn emit_with_settings(
     options: &Options,
     settings: &Settings,
 ) -> Vec<File> {
+    emit_with_outline(contract, options, settings).0
+}
+
+/// Like [`emit_with_settings`], and also returns the traits in those files.
+#[doc(hidden)]
+pub fn emit_with_outline(
+    contract: &Contract,
+    options: &Options,
+    settings: &Settings,
+) -> (Vec<File>, Outline) {
     let interface = settings.interface;
     let options = &options.for_interface(interface);
     let contract = &*shared::with_shared(contract, settings);
@@ -60,6 +71,7 @@ pub fn emit_with_settings(
         is_sdk: settings.is_sdk,
         features,
     };
+    let mut outline = Outline::default();
     let mut files = types::type_files(contract, around);
     files.extend(settings.is_schema_crate.then(|| shared::fingerprints_file(contract, around)));
     files.extend(operations::problem::problem_files(
@@ -68,7 +80,7 @@ pub fn emit_with_settings(
         around,
     ));
     if !known.operations.is_empty() {
-        files.extend(operation_files(served, &modules, options));
+        files.extend(operation_files(served, &modules, options, &mut outline));
     }
     files.extend(webhooks::webhook_files(&modules, options, &files));
     files
@@ -76,7 +88,7 @@ pub fn emit_with_settings(
     if settings.is_sdk && options.layout != Layout::Modules {
         files.push(sdk::handwritten_file(features));
     }
-    files.extend(prelude::prelude_file(served, &modules, &files));
+    files.extend(prelude::prelude_file(served, &modules, &files, &mut outline));
     files.push(root_file(contract, options, &modules, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {
@@ -87,7 +99,7 @@ pub fn emit_with_settings(
         files.extend(settings.is_sdk.then(|| sdk::readme_file(&modules, package, options)));
     }
     files.sort_by(|one, other| one.path.cmp(&other.path));
-    files
+    (files, outline)
 }
 
 /// A server has to serve all operations, so only a crate with nothing but a client can leave some
@@ -121,14 +133,19 @@ pub(crate) fn only_types(contract: &Contract, header: &str, serde: Serde) -> Vec
 }
 
 /// The files that are only there if there are operations.
-fn operation_files(served: &Contract, modules: &Modules<'_>, options: &Options) -> Vec<File> {
+fn operation_files(
+    served: &Contract,
+    modules: &Modules<'_>,
+    options: &Options,
+    outline: &mut Outline,
+) -> Vec<File> {
     let mut files = operations::operation_files(modules.contract, modules);
     files.push(taxonomy::taxonomy_file(modules.contract, modules.header));
     if options.sides.server() && !served.operations.is_empty() {
         let modules =
             Modules::new(served, options, modules.header).with_interface(modules.interface);
-        files.extend(gate::gate_file(served, &modules));
-        files.extend(server::server_files(served, &modules));
+        files.extend(gate::gate_file(served, &modules, outline));
+        files.extend(server::server_files(served, &modules, outline));
         files.extend(surface::surface_files(served, &modules));
     }
     if options.sides.client() {

@@ -7,6 +7,7 @@ use counterpart_model::{Contract, Fault, Name, PreparedAnswer, PreparedId, Probl
 use crate::layout::Modules;
 use crate::legacy;
 use crate::options::File;
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -37,7 +38,11 @@ impl GateChecks {
 }
 
 /// The file, if the contract asks for permissions.
-pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<File> {
+pub(crate) fn gate_file(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    outline: &mut Outline,
+) -> Option<File> {
     let checks = GateChecks::new(contract);
     if !checks.any() {
         return None;
@@ -54,6 +59,7 @@ pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<Fi
             scope.module(&modules.root(1), "problem");
         }
         refusal.print(&mut sheet);
+        sheet.record_name("self", "Refusal");
     }
     print_gate(checks, &mut scope, &mut sheet);
     let lead = format!(
@@ -61,7 +67,9 @@ pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<Fi
         contract.name.wire
     );
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
-    Some(File { path: "gate.rs".to_owned(), text: scope.file_text(&docs, sheet) })
+    let mut sheet = scope.file_sheet(&docs, sheet);
+    outline.add("gate", &mut sheet);
+    Some(File { path: "gate.rs".to_owned(), text: sheet.finish() })
 }
 
 /// Prints a module for each type of object, with a marker type for each permission.
@@ -157,24 +165,27 @@ fn print_gate(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let caller = scope.import("counterpart::server::Caller");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Checks permissions."));
-    sheet.open("pub trait Gate: Send + Sync + 'static {");
+    sheet.open_trait("Gate");
     if checks.calls {
         let check = scope.import("counterpart::server::Check");
-        sheet.docs(&Paragraphs::sentence("Returns an error unless the caller has the permission."));
+        let docs = Paragraphs::sentence("Returns an error unless the caller has the permission.");
         let outcome = "impl Future<Output = Result<(), Refusal>> + Send";
-        sheet.code(format!("fn check(&self, caller: &{caller}, check: {check}<'_>) -> {outcome};"));
+        sheet.required_method(
+            &docs,
+            format!("fn check(&self, caller: &{caller}, check: {check}<'_>) -> {outcome}"),
+        );
     }
     if checks.rows {
         let rows = scope.import("counterpart::server::RowCheck");
         let unavailable = scope.import("counterpart::server::Unavailable");
         sheet.blank();
-        sheet.docs(&Paragraphs::sentence(
-            "Returns for each object whether the caller has the permission.",
-        ));
+        let docs =
+            Paragraphs::sentence("Returns for each object whether the caller has the permission.");
         let outcome = format!("impl Future<Output = Result<Vec<bool>, {unavailable}>> + Send");
-        sheet.code(format!(
-            "fn check_rows(&self, caller: &{caller}, rows: {rows}<'_>) -> {outcome};"
-        ));
+        sheet.required_method(
+            &docs,
+            format!("fn check_rows(&self, caller: &{caller}, rows: {rows}<'_>) -> {outcome}"),
+        );
     }
     sheet.close("}");
 }

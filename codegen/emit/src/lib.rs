@@ -43,6 +43,8 @@ mod losses;
 mod manifest;
 mod operations;
 mod options;
+#[doc(hidden)]
+pub mod outline;
 mod own;
 mod page;
 mod patterns;
@@ -82,7 +84,7 @@ pub use sdk::HANDWRITTEN_MODULE;
 
 #[doc(hidden)]
 pub use {
-    emit::emit_resource_types,
+    emit::{emit_resource_types, emit_with_outline},
     legacy::{emit, emit_types},
     print::identifier::identifier,
     server::{RouterOutline, router_outline},

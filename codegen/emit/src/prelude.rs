@@ -11,6 +11,7 @@ use crate::emit::condition;
 use crate::layout::Modules;
 use crate::operations::{is_recorded, result_name};
 use crate::options::File;
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
@@ -46,6 +47,7 @@ pub(crate) fn prelude_file(
     served: &Contract,
     modules: &Modules<'_>,
     siblings: &[File],
+    outline: &mut Outline,
 ) -> Option<File> {
     let has = |module: &str| siblings.iter().any(|file| file.path == format!("{module}.rs"));
     if !modules.interface.has(Difference::Prelude) || !(has("operations") || has("webhooks")) {
@@ -86,6 +88,7 @@ pub(crate) fn prelude_file(
         prelude.export(needs(module), "counterpart::server", &names);
         prelude.export_serve();
     }
+    outline.add("prelude", &mut prelude.sheet);
     Some(File { path: "prelude.rs".to_owned(), text: prelude.sheet.finish() })
 }
 
@@ -111,6 +114,7 @@ impl Prelude<'_> {
             self.sheet.line(format!("#[cfg({condition})]"));
         }
         self.sheet.code(format!("pub use {module}::{list};"));
+        names.iter().for_each(|name| self.sheet.record_name(module, name));
     }
 
     fn export_serve(&mut self) {

@@ -256,14 +256,19 @@ impl<'a> Scope<'a> {
 
     /// Returns the text of the file: documentation, imports, items, and the patterns that the items
     /// refer to.
-    pub(crate) fn file_text(mut self, docs: &Paragraphs, body: Sheet) -> String {
+    pub(crate) fn file_text(self, docs: &Paragraphs, body: Sheet) -> String {
+        self.file_sheet(docs, body).finish()
+    }
+
+    /// Like [`Self::file_text`], for a file whose outline is needed.
+    pub(crate) fn file_sheet(mut self, docs: &Paragraphs, body: Sheet) -> Sheet {
         let patterns = self.print_patterns();
         let mut sheet = Sheet::default();
         sheet.file_docs(docs);
         self.uses.print(&mut sheet);
         sheet.append(body);
         sheet.append(patterns);
-        sheet.finish()
+        sheet
     }
 
     fn print_patterns(&mut self) -> Sheet {

@@ -10,6 +10,7 @@ use counterpart_model::{Contract, SchemeId, Webhooks};
 use crate::client::sender_file;
 use crate::layout::Modules;
 use crate::options::{Enums, File, Layout, Options};
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::server::{self, ServerModule};
@@ -36,7 +37,8 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
             next_to: options.sides.server().then_some(api),
             leniency: leniency(api, options.enums),
         };
-        files.extend(server::module_files(contract, &modules, &module));
+        // The command writes no handlers for a receiver, so its outline is not kept.
+        files.extend(server::module_files(contract, &modules, &module, &mut Outline::default()));
         files.extend(surface::surface_files(contract, &modules));
     }
     files.iter_mut().for_each(|file| file.path.insert_str(0, "webhooks/"));

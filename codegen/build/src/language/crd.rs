@@ -8,6 +8,7 @@ use counterpart_check::verdict::{Report, Rule};
 use counterpart_crd::{Model, Settings, definitions_at, definitions_in, holds_definitions};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::Options;
+use counterpart_emit::outline::Outline;
 use counterpart_proto::Role;
 
 use super::{UNVERSIONED, count};
@@ -90,7 +91,7 @@ impl Stages for Definitions {
         counterpart_crd::RULES.to_vec()
     }
 
-    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
         let version = build.kubernetes_version.unwrap_or_default();
         product.files = counterpart_crd::emit_for_version(
             &self.0,
@@ -99,6 +100,7 @@ impl Stages for Definitions {
             version,
             &mut product.diagnostics,
         );
+        Outline::default()
     }
 }
 

@@ -9,6 +9,7 @@ use counterpart_check::{discriminator, lint};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Files as _, MAX_BYTES, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
+use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Remainder};
@@ -129,7 +130,7 @@ impl Stages for OpenApi {
         diagnostics
     }
 
-    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
         #[cfg(feature = "progenitor")]
         if build.is_for_progenitor() {
             let expanded = self.expanded.as_deref();
@@ -137,7 +138,7 @@ impl Stages for OpenApi {
                 Ok(operations) => self.generated = operations,
                 Err(refusal) => self.refusal = Some(refusal),
             }
-            return;
+            return Outline::default();
         }
         let mut settings = build.settings();
         settings.is_swagger = self.dialect == Dialect::Swagger;
@@ -152,8 +153,9 @@ impl Stages for OpenApi {
         }
         let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
         product.diagnostics.extend(lost);
-        product.files =
-            counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
+        let (files, outline) =
+            counterpart_emit::emit_with_outline(&self.model.contract, options, &settings);
+        product.files = files;
         if build.only_types {
             shared_types::remove_default_features(&mut product.files);
         }
@@ -169,6 +171,7 @@ impl Stages for OpenApi {
         if build.is_judged {
             self.notes.extend(discriminator::suggestion(contract));
         }
+        outline
     }
 
     fn finish(self, generation: &mut Generation) {

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_emit::outline::Outline;
 use counterpart_emit::{Layout, Options, Runtime, rpc};
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::Contract;
@@ -109,11 +110,13 @@ impl Stages for Protos {
         counterpart_proto::RULES.to_vec()
     }
 
-    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) -> Outline {
         let contract = self.0.contract();
         let descriptors = self.0.descriptors();
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
-        product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
+        let (files, outline) =
+            rpc::emit_with_outline(input, build.interface, &mut product.diagnostics);
+        product.files = files;
         if let Layout::Crate(_) = options.layout {
             let document = openapi::document(&self.0, build.document_forms(), &options.header());
             product
@@ -121,6 +124,7 @@ impl Stages for Protos {
                 .extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));
         }
         product.page = Some(rpc::page(contract));
+        outline
     }
 
     fn finish(self, generation: &mut Generation) {

@@ -1,11 +1,11 @@
 //! The traits of a generated crate that its user implements.
 
-use counterpart_build::write::File;
-use counterpart_build::{Generation, Language, module_names};
+use counterpart_build::{Generation, Language};
 use counterpart_emit::identifier;
-use syn::{Item, ItemTrait, Meta, TraitItem, TraitItemFn};
+use counterpart_emit::outline::{MethodOutline, ModuleOutline};
+use syn::TraitItemFn;
 
-use super::scope::{Import, declared_names, joined};
+use super::scope::{Import, joined};
 
 /// The types of Rust's prelude that signatures have, with their modules.
 const STANDARD: [(&str, &str); 5] = [
@@ -32,11 +32,10 @@ pub(super) struct Trait {
     /// The module from which it is imported: `api::server`.
     pub(super) module: String,
     pub(super) place: Place,
-    /// The methods without a default.
     pub(super) methods: Vec<TraitItemFn>,
     /// It asks for the version that the handlers were written for.
     pub(super) has_version: bool,
-    /// The names that its file has, with the modules from which the user can import them.
+    /// The names that its module has, with the modules from which the user can import them.
     origins: Vec<Import>,
 }
 
@@ -54,15 +53,15 @@ pub(super) enum Place {
 
 impl Api {
     pub(super) fn new(generation: &Generation, name: &str) -> Self {
-        let files = &generation.product().files;
-        let prelude = files.iter().find(|file| file.path == "src/prelude.rs");
+        let modules = &generation.outline().modules;
+        let prelude = modules.get("prelude").map(|prelude| imports("prelude", prelude, name));
         Self {
             name: name.to_owned(),
-            traits: files
+            traits: modules
                 .iter()
-                .flat_map(|file| traits(file, name, generation.language()))
+                .flat_map(|(path, module)| traits(path, module, name, generation.language()))
                 .collect(),
-            prelude: prelude.map(|file| imports(&items(file), file, name)).unwrap_or_default(),
+            prelude: prelude.unwrap_or_default(),
             version: generation.version().map(|version| version.rust.clone()).unwrap_or_default(),
         }
     }
@@ -89,98 +88,58 @@ impl Trait {
     }
 }
 
-fn traits(file: &File, api: &str, language: Language) -> Vec<Trait> {
-    let modules = modules_of(file);
-    let place = match modules.as_slice() {
-        ["server"] => Place::Server,
-        ["gate"] => Place::Gate,
-        [service, "server"] if language == Language::Proto => Place::Grpc((*service).to_owned()),
-        ["server", service] => Place::Service((*service).to_owned()),
-        _ => return Vec::new(),
+fn traits(path: &str, outline: &ModuleOutline, api: &str, language: Language) -> Vec<Trait> {
+    let (top, below) = path.split_once('/').unwrap_or((path, ""));
+    let place = match (top, below) {
+        ("gate", "") => Place::Gate,
+        (_, "") => Place::Server,
+        (service, _) if language == Language::Proto => Place::Grpc(service.to_owned()),
+        (_, service) => Place::Service(service.to_owned()),
     };
-    let module = joined(api, &identifier(modules.first().unwrap_or(&"")));
-
-    let items = items(file);
-    let mut origins = imports(&items, file, api);
-    // The file's own submodules are private.
-    origins.retain(|import| !(import.is_glob() && import.module == module));
-    let own = declared_names(&items).into_iter().chain(types_in_macros(file));
-    origins.extend(own.map(|name| Import::new(&module, &name)));
-
-    let declared = items.iter().filter_map(|item| match item {
-        Item::Trait(item) if matches!(item.vis, syn::Visibility::Public(_)) => Some(item),
-        _ => None,
-    });
-    let traits = declared.map(|item| Trait {
-        name: item.ident.to_string(),
-        module: module.clone(),
+    let traits = outline.traits.iter().map(|declared| Trait {
+        name: declared.name.clone(),
+        module: joined(api, &identifier(top)),
         place: place.clone(),
-        methods: required_methods(item),
-        has_version: item.items.iter().any(|item| matches!(item, TraitItem::Type(_))),
-        origins: origins.clone(),
+        methods: declared.methods.iter().map(method).collect(),
+        has_version: declared.has_version,
+        origins: imports(path, outline, api),
     });
     // A service of gRPC needs an implementation even if it has no methods.
-    let is_grpc_service =
-        |found: &Trait| matches!(found.place, Place::Grpc(_)) && found.name == "Handlers";
-    traits.filter(|found| !found.methods.is_empty() || is_grpc_service(found)).collect()
+    traits.filter(|found| !found.methods.is_empty() || matches!(place, Place::Grpc(_))).collect()
 }
 
-/// The structs and enums of a file, including those that it passes to a macro of the runtime.
-fn types_in_macros(file: &File) -> impl Iterator<Item = String> {
-    file.text.lines().filter_map(|line| {
-        let line = line.trim_start();
-        let rest = line.strip_prefix("pub struct ").or_else(|| line.strip_prefix("pub enum "))?;
-        rest.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
-            .next()
-            .map(str::to_owned)
-    })
+fn method(outline: &MethodOutline) -> TraitItemFn {
+    let docs = outline.docs.iter().fold(String::new(), |docs, line| docs + "/// " + line + "\n");
+    syn::parse_str(&format!("{docs}{};", outline.signature)).expect("generated code is valid Rust")
 }
 
-fn required_methods(item: &ItemTrait) -> Vec<TraitItemFn> {
-    // Generated code implements the hidden methods itself. Documentation is `#[doc = "..."]`.
-    let is_hidden = |attribute: &syn::Attribute| {
-        attribute.path().is_ident("doc") && matches!(attribute.meta, Meta::List(_))
+/// The names of the generated module at `path`, with the paths that they have for the user.
+fn imports(path: &str, outline: &ModuleOutline, api: &str) -> Vec<Import> {
+    let import = |(module, name): &(String, String)| {
+        let (name, alias) = name.split_once(" as ").unwrap_or((name, name));
+        let module = joined(api, &public_module(path, module)?);
+        Some(Import { module, name: name.to_owned(), alias: alias.to_owned() })
     };
-    let methods = item.items.iter().filter_map(|item| match item {
-        TraitItem::Fn(method) if method.default.is_none() => Some(method),
-        _ => None,
-    });
-    methods.filter(|method| !method.attrs.iter().any(is_hidden)).cloned().collect()
+    outline.names.iter().filter_map(import).collect()
 }
 
-/// The imports of a generated file, with the paths that they have for the user.
-fn imports(items: &[Item], file: &File, api: &str) -> Vec<Import> {
-    let public = |import: Import| {
-        let mut inside = modules_of(file);
-        let mut names = import.module.split("::").peekable();
-        match names.peek().copied().unwrap_or_default() {
-            "crate" => inside.clear(),
-            "self" | "super" => {}
-            "counterpart" | "counterpart_grpc" => {
-                return Some(Import { module: joined(api, &import.module), ..import });
-            }
-            _ => return None,
+/// The module of the generated crate that exports what the module at `path` imports from `module`.
+/// It is `None` for other crates than the runtimes.
+fn public_module(path: &str, module: &str) -> Option<String> {
+    let mut inside: Vec<&str> = path.split('/').collect();
+    match module.split("::").next()? {
+        "crate" => inside.clear(),
+        "self" | "super" => {}
+        "counterpart" | "counterpart_grpc" => return Some(module.to_owned()),
+        _ => return None,
+    }
+    for name in module.split("::") {
+        match name {
+            "crate" | "self" => {}
+            "super" => drop(inside.pop()),
+            name => inside.push(name),
         }
-        for name in names {
-            match name {
-                "crate" | "self" => {}
-                "super" => drop(inside.pop()),
-                name => inside.push(name),
-            }
-        }
-        // Each module at the top exports all that is below it.
-        let module = joined(api, &identifier(inside.first().unwrap_or(&"")));
-        Some(Import { module, ..import })
-    };
-    Import::all_in(items).into_iter().filter_map(public).collect()
-}
-
-/// `["server", "pets"]` for `src/server/pets.rs`.
-fn modules_of(file: &File) -> Vec<&str> {
-    let path = file.path.strip_prefix("src/").and_then(|path| path.strip_suffix(".rs"));
-    path.map(module_names).unwrap_or_default()
-}
-
-fn items(file: &File) -> Vec<Item> {
-    syn::parse_file(&file.text).expect("generated code is valid Rust").items
+    }
+    // Each module at the top exports all that is below it.
+    Some(identifier(inside.first().unwrap_or(&"")))
 }

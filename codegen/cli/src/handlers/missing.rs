@@ -111,7 +111,7 @@ struct Found {
 impl User {
     /// It is `None` if the crate has no server.
     fn all(target: &Target, generation: &Generation) -> Option<Vec<Self>> {
-        generation.product().files.iter().find(|file| file.path.ends_with("/server.rs"))?;
+        generation.outline().modules.values().find(|module| !module.traits.is_empty())?;
         let packages = dependents(&target.folder).into_iter();
         Some(packages.map(|package| Self::new(package, generation)).collect())
     }

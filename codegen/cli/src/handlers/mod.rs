@@ -1,10 +1,11 @@
 //! Handlers to fill in: for a new service, and for the operations that a project still lacks.
 //!
-//! They are made from the generated Rust instead of the contract, so that they always fit it.
+//! They are made from the emitter's outline instead of the contract, so that they always fit the
+//! generated code.
 //!
 //! | file | job |
 //! |---|---|
-//! | `declared` | reads the traits of the generated crate |
+//! | `declared` | has the traits of that outline, with their paths for the user |
 //! | `scope` | knows the imports of a module, and how an item is written there |
 //! | `stub` | writes an implementation for such a module |
 //! | `files` | lays out the handlers of a new service |

@@ -20,7 +20,7 @@ impl Import {
         Self { module: module.to_owned(), name: name.to_owned(), alias: name.to_owned() }
     }
 
-    pub(super) fn all_in(items: &[Item]) -> Vec<Self> {
+    fn all_in(items: &[Item]) -> Vec<Self> {
         let mut found = Vec::new();
         for item in items {
             if let Item::Use(item) = item {
@@ -122,7 +122,7 @@ impl Scope {
 }
 
 /// The types, traits and modules among these items.
-pub(super) fn declared_names(items: &[Item]) -> BTreeSet<String> {
+fn declared_names(items: &[Item]) -> BTreeSet<String> {
     let names = items.iter().filter_map(|item| match item {
         Item::Enum(item) => Some(&item.ident),
         Item::Mod(item) => Some(&item.ident),

@@ -2,12 +2,14 @@
 
 use super::docs::Paragraphs;
 use super::layout;
+use crate::outline::{MethodOutline, ModuleOutline, TraitOutline};
 
 /// Lines of Rust, and the number of blocks that are open.
 #[derive(Debug, Default)]
 pub(crate) struct Sheet {
     text: String,
     depth: usize,
+    pub(crate) outline: ModuleOutline,
 }
 
 impl Sheet {
@@ -37,6 +39,41 @@ impl Sheet {
     pub(crate) fn open_unbroken(&mut self, head: impl AsRef<str>) {
         self.line(head);
         self.indent();
+    }
+
+    /// Opens a trait that the user implements.
+    pub(crate) fn open_trait(&mut self, name: &str) {
+        self.open(format!("pub trait {name}: Send + Sync + 'static {{"));
+        self.outline.traits.push(TraitOutline { name: name.to_owned(), ..TraitOutline::default() });
+    }
+
+    /// Prints a method of that trait.
+    pub(crate) fn required_method(&mut self, docs: &Paragraphs, signature: String) {
+        self.docs(docs);
+        self.code(format!("{signature};"));
+
+        let docs = docs.lines(self.column());
+        if let Some(open) = self.outline.traits.last_mut() {
+            open.methods.push(MethodOutline { docs, signature });
+        }
+    }
+
+    /// Prints the type by which an implementation names its version. `bound` is a trait of the
+    /// module `version`.
+    pub(crate) fn required_version(&mut self, current: &str, bound: &str) {
+        self.docs(&Paragraphs::sentence(format!(
+            "The version that the handlers are written for: `version::{current}`."
+        )));
+        self.line(format!("type Implements: version::{bound};"));
+
+        if let Some(open) = self.outline.traits.last_mut() {
+            open.has_version = true;
+        }
+    }
+
+    /// Records where a name of this module comes from. The module is `self` for its own types.
+    pub(crate) fn record_name(&mut self, module: &str, name: &str) {
+        self.outline.names.push((module.to_owned(), name.to_owned()));
     }
 
     /// Ends a block.
@@ -89,7 +126,9 @@ impl Sheet {
     }
 
     /// Adds everything from a sheet that was printed at the outermost level.
-    pub(crate) fn append(&mut self, other: Self) {
+    pub(crate) fn append(&mut self, mut other: Self) {
+        self.outline.traits.append(&mut other.outline.traits);
+        self.outline.names.append(&mut other.outline.names);
         self.text.push_str(&other.finish());
     }
 

@@ -21,6 +21,7 @@ impl Uses {
         let (own, others): (Vec<_>, Vec<_>) = self.paths.iter().partition(|(path, _)| is_own(path));
         for (module, names) in others.into_iter().chain(own) {
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            names.iter().for_each(|name| sheet.record_name(module, name));
             match names.as_slice() {
                 [name] => sheet.line(format!("use {module}::{name};")),
                 names => sheet.code(format!("use {module}::{{{}}};", names.join(", "))),

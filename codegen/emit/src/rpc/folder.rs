@@ -12,7 +12,7 @@ use crate::print::uses::Uses;
 pub(super) struct ServiceFolder<'a> {
     pub(super) service: &'a Service,
     /// Empty, or `storage/`.
-    prefix: String,
+    pub(super) prefix: String,
 }
 
 impl<'a> ServiceFolder<'a> {

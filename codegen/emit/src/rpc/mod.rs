@@ -38,6 +38,7 @@ use prost_types::FileDescriptorSet;
 use self::folder::ServiceFolder;
 use crate::interface::Interface;
 use crate::options::{Evolution, File, Options};
+use crate::outline::Outline;
 use crate::version::{self, Versioned};
 
 pub use page::page;
@@ -61,13 +62,24 @@ pub fn emit_with_interface(
     interface: Interface,
     diagnostics: &mut Diagnostics,
 ) -> Vec<File> {
+    emit_with_outline(input, interface, diagnostics).0
+}
+
+/// Like [`emit_with_interface`], and also returns the traits in those files.
+#[doc(hidden)]
+pub fn emit_with_outline(
+    input: Input<'_>,
+    interface: Interface,
+    diagnostics: &mut Diagnostics,
+) -> (Vec<File>, Outline) {
+    let mut outline = Outline::default();
     let input = Input { options: &input.options.for_interface(interface), ..input };
     let Ok(set) = FileDescriptorSet::decode(input.descriptors) else {
         diagnostics.push(Diagnostic::error(
             codes::proto::MESSAGES,
             "the compiled documents cannot be decoded",
         ));
-        return Vec::new();
+        return (Vec::new(), outline);
     };
     let mut files = Vec::new();
     files.extend(
@@ -81,16 +93,20 @@ pub fn emit_with_interface(
     files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {
-        files.extend(standard::service_files(input, service, interface));
+        files.extend(standard::service_files(input, service, interface, &mut outline));
     }
     files.extend(input.options.evolution.as_ref().map(|evolution| versions(input, evolution)));
     for service in &input.contract.services {
-        files.extend(service_files(input, &ServiceFolder::new(input.contract, service)));
+        files.extend(service_files(
+            input,
+            &ServiceFolder::new(input.contract, service),
+            &mut outline,
+        ));
     }
     files.extend(root::root_files(input, interface));
     files.extend(manifest::manifest_file(input));
     files.sort_by(|left, right| left.path.cmp(&right.path));
-    files
+    (files, outline)
 }
 
 fn versions(input: Input<'_>, evolution: &Evolution) -> File {
@@ -108,7 +124,7 @@ fn versions(input: Input<'_>, evolution: &Evolution) -> File {
     folder::file(input, "version.rs", sheet)
 }
 
-fn service_files(input: Input<'_>, folder: &ServiceFolder<'_>) -> Vec<File> {
+fn service_files(input: Input<'_>, folder: &ServiceFolder<'_>, outline: &mut Outline) -> Vec<File> {
     let sides = input.options.sides;
     let mut files = vec![
         code::code_file(input, folder),
@@ -117,7 +133,7 @@ fn service_files(input: Input<'_>, folder: &ServiceFolder<'_>) -> Vec<File> {
         error::error_file(input, folder),
     ];
     files.extend(event::event_file(input, folder));
-    files.extend(sides.server().then(|| server::server_file(input, folder)));
+    files.extend(sides.server().then(|| server::server_file(input, folder, outline)));
     files.extend(sides.client().then(|| client::client_file(input, folder)));
     files
 }

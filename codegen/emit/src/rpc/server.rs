@@ -6,11 +6,16 @@ use counterpart_model::rpc::{Contract, Input as Sent, Method, Output};
 use super::folder::{ServiceFolder, sheet};
 use super::{Input, rust_type, transport};
 use crate::options::File;
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
-pub(super) fn server_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
+pub(super) fn server_file(
+    input: Input<'_>,
+    folder: &ServiceFolder<'_>,
+    outline: &mut Outline,
+) -> File {
     let mut sheet = sheet(
         input,
         "The trait of the service, and the adapter that serves an implementation of it.",
@@ -18,6 +23,7 @@ pub(super) fn server_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
     print_uses(input, folder, &mut sheet);
     print_trait(input, folder, &mut sheet);
     print_adapter(folder, &mut sheet);
+    outline.add(&format!("{}server", folder.prefix), &mut sheet);
     folder.file(input, "server.rs", sheet)
 }
 
@@ -50,23 +56,18 @@ fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) 
         &service.docs,
         format!("Handlers of the methods of `{}`.", service.name.wire),
     ));
-    sheet.open(format!("pub trait {}: Send + Sync + 'static {{", service.name.rust));
+    sheet.open_trait(&service.name.rust);
     if input.options.evolution.is_some() {
-        let current = &input.contract.version.rust;
-        sheet.docs(&Paragraphs::sentence(format!(
-            "The version that the handlers are written for: `version::{current}`."
-        )));
-        sheet.line(format!("type Implements: version::{};", service.name.rust));
+        sheet.required_version(&input.contract.version.rust, &service.name.rust);
     }
     for method in &service.methods {
         sheet.blank();
-        sheet.docs(&folder.method_docs(method));
-        sheet.code(handler(input.contract, method));
+        sheet.required_method(&folder.method_docs(method), handler(input.contract, method));
     }
     sheet.close("}");
 }
 
-/// The declaration of the trait's method.
+/// The signature of the trait's method.
 fn handler(contract: &Contract, method: &Method) -> String {
     let message = rust_type::message(method.input.message());
     let request = match &method.input {
@@ -87,7 +88,7 @@ fn handler(contract: &Contract, method: &Method) -> String {
     let name = &method.name.rust;
     let error = format!("operations::{}Error", method.pascal);
     let outcome = format!("impl Future<Output = Result<{success}, {error}>> + Send");
-    format!("fn {name}(&self, call: Call, {request}{sender}) -> {outcome};")
+    format!("fn {name}(&self, call: Call, {request}{sender}) -> {outcome}")
 }
 
 fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {

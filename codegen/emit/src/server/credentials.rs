@@ -23,6 +23,7 @@ pub(super) fn print_credentials(contract: &Contract, scope: &mut Scope<'_>, shee
         sheet.line(format!("pub {}: Option<{ty}>,", scheme.name.rust));
     }
     sheet.close("}");
+    sheet.record_name("self", &credentials);
     print_authenticator(contract, &credentials, scope, sheet);
 }
 
@@ -45,10 +46,7 @@ fn print_authenticator(
     let unauthenticated = scope.import("counterpart::server::Unauthenticated");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Authenticates callers."));
-    sheet.open(format!(
-        "pub trait {}: Send + Sync + 'static {{",
-        own_name("Authenticator", contract)
-    ));
+    sheet.open_trait(&own_name("Authenticator", contract));
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
     let scopes = if scope.interface.has(Difference::RequiredScopes) {
@@ -59,13 +57,16 @@ fn print_authenticator(
          not among them, the response is 403. **A caller without `with_scopes` passes**, unless \
          `Service::require_scopes` was called."
     };
-    sheet.docs(&if has_scopes { docs.and(scopes) } else { docs });
+    let docs = if has_scopes { docs.and(scopes) } else { docs };
     let failure = legacy::handler_error(&unauthenticated, scope);
     let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");
-    sheet.code(format!(
-        "fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> \
-         {outcome};"
-    ));
+    sheet.required_method(
+        &docs,
+        format!(
+            "fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> \
+         {outcome}"
+        ),
+    );
     sheet.close("}");
 }
 

@@ -23,6 +23,7 @@ use crate::gate::GateChecks;
 use crate::layout::Modules;
 use crate::operations::problem_bodies;
 use crate::options::File;
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
@@ -90,7 +91,11 @@ pub(crate) struct ServerModule<'m> {
 }
 
 /// `server.rs`, and a file for each service if there are many operations.
-pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
+pub(crate) fn server_files(
+    contract: &Contract,
+    modules: &Modules<'_>,
+    outline: &mut Outline,
+) -> Vec<File> {
     let name = &contract.name.wire;
     let lead = format!(
         "Server of the contract `{name}`: traits to implement, and a router that calls them."
@@ -99,6 +104,7 @@ pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
         contract,
         modules,
         &ServerModule { name: "server", lead, next_to: None, leniency: "" },
+        outline,
     )
 }
 
@@ -106,6 +112,7 @@ pub(crate) fn module_files(
     contract: &Contract,
     modules: &Modules<'_>,
     module: &ServerModule<'_>,
+    outline: &mut Outline,
 ) -> Vec<File> {
     let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
     let mut scope = server_scope(contract).with_interface(modules.interface);
@@ -118,17 +125,21 @@ pub(crate) fn module_files(
         names.iter().for_each(|name| sheet.line(format!("mod {name};")));
         sheet.blank();
         names.iter().for_each(|name| sheet.line(format!("pub use self::{name}::*;")));
-        files.extend(
-            (0..contract.services.len())
-                .filter_map(|index| service_file(contract, modules, index, &docs)),
-        );
+        for (index, service) in contract.services.iter().enumerate() {
+            let stem = service.field.trim_start_matches("r#");
+            let mut sheet = service_sheet(contract, modules, index, &docs);
+            outline.add(&format!("{}/{stem}", module.name), &mut sheet);
+            files.push(File { path: format!("{stem}.rs"), text: sheet.finish() });
+        }
     } else {
         service::print_trait(modules, 0, &modules.root(1), &mut scope, &mut sheet);
     }
     router::print_router(modules, module.leniency, &mut scope, &mut sheet);
     print_problem_bodies(modules, module.next_to, &mut scope, &mut sheet);
     files.iter_mut().for_each(|file| file.path = format!("{}/{}", module.name, file.path));
-    let root = File { path: format!("{}.rs", module.name), text: scope.file_text(&docs, sheet) };
+    let mut sheet = scope.file_sheet(&docs, sheet);
+    outline.add(module.name, &mut sheet);
+    let root = File { path: format!("{}.rs", module.name), text: sheet.finish() };
     std::iter::once(root).chain(files).collect()
 }
 
@@ -179,21 +190,18 @@ fn can_implement_for(id: TypeId, scope: &Scope<'_>) -> bool {
     is_in_same_crate && !scope.interface.has(Difference::HandlerResults)
 }
 
-/// The trait of a service, and the function that calls its handlers. The path is relative to the
-/// folder of the module.
-fn service_file(
+/// The trait of a service, and the function that calls its handlers.
+fn service_sheet(
     contract: &Contract,
     modules: &Modules<'_>,
     index: usize,
     docs: &Paragraphs,
-) -> Option<File> {
-    let service = contract.services.get(index)?;
+) -> Sheet {
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     service::print_trait(modules, index, &modules.root(2), &mut scope, &mut sheet);
     router::print_dispatcher(contract, index, &mut scope, &mut sheet);
-    let path = format!("{}.rs", service.field.trim_start_matches("r#"));
-    Some(File { path, text: scope.file_text(docs, sheet) })
+    scope.file_sheet(docs, sheet)
 }
 
 fn server_scope(contract: &Contract) -> Scope<'_> {

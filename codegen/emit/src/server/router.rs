@@ -246,26 +246,23 @@ fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut
 fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Stores audit records."));
-    sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Audit", contract)));
+    sheet.open_trait(&own_name("Audit", contract));
     for operation in contract.operations.iter().filter(|operation| has_audit_context(operation)) {
         let context = crate::operations::audit_context_name(operation);
         scope.glob(&format!("{root}::operations"));
         let names = &operation.names;
-        sheet.docs(&Paragraphs::sentence(format!(
-            "Returns the context of a record about `{}`.",
-            names.wire
-        )));
-        sheet.code(format!(
-            "fn {}(&self, response: &{}) -> {context};",
-            names.method, names.response
-        ));
+        let docs = format!("Returns the context of a record about `{}`.", names.wire);
+        sheet.required_method(
+            &Paragraphs::sentence(docs),
+            format!("fn {}(&self, response: &{}) -> {context}", names.method, names.response),
+        );
         sheet.blank();
     }
     let entry = scope.import("counterpart::server::AuditEntry");
     let unavailable = scope.import("counterpart::server::Unavailable");
-    sheet.docs(&Paragraphs::sentence("Stores a record. The response is sent afterwards."));
+    let docs = Paragraphs::sentence("Stores a record. The response is sent afterwards.");
     let outcome = format!("impl Future<Output = Result<(), {unavailable}>> + Send");
-    sheet.code(format!("fn append(&self, entry: {entry}) -> {outcome};"));
+    sheet.required_method(&docs, format!("fn append(&self, entry: {entry}) -> {outcome}"));
     sheet.close("}");
 }
 

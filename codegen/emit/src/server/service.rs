@@ -32,14 +32,10 @@ pub(super) fn print_trait(
         &service.docs,
         format!("Handlers of the operations of `{}`.", service.wire),
     ));
-    sheet.open(format!("pub trait {}: Send + Sync + 'static {{", service.rust));
+    sheet.open_trait(&service.rust);
     if modules.is_published {
         scope.module(root, "version");
-        let current = &contract.version.rust;
-        sheet.docs(&Paragraphs::sentence(format!(
-            "The version that the handlers are written for: `version::{current}`."
-        )));
-        sheet.line(format!("type Implements: version::{};", service.rust));
+        sheet.required_version(&contract.version.rust, &service.rust);
     }
     operations(contract, index).for_each(|operation| print_handler(operation, root, scope, sheet));
     sheet.close("}");
@@ -100,10 +96,10 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
         .map(|_| format!(", original: {}", original_request(scope)));
     let original = original.unwrap_or_default();
     sheet.blank();
-    sheet.docs(&operation_docs(operation));
-    sheet.code(format!(
-        "fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome};"
-    ));
+    sheet.required_method(
+        &operation_docs(operation),
+        format!("fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome}"),
+    );
 }
 
 /// A type of the module `operations`, with its path if the trait of the operation hides it.

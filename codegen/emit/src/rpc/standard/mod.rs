@@ -15,6 +15,7 @@ use super::folder::{feature_gate, file, file_stem, sheet};
 use super::{Input, rust_type};
 use crate::interface::Interface;
 use crate::options::File;
+use crate::outline::Outline;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
@@ -23,14 +24,20 @@ pub(super) fn service_files(
     input: Input<'_>,
     service: &StandardService,
     interface: Interface,
+    outline: &mut Outline,
 ) -> Vec<File> {
     let sides = input.options.sides;
+    let folder = file_stem(&service.name.rust);
+    let mut server = sides.server().then(|| server::server_sheet(input, service, interface));
+    if let Some(sheet) = &mut server {
+        outline.add(&format!("{folder}/server"), sheet);
+    }
+
     let sheets = [
         ("mod.rs", Some(root_sheet(input, service))),
         ("client.rs", sides.client().then(|| client::client_sheet(input, service, interface))),
-        ("server.rs", sides.server().then(|| server::server_sheet(input, service, interface))),
+        ("server.rs", server),
     ];
-    let folder = file_stem(&service.name.rust);
     sheets
         .into_iter()
         .filter_map(|(name, sheet)| Some(file(input, &format!("{folder}/{name}"), sheet?)))

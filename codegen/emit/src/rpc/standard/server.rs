@@ -88,12 +88,11 @@ fn print_handlers(
 ) {
     let lead = Paragraphs::sentence(format!("Handlers of all methods of `{}`.", service.name.wire));
     sheet.docs(&lead.and_docs(&service.docs));
-    sheet.open("pub trait Handlers: Send + Sync + 'static {");
+    sheet.open_trait("Handlers");
     print_version(input, service, sheet);
     for handler in handlers {
         sheet.blank();
-        sheet.docs(&method_docs(service, handler.method));
-        sheet.code(format!("{};", handler.signature));
+        sheet.required_method(&method_docs(service, handler.method), handler.signature.clone());
     }
     sheet.close("}");
 }
@@ -169,11 +168,7 @@ fn print_forwarding(
 
 fn print_version(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
     if input.options.evolution.is_some() {
-        let current = &input.contract.version.rust;
-        sheet.docs(&Paragraphs::sentence(format!(
-            "The version that the handlers are written for: `version::{current}`."
-        )));
-        sheet.line(format!("type Implements: version::{};", service.version_trait));
+        sheet.required_version(&input.contract.version.rust, &service.version_trait);
     }
 }
 

@@ -21,7 +21,7 @@ pub struct Scope {
     /// applies work even if a provisioner reads data that always differs.
     #[serde(default)]
     pub(crate) is_saved: bool,
-    /// Whether it is the scope of a plan that a release up to 0.1.4 has saved, which must be
+    /// Set if it is the scope of a plan that a release up to 0.1.4 has saved, which must be
     /// proposed again by the rules of that release.
     #[serde(default = "is_absent")]
     pub(crate) is_legacy: bool,

@@ -12,6 +12,7 @@ use crate::language::Language;
 use crate::product::{Product, Stage};
 use crate::project::Project;
 use crate::published::published_versions;
+use crate::reserved_names::{SUFFIX, module_name};
 
 /// Input and options of [`generate`].
 #[derive(Debug, Clone)]
@@ -141,4 +142,12 @@ fn build(settings: &Settings) -> Build {
         settings.clone();
     let build = Build::new(document).shown(shown).name(name).published(published).layout(layout);
     Build { version, ..build.sides(sides).enums(enums).command(command) }
+}
+
+/// The modules that lead to a file, from its path without the extension. They are `server` and
+/// `aux` both for `server/aux` and for `server/aux-module/mod`.
+#[must_use]
+pub fn module_names(path: &str) -> Vec<&str> {
+    let moved = path.strip_suffix("/mod").filter(|folder| folder.ends_with(SUFFIX));
+    moved.unwrap_or(path).split('/').map(module_name).collect()
 }

@@ -115,7 +115,7 @@ pub use project::{Project, ProjectKind, projects};
 pub use prost::Prost;
 pub use publish::{Publication, publish};
 pub use published::published_versions;
-pub use reserved_names::{is_reserved_file_name, module_names};
+pub use reserved_names::is_reserved_file_name;
 pub use usage::UsageError;
 pub use version_step::{Fit, VersionStep};
 pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};

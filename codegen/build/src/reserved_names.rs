@@ -6,7 +6,7 @@
 use counterpart_emit::File;
 
 /// No module has a hyphen in its name, so the folder is always free.
-const SUFFIX: &str = "-module";
+pub(crate) const SUFFIX: &str = "-module";
 
 /// Whether Windows reserves a file name, with any extension.
 #[doc(hidden)]
@@ -16,15 +16,6 @@ pub fn is_reserved_file_name(stem: &str) -> bool {
     let port = stem.strip_prefix("com").or_else(|| stem.strip_prefix("lpt"));
     let is_port = port.is_some_and(|port| matches!(port.as_bytes(), [b'0'..=b'9']));
     is_port || ["aux", "con", "nul", "prn"].contains(&stem.as_str())
-}
-
-/// The modules that lead to a file, from its path without the extension. They are `server` and
-/// `aux` both for `server/aux` and for `server/aux-module/mod`.
-#[doc(hidden)]
-#[must_use]
-pub fn module_names(path: &str) -> Vec<&str> {
-    let moved = path.strip_suffix("/mod").filter(|folder| folder.ends_with(SUFFIX));
-    moved.unwrap_or(path).split('/').map(module_name).collect()
 }
 
 /// The inverse of [`folder_name`].

@@ -176,7 +176,7 @@ impl Check {
         Some(also(diagnostic, &others))
     }
 
-    /// What to change, if the operation documents a response that the server cannot fill.
+    /// Returns the remedy if the operation documents a response that the server cannot fill.
     fn remedy<'c>(&self, contract: &'c Contract, operation: &Operation) -> Option<&'c String> {
         let key = |fault: &Fault| (operation.names.wire.clone(), *fault);
         self.faults.iter().find_map(|fault| contract.unusable_responses.get(&key(fault)))

@@ -300,7 +300,7 @@ fn decode_number(number: &Number, scope: &mut Scope<'_>) -> Decoding {
     )
 }
 
-/// Whether the runtime can tell the limit from the nearest `f32`.
+/// Returns true if the runtime can tell the limit from the nearest `f32`.
 #[expect(clippy::cast_possible_truncation, reason = "the question is what the cast loses")]
 fn fits_f32(limit: f64) -> bool {
     limit.abs() <= f64::from(1 << f32::MANTISSA_DIGITS)

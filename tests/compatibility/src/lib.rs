@@ -92,7 +92,7 @@ pub mod crates_29a69570 {
     include!(concat!(env!("OUT_DIR"), "/crates_29a69570.rs"));
 }
 
-/// What the present generator writes for the build script of `6d36906d`.
+/// The code that the present generator writes for the build script of `6d36906d`.
 #[allow(rustdoc::all)]
 pub mod release_6d36906d {
     generated!(tracker, "6d36906d/tracker");

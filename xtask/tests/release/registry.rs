@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::output;
 
-/// What happens to an upload.
+/// The outcome of an upload.
 #[derive(Clone, Copy)]
 pub(crate) enum Reply {
     Accept,

@@ -45,7 +45,7 @@ pub(crate) struct Source {
     pub(crate) typed: PathBuf,
     includes: Vec<PathBuf>,
     pub(crate) overlays: Vec<PathBuf>,
-    /// Whether the overlays are the project's, and so part of a revision, unlike typed ones.
+    /// Set if the overlays are the project's, and so part of a revision, unlike typed ones.
     has_saved_overlays: bool,
     copy: Option<TemporaryCopy>,
 }

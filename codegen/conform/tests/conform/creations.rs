@@ -316,7 +316,7 @@ fn a_list_shows_how_many_alerts_the_server_has_merged() {
     assert_eq!(listed, stored);
 }
 
-/// What `POST /users/signup` does.
+/// The behaviour of `POST /users/signup`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Signup {
     Adds,

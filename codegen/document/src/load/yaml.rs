@@ -118,7 +118,7 @@ struct Reader<'a> {
     /// The number of nodes that were added by aliases and merge keys.
     copied: usize,
     documents: usize,
-    /// Whether the node of the current event has an anchor.
+    /// Set if the node of the current event has an anchor.
     has_anchor: bool,
 }
 

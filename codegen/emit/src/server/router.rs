@@ -22,7 +22,7 @@ pub struct RouterOutline {
     pub implementations: Vec<String>,
     /// The field for `CursorKeys`, if an operation has pages.
     pub cursor_keys: Option<String>,
-    /// Whether it has the constructor `shared`, for a value that implements all traits.
+    /// Set if it has the constructor `shared`, for a value that implements all traits.
     pub has_shared: bool,
 }
 

@@ -129,7 +129,8 @@ impl Filter {
     }
 }
 
-/// Whether one name is the plural of the other. Equal stems would also pair `stats` with `state`.
+/// Returns true if one name is the plural of the other. Equal stems would also pair `stats` with
+/// `state`.
 fn differ_in_number(one: &str, other: &str) -> bool {
     let [one, other] = [one, other].map(|name| words(name).concat());
     let is_plural = |plural: &str, singular: &str| {

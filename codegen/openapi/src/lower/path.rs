@@ -148,7 +148,7 @@ pub(super) fn parameters(template: &PathTemplate) -> impl Iterator<Item = &str> 
     })
 }
 
-/// Whether a parameter has another one in its segment, as in `{name}.{format}`.
+/// Returns true if a parameter has another one in its segment, as in `{name}.{format}`.
 pub(super) fn shares_segment(template: &PathTemplate, name: &str) -> bool {
     let is_own = |part: &PathPart| matches!(part, PathPart::Parameter(own) if own == name);
     let is_other = |part: &PathPart| matches!(part, PathPart::Parameter(own) if own != name);

@@ -1,5 +1,5 @@
-//! What a document declares is in the model, or a diagnostic names it, and its overlay puts it
-//! there.
+//! Each property that a document declares is in the model, or a diagnostic names it, and its
+//! overlay puts it there.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 

@@ -13,7 +13,8 @@ use super::violations::Violation;
 pub(crate) const QUOTE: char = '`';
 pub(crate) const WILDCARD: &str = "*";
 
-/// Whether a violation is outside the resource, or in a part of it that one of the paths changes.
+/// Returns true if a violation is outside the resource, or in a part of it that one of the paths
+/// changes.
 pub(super) fn concerns(violation: &Violation, resource: &str, paths: &[String]) -> bool {
     let mut steps = violation.path.inwards();
     let is_in_resource = resource

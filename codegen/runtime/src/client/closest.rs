@@ -51,7 +51,7 @@ fn reads<T: Read>(reader: &mut Reader<'_>) -> Option<()> {
     T::read(reader).is_some().then_some(())
 }
 
-/// What keeps an undocumented response from being a documented one.
+/// The difference between an undocumented response and a documented one.
 pub(crate) enum Mismatch {
     /// The operation has no response with this status.
     Status,

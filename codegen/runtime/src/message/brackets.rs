@@ -1,4 +1,4 @@
-//! Which parameter or field takes a name with brackets, such as `ids[]` or `page[size]`.
+//! Finds the parameter or field that takes a name with brackets, such as `ids[]` or `page[size]`.
 //!
 //! Only `deepObject` has such names, but many clients send them for every list and object. To
 //! ignore them as undeclared would turn `DELETE /tasks?ids[]=1` into a request without a filter. So
@@ -12,7 +12,7 @@ use super::read_style::Found;
 use super::{Parameter, Style};
 use crate::json::error_text::parameter as parameter_text;
 
-/// Whether `name` is `stem` with brackets.
+/// Returns true if `name` is `stem` with brackets.
 #[inline]
 pub(super) fn extends(name: &str, stem: &str) -> bool {
     name.as_bytes().get(stem.len()) == Some(&b'[') && name.starts_with(stem)

@@ -1,4 +1,4 @@
-//! What is sent under the name of a list or an object is read or refused, in a query, a form and a
+//! Input under the name of a list or an object is read or refused, in a query, a form and a
 //! multipart body alike.
 
 use super::fields::{Fields, Sources};

@@ -428,7 +428,7 @@ impl Parameter {
         if self.explode && self.style == Style::Form { self.kind.object() } else { None }
     }
 
-    /// Whether it declares a property that is sent as a pair with this name.
+    /// Returns true if it declares a property that is sent as a pair with this name.
     pub(super) fn has_pair_for(&self, name: &str) -> bool {
         self.explode && self.style == Style::Form && self.kind.names(name)
     }

@@ -40,7 +40,7 @@ pub struct Problem {
 }
 
 impl Error {
-    /// Whether `prevent_destroy` has refused a plan.
+    /// Returns true if `prevent_destroy` has refused a plan.
     pub fn is_prevented_destroy(&self) -> bool {
         matches!(self, Self::Failed(text)
             if text.contains("cannot be destroyed") && text.contains("prevent_destroy"))

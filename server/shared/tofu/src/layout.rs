@@ -1,4 +1,4 @@
-//! What a module can observe of the folder in which it runs.
+//! The paths and modes of the folder in which a module runs.
 //!
 //! `path.module` and the modes of files get into values, such as the digest of an archive. To
 //! change them could replace resources, so an instance keeps the layout of its first apply.
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::snapshot::copy::has_modes;
 use crate::state::State;
 
-/// How an instance presents its files to the module. Store it with the state.
+/// The way in which an instance presents its files to the module. Store it with the state.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]

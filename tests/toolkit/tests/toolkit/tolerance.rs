@@ -1,4 +1,4 @@
-//! What tolerant clients and receivers read, in the generated code of
+//! Tests the responses that tolerant clients and receivers accept, in the generated code of
 //! `constructs/foundry.yaml`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]

@@ -1,4 +1,5 @@
-//! What the handlers of `constructs/tolerant.yaml` get from a tolerant service and a strict one.
+//! Tests the values that the handlers of `constructs/tolerant.yaml` get from a tolerant service and
+//! a strict one.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 

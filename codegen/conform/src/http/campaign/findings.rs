@@ -26,7 +26,7 @@ pub(super) struct Record {
     pub(super) withheld: Option<Risk>,
     /// The name of a reference to existing data without which the baseline has failed.
     pub(super) missing_reference: Option<String>,
-    /// Whether a valid request got the status 404 or 410.
+    /// Set if a valid request got the status 404 or 410.
     pub(super) has_reported_absence: bool,
 }
 
@@ -80,7 +80,7 @@ impl Record {
         }
     }
 
-    /// Whether there are responses, and all of them refuse the credentials.
+    /// Returns true if there are responses, and all of them refuse the credentials.
     pub(super) fn refuses_caller(&self) -> bool {
         let statuses = &self.reach.responses;
         !statuses.is_empty() && statuses.keys().all(|status| matches!(status, 401 | 403))

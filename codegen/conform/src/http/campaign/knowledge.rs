@@ -79,7 +79,7 @@ pub(crate) struct Baseline<'c> {
     pub(crate) recipe: Recipe,
     /// False if no attempt has succeeded; `draft` is then the first one.
     pub(crate) has_succeeded: bool,
-    /// Whether a request has succeeded since the resources in this one were chosen.
+    /// Set if a request has succeeded since the resources in this one were chosen.
     pub(crate) was_used: bool,
     pub(crate) renewal: Renewal,
     /// Ids of new resources that replace those in the query and the body.
@@ -156,7 +156,7 @@ impl<'c> Knowledge<'c> {
         self.operations[at].baseline.as_ref()
     }
 
-    /// Whether the baseline of an operation has succeeded.
+    /// Returns true if the baseline of an operation has succeeded.
     pub(super) fn is_established(&self, at: usize) -> bool {
         self.baseline(at).is_some_and(|baseline| baseline.has_succeeded)
     }

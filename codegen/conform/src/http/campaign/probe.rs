@@ -106,10 +106,10 @@ pub(crate) struct Exchange {
     pub(crate) sent: Sent,
     pub(crate) response: Response,
     pub(crate) is_success: bool,
-    /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil
+    /// Set if the server treats the request as invalid, rather than as one that it cannot fulfil
     /// now.
     pub(crate) is_refused: bool,
-    /// Whether the server was too busy to look at the request.
+    /// Set if the server was too busy to look at the request.
     pub(crate) is_inconclusive: bool,
     /// The resource with which a `POST` has responded, whether it is new or not.
     pub(crate) addressed: Option<Address>,

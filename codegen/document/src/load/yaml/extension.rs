@@ -58,8 +58,8 @@ impl Reader<'_> {
     }
 }
 
-/// Whether a text has a pointer such as `#/x-shared/Kind` with this name. The text is searched,
-/// since the reference may not have been read yet.
+/// Returns true if a text has a pointer such as `#/x-shared/Kind` with this name. The text is
+/// searched, since the reference may not have been read yet.
 fn is_in_pointer(text: &str, name: &str) -> bool {
     text.match_indices(&format!("/{name}")).any(|(at, step)| {
         let (before, rest) = text.split_at(at);

@@ -84,7 +84,7 @@ impl Oracle {
         operations
     }
 
-    /// Whether the response for a status has a body. `None` if the operation declares none.
+    /// Returns true if the response for a status has a body. `None` if the operation declares none.
     pub(super) fn has_content(
         &mut self,
         operation: &DeclaredOperation,

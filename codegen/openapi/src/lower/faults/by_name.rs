@@ -106,7 +106,8 @@ pub(super) fn value(
     }
 }
 
-/// Whether a list or a map is meant for violations, by its name or by the place in its items.
+/// Returns true if a list or a map is meant for violations, by its name or by the place in its
+/// items.
 pub(super) fn lists_violations(types: &Types, member: &Member) -> bool {
     let name = letters(&member.name.wire);
     let is_place = |value: &FaultSource| matches!(value, FaultSource::Pointer | FaultSource::Place);

@@ -24,7 +24,7 @@ const SERVER_ERROR: &[&str] = &["internal", "internalserver", "server", "api", "
 const ANY_ERROR: &[&str] =
     &["blank", "error", "failure", "failed", "fail", "general", "generic", "unknown", "unexpected"];
 
-/// How well a code describes every error with a status. Less is better.
+/// Ranks how well a code describes every error with a status. Less is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Rank {
     /// See [`Filled::is_last_resort`](super::prepare::Filled::is_last_resort).

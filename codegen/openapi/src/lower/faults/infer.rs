@@ -43,7 +43,7 @@ pub(super) fn infer(
     last_resort.filter(|_| allows_last_resort)
 }
 
-/// Why a documented response cannot be sent.
+/// The reason why a documented response cannot be sent.
 enum Obstacle {
     SpecificCodes,
     Body,

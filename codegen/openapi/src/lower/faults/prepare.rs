@@ -34,7 +34,7 @@ pub(super) struct Filled {
 pub(super) struct Source<'s> {
     pub(super) types: &'s Types,
     pub(super) violations: Option<Violations<'s>>,
-    /// Whether a problem lists violations in an optional property that looks like such a list.
+    /// Set if a problem lists violations in an optional property that looks like such a list.
     pub(super) guesses_list: bool,
 }
 
@@ -181,7 +181,7 @@ pub(super) fn standard_problem(status: u16) -> Members {
     members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
-/// Whether a status says nothing about the reason.
+/// Returns true if a status says nothing about the reason.
 pub(super) fn is_general(status: u16) -> bool {
     matches!(status, 400 | 422)
 }
@@ -379,12 +379,12 @@ pub(super) fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     !fits && !matches!(value, FaultSource::Literal(_))
 }
 
-/// Whether a type is a string that any sentence fits, unlike a UUID.
+/// Returns true if a type is a string that any sentence fits, unlike a UUID.
 pub(super) fn takes_sentence(ty: &Type) -> bool {
     matches!(ty, Type::Text(_)) && !may_violate(&FaultSource::Detail, ty)
 }
 
-/// How a property of this type represents violations. `other` finds values for the required
+/// Finds how a property of this type represents violations. `other` finds values for the required
 /// properties of an item that have none of the usual names.
 pub(super) fn form(
     types: &Types,

@@ -1,4 +1,4 @@
-//! How a tolerant server reads JSON: it repairs the text, and then checks all rules as usual.
+//! A tolerant server repairs JSON text, and then checks all rules as usual.
 //!
 //! A first pass in [`Mode::Marking`] finds the nodes that only need another spelling, and its
 //! result is discarded. Take an object with the optional string `note` and the boolean `urgent`:

@@ -74,7 +74,7 @@ pub(crate) struct Notes {
     undeclared: Cell<Undeclared>,
 }
 
-/// How much of a value its schema does not declare.
+/// Measures how much of a value its schema does not declare.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Undeclared {
     /// The number of nodes in such properties, and of tolerated violations.

@@ -1,4 +1,4 @@
-//! What `x-counterpart` adds to an operation.
+//! The policies that `x-counterpart` adds to an operation.
 //!
 //! `policy.rs` has the rules as generated code states them. `audit.rs` and `record.rs` have audit
 //! entries and events, and `cursor_keys.rs` seals cursors.

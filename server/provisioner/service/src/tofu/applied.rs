@@ -30,7 +30,7 @@ pub(super) struct Replanned {
     pub(super) workspace: Workspace,
     pub(super) variables: Variables,
     pub(super) plan: Plan,
-    /// Whether a removal needs an apply to see the module as it is now.
+    /// Set if a removal needs an apply to see the module as it is now.
     needs_snapshot: bool,
 }
 
@@ -155,7 +155,7 @@ impl Module {
         Ok(Replanned { workspace, variables, plan, needs_snapshot })
     }
 
-    /// Whether the type has gone on to other downloads than these.
+    /// Returns true if the type has gone on to other downloads than these.
     fn has_other_pins(&self, pins: &Pins) -> Result<bool, Failure> {
         let Some(shared) = self.instances.pins.read()? else { return Ok(false) };
         Ok(!shared.is_empty() && shared != *pins)

@@ -146,7 +146,7 @@ impl Flow {
         self.definitions.get(argument).is_some_and(|it| it.variation == Variation::Derived)
     }
 
-    /// Whether an argument contains the time or a path, or is computed from them.
+    /// Returns true if an argument contains the time or a path, or is computed from them.
     pub(super) fn varies(&self, argument: &str) -> bool {
         self.variation_of(argument) != Variation::None
     }

@@ -36,7 +36,7 @@ struct Record {
     pins: Pins,
 }
 
-/// How the user's module differs from the applied one.
+/// The difference between the user's module and the applied one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Edit {
     None,
@@ -92,8 +92,8 @@ impl Workspace {
         self.edit != Edit::None
     }
 
-    /// Whether that edit can matter even if its plan has no changes, as `prevent_destroy` does. It
-    /// is in a configuration file, or in a file that a command of the removal can read.
+    /// Returns true if that edit can matter even if its plan has no changes, as `prevent_destroy`
+    /// does. It is in a configuration file, or in a file that a command of the removal can read.
     pub fn is_removal_edited(&self) -> bool {
         self.edit == Edit::OfRemoval
     }

@@ -123,7 +123,7 @@ pub(crate) fn has_values(module: &Path) -> bool {
     })
 }
 
-/// Whether the copy was last updated with [`Layout::Checkout`].
+/// Returns true if the copy was last updated with [`Layout::Checkout`].
 pub(crate) fn has_modes(folder: &Path) -> bool {
     folder.join(MODES).metadata().is_ok_and(|file| file.len() > 0)
 }
@@ -192,7 +192,7 @@ pub(super) fn link_entries(original: &Path, links: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// How many folders a source goes up before it comes back, as `../app/sub` does from `app`.
+/// Counts how many folders a source goes up before it comes back, as `../app/sub` does from `app`.
 fn longest_detour(module: &Path, listing: &Listing<'_>) -> usize {
     let inner = listing.modules.iter().filter(|it| normalize(&module.join(it)).starts_with(module));
     let ups = inner.map(|it| it.components().filter(|part| *part == Component::ParentDir).count());

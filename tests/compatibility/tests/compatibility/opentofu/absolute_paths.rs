@@ -1,4 +1,4 @@
-//! What the release `6d36906d` has applied or planned keeps its values.
+//! Stacks and plans of the release `6d36906d` keep their values.
 //!
 //! That release gave a called module an absolute `path.module`, on which the disk of the samples
 //! depends. The environment `fresh` has only a saved plan. The module `pinned` was applied at the

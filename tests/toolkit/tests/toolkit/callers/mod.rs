@@ -1,5 +1,5 @@
-//! What the handlers of `constructs/callers.yaml` get for the spellings of real clients. The mock
-//! has to accept and refuse the same requests.
+//! Tests the values that the handlers of `constructs/callers.yaml` get for the spellings of real
+//! clients. The mock has to accept and refuse the same requests.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 

@@ -1,4 +1,4 @@
-//! What differs before `v4`: the type `Pager`, and rules that leave the first number open.
+//! Tests the differences before `v4`: the type `Pager`, and rules that leave the first number open.
 
 use counterpart::client::{Client, PageErrorKind, PageInput, Pager, Paging, PagingError};
 use counterpart::message::{Read, Response};

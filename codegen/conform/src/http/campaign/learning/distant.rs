@@ -126,9 +126,9 @@ impl<'c> Learner<'_, 'c> {
         })
     }
 
-    /// Whether a resource has the texts of a request in each property that the usual creation of
-    /// its kind fills. A new user has the `email` of the request, but a job that a worker has
-    /// claimed still has its old `payload`. `None` if no such property can be read.
+    /// Returns true if a resource has the texts of a request in each property that the usual
+    /// creation of its kind fills. A new user has the `email` of the request, but a job that a
+    /// worker has claimed still has its old `payload`. `None` if no such property can be read.
     pub(super) fn is_filled_by(&mut self, draft: &Draft<'c>, address: &Address) -> Option<bool> {
         let creator = *self.known.creators.get(&address.template)?;
         let body = self.peek_body(address)?;

@@ -1,4 +1,4 @@
-//! What a successful request shows: whether it has created a resource, and at which path that is.
+//! Learns from a successful request whether it has created a resource, and at which path that is.
 //!
 //! - `survey` reads what is in a collection before the first creation.
 //! - `addressing` finds the path of the resource in a response. `distant` does so if the path of
@@ -32,12 +32,12 @@ pub(super) struct Learner<'l, 'c> {
     pub(super) creations: &'l mut Creations,
 }
 
-/// What is known about the resources in the responses of an operation.
+/// The evidence about the resources in the responses of an operation.
 #[derive(Debug, Default)]
 pub(super) struct Creations {
-    /// Whether the operation has shown that it adds resources.
+    /// Set if the operation has shown that it adds resources.
     is_proven: bool,
-    /// Whether it has added one at the next vacant number.
+    /// Set if it has added one at the next vacant number.
     has_counter: bool,
     /// True if the id in a response has led to another resource, so that no id is trusted unread.
     has_led_to_another: bool,

@@ -143,8 +143,8 @@ impl<'c> Knowledge<'c> {
             || (!self.provenance.is_replacement(id) && self.resources.is_foreign(id))
     }
 
-    /// Whether a request has the name or the key of a resource that may exist, or lets the server
-    /// choose the name.
+    /// Returns true if a request has the name or the key of a resource that may exist, or lets the
+    /// server choose the name.
     fn may_select_others(&self, at: usize, probe: &Probe<'c>) -> bool {
         let is_risky = |draft: &Draft<'c>| {
             let fields = self.fields(at, draft);

@@ -39,7 +39,7 @@ struct Property {
     noun: Option<String>,
     values: HashSet<String>,
     is_shared: bool,
-    /// Whether items that the run has not seen may have other numbers.
+    /// Set if items that the run has not seen may have other numbers.
     is_incomplete: bool,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct Listing<'l> {
     pub(crate) may_have_pages: bool,
 }
 
-/// How a value in a request relates to the existing items.
+/// The relation of a value in a request to the existing items.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Clash {
     /// An item on another page may have this number. The guard looks it up if it is the key.
@@ -145,8 +145,8 @@ impl<'c> Knowledge<'c> {
         clashes
     }
 
-    /// Whether the guard has to refuse a request. A valid number that is only a possible clash is
-    /// left in it after a unique one has failed.
+    /// Returns true if the guard has to refuse a request. A valid number that is only a possible
+    /// clash is left in it after a unique one has failed.
     pub(crate) fn has_existing_key(&self, at: usize, draft: &Draft<'c>) -> bool {
         self.clashes(at, draft).iter().any(|(field, clash)| {
             let is_invalid = |ty| self.validator.check(ty, &field.value).is_err();

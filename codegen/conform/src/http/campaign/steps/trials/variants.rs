@@ -254,8 +254,8 @@ fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
     triples.any(|parts| matches!(parts, [_, PathPart::Literal(separator), _] if text.contains(separator.as_str())))
 }
 
-/// Whether a required input is an object in the query that is valid without properties. The default
-/// style writes that value as nothing.
+/// Returns true if a required input is an object in the query that is valid without properties. The
+/// default style writes that value as nothing.
 fn is_empty_when_omitted(validator: &Validator<'_>, input: &Input<'_>) -> bool {
     let Carrier::Parameter(parameter) = input.carrier else { return false };
     input.is_required

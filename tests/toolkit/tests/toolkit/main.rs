@@ -66,6 +66,8 @@ mod validators;
 mod values;
 #[cfg(feature = "full")]
 mod vendors;
+#[cfg(feature = "full")]
+mod viewer;
 mod webhooks;
 #[cfg(feature = "full")]
 mod workspaces;

@@ -1,8 +1,8 @@
-//! With the interface `v2`, the contract `frameworks` has the types and names that its authors mean.
+//! The contract `frameworks` has the types and names that its authors mean.
 
 use construct_frameworks::client::Client;
 use construct_frameworks::counterpart::client::Transport;
-use construct_frameworks::counterpart::server::{Call, Failure};
+use construct_frameworks::counterpart::server::Call;
 use construct_frameworks::counterpart::Body;
 use construct_frameworks::operations::*;
 use construct_frameworks::server::{Frameworks, Router};
@@ -11,16 +11,16 @@ use construct_frameworks::types::Truck;
 struct Depot;
 
 impl Frameworks for Depot {
-    async fn upload(&self, _: Call, request: UploadRequest) -> Result<UploadResponse, Failure<UploadError>> {
+    async fn upload(&self, _: Call, request: UploadRequest) -> UploadResult {
         let bytes = match request.body.file {
             Some(file) => Some(file.bytes(10).await?.to_vec()),
             None => None,
         };
-        Ok(UploadResponse::Ok(format!("{:?} {:?} {bytes:?}", request.limit, request.body.note)))
+        Ok(format!("{:?} {:?} {bytes:?}", request.limit, request.body.note))
     }
 
-    async fn add_truck(&self, _: Call, request: AddTruckRequest) -> Result<AddTruckResponse, Failure<AddTruckError>> {
-        Ok(AddTruckResponse::Ok(request.body))
+    async fn add_truck(&self, _: Call, request: AddTruckRequest) -> AddTruckResult {
+        Ok(request.body)
     }
 }
 
@@ -34,16 +34,15 @@ async fn optional_files_are_bytes() {
     let full = UploadRequest { folder_id: "f".to_owned(), limit: Some(7), body };
     let empty = UploadRequest { folder_id: "f".to_owned(), limit: None, body: UploadBodyMultipart { file: None, note: None } };
     for (request, expected) in [(full, r#"Some(7) Some("a") Some([255, 0])"#), (empty, "None None None")] {
-        let UploadResponse::Ok(arrived) = client().upload(&request).await.unwrap();
+        let arrived = client().call(request).await.unwrap();
         assert_eq!(arrived, expected);
     }
 }
 
 #[tokio::test]
 async fn names_of_json_share_one_type() {
-    let request = AddTruckRequest { body: Truck { id: 4_i32, load: Some(Some(0.5)) } };
-    let AddTruckResponse::Ok(truck) = client().add_truck(&request).await.unwrap();
-    assert_eq!(truck, request.body);
+    let truck = Truck { id: 4_i32, load: Some(Some(0.5)) };
+    assert_eq!(client().add_truck(truck.clone()).await.unwrap(), truck);
     for (media_type, sent, status) in [
         ("application/json", r#"{"id":"4","load":"0.5"}"#, 200),
         ("text/json", r#"{"id":4,"load":0.5}"#, 200),

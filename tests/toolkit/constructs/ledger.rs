@@ -3,8 +3,7 @@
 use std::collections::HashSet;
 
 use construct_ledger::client::Client;
-use construct_ledger::counterpart::client::CallError;
-use construct_ledger::counterpart::server::{Call, Failure};
+use construct_ledger::counterpart::server::Call;
 use construct_ledger::counterpart::{Body, decode, decode_tolerantly, encode_to_string};
 use construct_ledger::operations::*;
 use construct_ledger::problem::Overdrawn;
@@ -25,7 +24,7 @@ fn noon() -> chrono::DateTime<chrono::Utc> {
 struct Bank;
 
 impl Ledger for Bank {
-    async fn book(&self, _: Call, request: BookRequest) -> Result<BookResponse, Failure<BookError>> {
+    async fn book(&self, _: Call, request: BookRequest) -> BookResult {
         let sum = request.steps.iter().flatten().chain(&request.x_fee).sum::<Decimal>() + request.limit();
         match request.body.count {
             Some(2) => Err(Overdrawn { missing: sum, x_until: Some(request.day) }.into()),
@@ -35,17 +34,17 @@ impl Ledger for Bank {
         }
     }
 
-    async fn sum(&self, _: Call, request: SumRequest) -> Result<SumResponse, Failure<SumError>> {
-        Ok(SumResponse::Ok(match request.body {
+    async fn sum(&self, _: Call, request: SumRequest) -> SumResult {
+        Ok(match request.body {
             SumBody::Json(all) => all.iter().sum(),
             SumBody::Text(one) => one,
             SumBody::Form(form) => form.amount,
             SumBody::Multipart(parts) => parts.first + parts.others.iter().chain(&parts.second).sum::<Decimal>(),
-        }))
+        })
     }
 
-    async fn scan(&self, _: Call, request: ScanRequest) -> Result<ScanResponse, Failure<ScanError>> {
-        Ok(ScanResponse::Ok(Body::from(format!("{:?}", request.body).into_bytes())))
+    async fn scan(&self, _: Call, request: ScanRequest) -> ScanResult {
+        Ok(Body::from(format!("{:?}", request.body).into_bytes()))
     }
 }
 
@@ -129,13 +128,13 @@ async fn parameters_headers_and_errors_arrive() {
         BookRequest { steps: steps.clone(), x_fee, ..BookRequest::new(noon(), body) }
     };
     let sum = decimal("12345678901234568.991");
-    let response = client().book(&request(None).clone()).await.unwrap();
+    let response = client().call(request(None).clone()).reply().await.unwrap().into_value();
     assert_eq!(response, BookResponse::Ok { x_sum: Some(sum), body: request(None).body });
     assert_eq!(response.clone().into_inner().amount, decimal(LONG));
 
-    let Err(CallError::Problem(BookError::Overdrawn(problem))) = client().book(&request(Some(2))).await else { panic!() };
+    let Ok(BookError::Overdrawn(problem)) = client().call(request(Some(2))).await.unwrap_err().into_problem() else { panic!() };
     assert_eq!((problem.missing, problem.x_until), (sum, Some(noon())));
-    let Err(CallError::Problem(error)) = client().book(&request(Some(3))).await else { panic!() };
+    let Ok(error) = client().call(request(Some(3))).await.unwrap_err().into_problem() else { panic!() };
     assert_eq!(error, BookError::Conflict(sum));
 }
 
@@ -145,9 +144,9 @@ async fn bodies_arrive() {
     let parts = SumBodyMultipart { first: Decimal::ONE, second: Some(-Decimal::ONE), others: vec![long, zero] };
     let form = SumBody::Form(decode(format!(r#"{{"amount":{LONG}}}"#).as_bytes()).unwrap());
     for body in [SumBody::Json(vec![long, zero]), SumBody::Text(long), form, SumBody::Multipart(parts)] {
-        assert_eq!(client().sum(&SumRequest { body }).await.unwrap().into_inner(), long);
+        assert_eq!(client().call(SumRequest { body }).await.unwrap(), long);
     }
-    let scan = client().scan(&ScanRequest { body: Some(2..5) }).await.unwrap().into_inner();
+    let scan = client().call(ScanRequest { body: Some(2..5) }).await.unwrap();
     assert_eq!(scan.bytes(99).await.unwrap(), "Some(2..5)");
 }
 
@@ -157,10 +156,10 @@ async fn a_value_without_the_format_is_not_sent() {
     let far = BookRequest::new(chrono::DateTime::<chrono::Utc>::MAX_UTC, body.clone());
     let nan = BookRequest::new(noon(), Entry { weight: Some(f32::NAN), ..body.clone() });
     for request in [far, nan] {
-        let error = client().book(&request).await.unwrap_err();
+        let error = client().call(request).await.unwrap_err();
         assert!(error.is_not_sent() && error.to_string().contains("cannot be written in the format"), "{error}");
     }
-    let error = client().book(&BookRequest::new(noon(), Entry { count: Some(4), ..body })).await.unwrap_err();
+    let error = client().call(BookRequest::new(noon(), Entry { count: Some(4), ..body })).await.unwrap_err();
     assert!(error.to_string().contains("500"), "{error}");
 }
 

@@ -20,7 +20,7 @@ fn main() {
 /// The second service of the example `portal`.
 fn billing() {
     Build::new("../../../examples/portal/contracts/billing.yaml")
-        .interface(Interface::V2)
+        .interface(Interface::V4)
         .sides(Sides::Server)
         .compile();
 }
@@ -41,6 +41,7 @@ fn grpc() {
         .include("../grpc/rest")
         .include("../protos")
         .name("library")
+        .interface(Interface::V4)
         .compile();
     Build::new("../grpc/rest/archive.proto")
         .include("../grpc/rest")
@@ -56,9 +57,12 @@ fn library_client() {
     let protos =
         Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos");
     let document = out.join("library.json");
-    std::fs::write(&document, protos.rest_document().expect("the protos are valid"))
-        .expect("the folder exists");
-    let build = Build::new(document).interface(Interface::V2).sides(Sides::Client);
+    std::fs::write(
+        &document,
+        protos.interface(Interface::V4).rest_document().expect("the protos are valid"),
+    )
+    .expect("the folder exists");
+    let build = Build::new(document).interface(Interface::V4).sides(Sides::Client);
     let product = build.generate(&mut |_| ()).expect("the options are valid").into_product();
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
     counterpart_build::write::write(&out.join("library-client"), &product.files)
@@ -71,8 +75,10 @@ fn validation() {
         .input("../validation/protos/old.proto")
         .include("../validation/protos")
         .include("../protos")
+        .interface(Interface::V4)
         .compile();
     Build::new("../validation/protos/front.proto")
+        .interface(Interface::V4)
         .include("../validation/protos")
         .include("../protos")
         .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
@@ -109,7 +115,7 @@ fn tuned() {
     let build = Build::new("../validation/protos/tuned.proto")
         .include("../validation/protos")
         .include("../protos");
-    build.prost(prost).compile();
+    build.interface(Interface::V4).prost(prost).compile();
 }
 
 /// A resource for partial updates.

@@ -297,7 +297,7 @@ fn files(
 
 fn webhook_files(layout: Layout) -> Vec<File> {
     let build =
-        Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V2);
+        Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V4);
     build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
 }
 
@@ -322,7 +322,7 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
         .into_iter()
         .map(|(name, text, interface)| (name, files(name, text, interface, layout(name))));
     let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml"))
-        .interface(Interface::V2);
+        .interface(Interface::V4);
     let frameworks =
         build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
     assert!(
@@ -341,7 +341,7 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
 fn ledger(layout: Layout) -> Vec<File> {
     let build = Build::new(root().join("tests/toolkit/constructs/ledger.yaml"))
         .name("ledger")
-        .interface(Interface::V2)
+        .interface(Interface::V4)
         .format_type("decimal", "rust_decimal::Decimal")
         .format_type("date-time", "chrono::DateTime<chrono::Utc>")
         .format_type("small", "u8")
@@ -411,7 +411,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
 fn write_including_crate(folder: &Path) {
     let mut library = "//! Includes generated modules.\n#![deny(missing_docs)]\n".to_owned();
     let modules = [("shapes", SHAPES), ("files", FILES)]
-        .map(|(name, text)| (name, files(name, Some(text), Interface::V1, Layout::Modules)));
+        .map(|(name, text)| (name, files(name, Some(text), Interface::V4, Layout::Modules)));
     for (name, files) in modules.into_iter().chain([("webhooks", webhook_files(Layout::Modules))]) {
         for file in files {
             put(&folder.join("src/generated").join(name).join(file.path), &file.text);

@@ -6,6 +6,8 @@
 
 use std::net::SocketAddr;
 
+use counterpart_grpc::__private::Defaults;
+use counterpart_grpc::RestBindings;
 use counterpart_interop_tests::library::grpc::{
     self, Call, Failure, Receiver, Sender, Status, StatusError,
 };
@@ -22,17 +24,26 @@ use tonic::transport::server::TcpIncoming;
 
 pub(crate) struct Library;
 
+/// The routes with the defaults of grpc-gateway, as the interfaces before `v4` have them.
+pub(crate) const GATEWAY_BINDINGS: RestBindings =
+    RestBindings { defaults: Defaults::Gateway, ..REST_BINDINGS };
+
 /// Serves [`Library`] on loopback, until the runtime of the test ends.
 pub(crate) fn serve() -> SocketAddr {
-    serve_service(library::service(Library))
+    serve_service(REST_BINDINGS, library::service(Library))
 }
 
-pub(crate) fn serve_service(service: grpc::Server<library::Routes<Library>>) -> SocketAddr {
+pub(crate) fn serve_like_the_gateway() -> SocketAddr {
+    serve_service(GATEWAY_BINDINGS, library::service(Library))
+}
+
+pub(crate) fn serve_service(
+    bindings: RestBindings,
+    service: grpc::Server<library::Routes<Library>>,
+) -> SocketAddr {
     let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap().with_nodelay(Some(true));
     let address = incoming.local_addr().unwrap();
-    tokio::spawn(
-        grpc::rest::server(REST_BINDINGS).add_service(service).serve_with_incoming(incoming),
-    );
+    tokio::spawn(grpc::rest::server(bindings).add_service(service).serve_with_incoming(incoming));
     address
 }
 

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::diagnostic::render;
-use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Product, Runtime};
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::{cargo, root};
@@ -33,7 +33,7 @@ pub(crate) fn as_crate(build: Build, name: &str) -> Build {
 }
 
 pub(crate) fn generate(build: &Build) -> Product {
-    build.generate(&mut |_| ()).unwrap().into_product()
+    build.clone().interface(Interface::V4).generate(&mut |_| ()).unwrap().into_product()
 }
 
 pub(crate) fn diagnostics(product: &Product) -> String {

@@ -5,20 +5,20 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-use counterpart::client::{CallError, ReqwestTransport};
+use counterpart::client::ReqwestTransport;
 use counterpart_build::{Build, Interface, LoadedDocument, Severity};
 use counterpart_conform::http::{
     self as conform, Calls, Document, Format, Options, Outcome, Plan, Report, Selection, Topic,
 };
 use counterpart_document::load::Disk;
 use counterpart_interop_tests::library_client::client::Client;
-use counterpart_interop_tests::library_client::operations::{LendBookError, LendBookRequest};
+use counterpart_interop_tests::library_client::operations::LendBookError;
 use counterpart_interop_tests::library_client::types::{LendBookBadRequest, LendBookBody};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{sample_or_all, seed};
 use serde_json::{Value, json};
 
-use crate::library::serve;
+use crate::library::{serve, serve_like_the_gateway};
 use crate::projects::{folder, write_files};
 use crate::public::apis;
 
@@ -26,10 +26,14 @@ const LIBRARY: &str = "../grpc/rest/library.proto";
 const ARCHIVE: &str = "../grpc/rest/archive.proto";
 const INCLUDES: [&str; 2] = ["../grpc/rest", "../protos"];
 
+fn library_document() -> Value {
+    let build = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include);
+    serde_json::from_str(&build.interface(Interface::V4).rest_document().unwrap()).unwrap()
+}
+
 #[test]
 fn rules_become_keywords_of_requests_but_not_of_responses() {
-    let text = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include).rest_document().unwrap();
-    let document: Value = serde_json::from_str(&text).unwrap();
+    let document = library_document();
     let schemas = &document["components"]["schemas"];
     let pages = json!({ "type": "integer", "format": "int32", "minimum": 0, "maximum": 10000 });
     assert_eq!(schemas["Book-Input"]["properties"]["pageCount"], pages);
@@ -37,7 +41,7 @@ fn rules_become_keywords_of_requests_but_not_of_responses() {
         schemas["Book-Input"]["properties"]["title"],
         json!({ "type": "string", "maxLength": 40 })
     );
-    assert_eq!(schemas["Book"]["properties"]["title"], json!({ "type": "string" }));
+    assert_eq!(schemas["Book"]["properties"]["title"], json!({ "type": "string", "default": "" }));
 
     let id = json!({ "type": "string", "minLength": 1, "pattern": "^[a-z0-9]*$" });
     let id = json!({ "name": "bookId", "in": "query", "required": true, "schema": id });
@@ -57,8 +61,7 @@ fn rules_become_keywords_of_requests_but_not_of_responses() {
 
 #[test]
 fn the_details_of_errors_have_examples_for_mocks() {
-    let text = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include).rest_document().unwrap();
-    let document: Value = serde_json::from_str(&text).unwrap();
+    let document = library_document();
     let examples = |error: &str| {
         &document["components"]["schemas"][error]["properties"]["details"]["examples"]
     };
@@ -147,19 +150,10 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     let client = Client::new(ReqwestTransport::new(format!("http://{}", serve())));
     let lend = async |book: &str| {
         let body = LendBookBody::new("Ada".to_owned());
-        client
-            .lend_book(&LendBookRequest {
-                shelves_id: "1".to_owned(),
-                books_id: book.to_owned(),
-                body,
-            })
-            .await
+        client.lend_book("1", book, body).await
     };
-    assert_eq!(lend("a b:c").await.unwrap().into_inner().name, "shelves/1/books/a b:c");
-    let error = async |book: &str| match lend(book).await {
-        Err(CallError::Problem(error)) => error,
-        other => panic!("{book}: {other:?}"),
-    };
+    assert_eq!(lend("a b:c").await.unwrap().name.unwrap(), "shelves/1/books/a b:c");
+    let error = async |book: &str| lend(book).await.unwrap_err().into_problem().unwrap();
     // The first two have the same HTTP status, and the same code of gRPC.
     assert!(matches!(error("lent").await, LendBookError::BadRequest(LendBookBadRequest::Lent(_))));
     assert!(matches!(
@@ -173,7 +167,7 @@ async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
 #[test]
 fn conform_finds_no_difference_between_the_proto_and_a_lenient_server() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let url = format!("http://{}", runtime.block_on(async { serve() }));
+    let url = format!("http://{}", runtime.block_on(async { serve_like_the_gateway() }));
     check_conformance(LIBRARY, &url, &[]);
 }
 

@@ -93,11 +93,7 @@ impl Authenticator for Billing {
 }
 
 impl server::Billing for Billing {
-    async fn create_charge(
-        &self,
-        _: Call,
-        request: CreateChargeRequest,
-    ) -> Result<CreateChargeResponse, Failure<CreateChargeError>> {
+    async fn create_charge(&self, _: Call, request: CreateChargeRequest) -> CreateChargeResult {
         let key = request.idempotency_key.ok_or(Failure::Problem(CreateChargeError::BadRequest))?;
         let mut ledger = self.ledger.lock().unwrap();
         if !ledger.events.contains(&Event::Throttled) {
@@ -106,7 +102,7 @@ impl server::Billing for Billing {
         }
         if ledger.charges.contains_key(&key) {
             ledger.events.push(Event::KnownKey);
-            return Ok(CreateChargeResponse::NoContent);
+            return Ok(());
         }
         ledger.charges.insert(key, request.body.purpose);
         if ledger.charges.len() == 2 {
@@ -114,6 +110,6 @@ impl server::Billing for Billing {
             return Err(Failure::Problem(CreateChargeError::GatewayTimeout));
         }
         ledger.events.push(Event::Charged);
-        Ok(CreateChargeResponse::NoContent)
+        Ok(())
     }
 }

@@ -86,13 +86,15 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     assert_eq!((count_model(&loaded.contract), gaps.as_str()), (165, ""));
 
     let build = |folder: &Path| {
-        IMPORTS.iter().fold(Build::new(folder).include(folder), |build, name| {
-            build.include(protos.join("imports").join(name))
-        })
+        IMPORTS
+            .iter()
+            .fold(Build::new(folder).include(folder).interface(Interface::V4), |build, name| {
+                build.include(protos.join("imports").join(name))
+            })
     };
     let modules = [
         ("authzed", build(&protos.join("authzed"))),
-        ("registry", build(&protos.join("buf-registry")).interface(Interface::V4)),
+        ("registry", build(&protos.join("buf-registry"))),
         ("pubsub", build(&protos.join("pubsub"))),
         ("every", build(&every)),
     ];

@@ -24,7 +24,7 @@ use tower::load_shed::LoadShedLayer;
 use tower_layer::Layer as _;
 
 use super::http_client;
-use crate::library::{Library, serve_service};
+use crate::library::{GATEWAY_BINDINGS, Library, serve_service};
 
 type Server = grpc::Server<library::Routes<Library>>;
 
@@ -63,8 +63,10 @@ async fn authenticate(call: Call) -> Result<String, Failure<StatusError>> {
 
 #[tokio::test]
 async fn one_port_serves_both_with_the_same_authenticator() {
-    let url =
-        format!("http://{}", serve_service(library::service(Library).authenticate(authenticate)));
+    let url = format!(
+        "http://{}",
+        serve_service(REST_BINDINGS, library::service(Library).authenticate(authenticate))
+    );
     let get = || http_client().get(format!("{url}/v1/books/mine"));
     let refused = get().send().await.unwrap();
     assert_eq!(refused.status(), 401);
@@ -216,8 +218,13 @@ async fn a_misspelled_value_does_not_erase_a_field() {
         outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)))
     };
     assert_eq!(patch(r#"{"genre":"GENRE_NOVEL"}"#).await.0, 200);
-    let refusal = (400, "invalid request body: genre: expected a value of the enum".to_owned());
+    let refusal = (400, "invalid request body: genre: `Genre` has no value `NOVEL`".to_owned());
     assert_eq!(patch(r#"{"genre":"NOVEL"}"#).await, refusal);
+
+    // Earlier interfaces drop such a value elsewhere, but not from a partial update.
+    let mut earlier = RestLayer::new(GATEWAY_BINDINGS).layer(library::service(Library));
+    let misspelled = request("PATCH", "/v1/shelves/1/books/2", text(r#"{"genre":"NOVEL"}"#));
+    assert_eq!(earlier.call(misspelled).await.unwrap().status(), 400);
 }
 
 #[tokio::test]
@@ -265,10 +272,11 @@ async fn rest_over_http_1_passes_the_layer_for_grpc_web() {
 }
 
 #[tokio::test]
-async fn metadata_of_a_handler_gets_a_prefix() {
+async fn metadata_of_a_handler_gets_a_prefix_before_v4() {
     let mut get = request("GET", "/v1/books/2", Body::empty());
     get.headers_mut().insert("te", "trailers".parse().unwrap());
-    let (head, body) = call(library::service(Library), get).await.into_parts();
+    let mut server = RestLayer::new(GATEWAY_BINDINGS).layer(library::service(Library));
+    let (head, body) = server.call(get).await.unwrap().into_parts();
     assert_eq!(head.headers["grpc-metadata-shelf"], "first");
     assert_eq!(head.headers["trailer"], "grpc-trailer-copies");
     assert_eq!(body.collect().await.unwrap().trailers().unwrap()["grpc-trailer-copies"], "2");

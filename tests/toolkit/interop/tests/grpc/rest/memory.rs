@@ -6,8 +6,8 @@ use bytes::Bytes;
 use counterpart_interop_tests::archive::types::archive::v1::Parcel;
 use counterpart_interop_tests::archive::{self, archive::service};
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
+use counterpart_interop_tests::library::library;
 use counterpart_interop_tests::library::types::library::v1::Book;
-use counterpart_interop_tests::library::{REST_BINDINGS, library};
 use counterpart_test_support::random::sample_or_all;
 use http::Request;
 use http_body_util::{BodyExt as _, Full};
@@ -17,7 +17,7 @@ use tonic::service::Routes;
 use tower_layer::Layer as _;
 
 use crate::archive::Archive;
-use crate::library::Library;
+use crate::library::{GATEWAY_BINDINGS, Library};
 
 /// The factor in `docs/reference/limits.md`.
 const FACTOR: usize = 8;
@@ -53,7 +53,8 @@ fn check(route: &str, body: &str, status: u16, messages: usize) {
     };
     let routes = Routes::new(library::service(Library).max_decoding_message_size(limit()))
         .add_service(service(Archive).max_decoding_message_size(limit()));
-    let layer = RestLayer::new(REST_BINDINGS).with_bindings(archive::REST_BINDINGS);
+    // The library drops unknown names, and the archive refuses them.
+    let layer = RestLayer::new(GATEWAY_BINDINGS).with_bindings(archive::REST_BINDINGS);
     let mut server = layer.layer(routes);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
 

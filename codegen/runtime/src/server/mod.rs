@@ -18,6 +18,7 @@
 // - Otherwise, `handling/` calls the handler, and `responses/` turns its result into HTTP.
 
 mod access;
+#[cfg_attr(not(feature = "serve"), allow(dead_code, reason = "only `serve` creates a budget"))]
 mod budget;
 mod content;
 mod context;

@@ -6,7 +6,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
 use counterpart_conform::http::{Options, Plan, Report};
@@ -35,6 +35,8 @@ struct Model {
     /// The number of existing records.
     count: usize,
     is_key_required: bool,
+    /// Set if responses also have the key as `id`, which requests cannot set.
+    shows_id: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,6 +55,8 @@ enum List {
     Whole,
     /// Only the two records with the highest keys.
     Page,
+    /// Only the two with the lowest keys.
+    FirstPage,
     Missing,
 }
 
@@ -78,6 +82,7 @@ impl Model {
             status: 200,
             count: 3,
             is_key_required: false,
+            shows_id: false,
         }
     }
 
@@ -91,7 +96,7 @@ impl Model {
         let can_look_up = parameter.is_some() && action.is_none() && values != Days;
         let list = match random.below(4) {
             0 if can_look_up => List::Missing,
-            1 if values != Days => List::Page,
+            1 if values != Days => *random.one(&[List::Page, List::FirstPage]),
             _ => List::Whole,
         };
         let savings = [Saving::Plain, Saving::RefusesKnownNames, Saving::AssignsKeys];
@@ -106,6 +111,7 @@ impl Model {
             status: *random.one(&[200, 201]),
             count: if values == Days { 2 } else { *random.one(&[1, 3, 9]) },
             is_key_required: random.percent(50),
+            shows_id: random.percent(25),
         }
     }
 
@@ -174,7 +180,11 @@ impl Server {
             Values::Digits => json!(key.to_string()),
             _ => json!(key),
         };
-        json!({ &self.model.key: shown, "name": self.records[&key], "year": 1 })
+        let mut record = json!({ &self.model.key: shown, "name": self.records[&key], "year": 1 });
+        if self.model.shows_id {
+            record["id"] = shown;
+        }
+        record
     }
 
     fn save(&mut self, body: &Value, status: u16) -> Reply {
@@ -208,6 +218,9 @@ impl Server {
             }
             ("GET", _) if is_list && self.model.list == List::Page => {
                 Reply::json(200, &json!({ "content": records.rev().take(2).collect::<Value>() }))
+            }
+            ("GET", _) if is_list && self.model.list == List::FirstPage => {
+                Reply::json(200, &json!({ "content": records.take(2).collect::<Value>() }))
             }
             ("GET", _) if is_list => Reply::json(200, &records.collect()),
             ("GET", Some(key)) => Reply::json(200, &self.record(key)),
@@ -243,7 +256,8 @@ fn check(model: &Model, seed: u64) -> (Report, usize) {
     // A run that sends nothing harms nothing either. But if the name of the key suggests a
     // reference, or a small number cannot be looked up, it only makes up large numbers.
     let has_lookup = model.parameter.is_some() && model.action.is_none();
-    let needs_large = model.key.ends_with("Id") || (model.list == List::Page && !has_lookup);
+    let is_page = matches!(model.list, List::Page | List::FirstPage);
+    let needs_large = model.key.ends_with("Id") || (is_page && !has_lookup);
     let lacks_values = model.values != Values::Numbers && needs_large;
     let has_created = has_succeeded(&report, &format!("POST {}", model.creation()));
     assert!(has_created || lacks_values, "{context}");
@@ -288,6 +302,77 @@ fn a_small_number_that_another_page_may_have_is_withheld() {
         check(&Model { values, parameter: None, ..paged.clone() }, 1);
         check(&Model { values, action: Some("enrol".to_owned()), ..paged.clone() }, 1);
     }
+}
+
+#[test]
+fn a_small_key_stays_above_the_records_of_other_pages() {
+    let paged = Model { count: 60, status: 201, is_key_required: true, ..Model::students() };
+    for list in [List::Page, List::FirstPage] {
+        for shows_id in [false, true] {
+            let model = Model { list, shows_id, values: Values::SmallNumbers, ..paged.clone() };
+            check(&model, 1);
+        }
+    }
+}
+
+#[test]
+fn a_put_that_responds_with_another_record_does_not_clear_the_key() {
+    let paged = Model { list: List::FirstPage, count: 9, shows_id: true, ..Model::students() };
+    let model = Model { values: Values::Digits, status: 201, is_key_required: true, ..paged };
+    check(&model, 8_193_256_978_372_593_599);
+}
+
+#[test]
+fn records_without_a_path_are_listed_by_their_key() {
+    let mut days = BTreeSet::from([0, 1, 2, 3, 4]);
+    let url = listen(move |request| match request.json()["weekday"].as_i64() {
+        _ if request.method == "GET" => {
+            Reply::json(200, &days.iter().map(|day| json!({ "weekday": day })).collect())
+        }
+        Some(day @ 0..7) => {
+            days.insert(day);
+            Reply::json(201, &json!({ "weekday": day }))
+        }
+        _ => Reply::json(400, &json!({})),
+    });
+
+    let weekday = json!({ "type": "integer", "minimum": 0, "maximum": 6 });
+    let hours = object(&json!({ "weekday": weekday }), &["weekday"]);
+    let paths =
+        json!({ "/hours": { "get": operation(200), "post": writing_operation(201, &hours) } });
+    let report = json_of(&run(&url, &document(&paths), &[], Plan::new(all())));
+    let leftovers = report["leftovers"].as_array().unwrap().iter();
+    let names: BTreeSet<&str> = leftovers.map(|one| one["resource"].as_str().unwrap()).collect();
+    let expected = ["a resource in which `weekday` is 5", "a resource in which `weekday` is 6"];
+    assert_eq!(names, BTreeSet::from(expected));
+    assert_eq!(report["leftovers"].as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn naming_one_key_does_not_spare_the_others_that_a_put_creates() {
+    let flags = Arc::new(Mutex::new(BTreeSet::from(["beta".to_owned()])));
+    let shared = Arc::clone(&flags);
+    let url = listen(move |request| {
+        let mut flags = shared.lock().unwrap();
+        let ["flags", key] = request.segments()[..] else { return Reply::json(404, &json!({})) };
+        let exists = match request.method.as_str() {
+            "PUT" => {
+                flags.insert(key.to_owned());
+                true
+            }
+            "DELETE" => flags.remove(key),
+            _ => flags.contains(key),
+        };
+        Reply::json(if exists { 200 } else { 404 }, &json!({}))
+    });
+
+    let mut flag = item("key", "string");
+    flag["put"] = writing_operation(200, &object(&json!({ "on": { "type": "boolean" } }), &[]));
+    let values = vec![("key".to_owned(), "beta".to_owned())];
+    let plan = Plan::new(Options { values, ..all() });
+    let report = run(&url, &document(&json!({ "/flags/{key}": flag })), &[], plan);
+    assert!(has_succeeded(&report, "PUT /flags/{key}"));
+    assert!(flags.lock().unwrap().iter().all(|key| key == "beta"), "{flags:?}");
 }
 
 #[test]

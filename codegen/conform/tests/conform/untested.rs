@@ -1,5 +1,7 @@
 //! An operation only passes if its trials have taken place.
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
@@ -165,6 +167,32 @@ fn an_accepted_difference_is_not_stale_if_its_trial_is_missing() {
         request.query("limit").map(|_| Reply::empty(408))
     });
     assert!(!report.is_stale(&id));
+}
+
+#[test]
+fn an_operation_that_only_succeeds_in_the_clean_up_does_not_pass() {
+    let interruption = Arc::new(AtomicBool::new(false));
+    let flag = Arc::clone(&interruption);
+    let mut exists = false;
+    let url = listen(move |request| match (request.method.as_str(), &request.segments()[..]) {
+        ("POST", ["notes"]) => {
+            exists = true;
+            flag.store(true, Ordering::Relaxed);
+            Reply::json(201, &json!({ "id": 7 }))
+        }
+        (method, ["notes", "7"]) if exists => {
+            exists = method != "DELETE";
+            Reply::json(200, &json!({ "id": 7 }))
+        }
+        _ => Reply::json(404, &json!({})),
+    });
+
+    let creation = writing_operation(201, &object(&json!({}), &[]));
+    let paths = json!({ "/notes": { "post": creation }, "/notes/{id}": item("id", "integer") });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()).interrupt_on(interruption));
+    assert_eq!(reach(&report, "DELETE /notes/{id}")["succeeded"], true);
+    let expected = "warn DELETE /notes/{id}: 1 or more trials did not take place";
+    assert!(complaints(&report).contains(expected), "{}", complaints(&report));
 }
 
 /// All trials would take 12 seconds.

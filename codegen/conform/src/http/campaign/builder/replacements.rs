@@ -80,14 +80,14 @@ impl<'c> RequestBuilder<'c> {
 
         // A number that may be a key is replaced by a large one. It may also be an amount, so a
         // server that refuses this gets the smallest that no item is known to have.
-        for (field, clash) in known.clashes(at, &draft) {
+        for (field, _) in known.clashes(at, &draft) {
             let is_kept =
                 kept.contains(&field.place) || known.operations[at].verbatim.contains(&field.place);
             let is_number = field.value.is_number() && field.ty.is_some();
             if is_number && !is_kept && self.replace(known, &mut draft, &field) {
                 places.push(field.place.clone());
             }
-            if is_number && clash == Clash::Certain {
+            if is_number {
                 avoid_listed_number(known, at, &mut draft, &field);
             }
         }
@@ -196,8 +196,8 @@ impl<'c> RequestBuilder<'c> {
     }
 }
 
-/// Keeps the number that a request now has in a field, or takes the smallest that is not listed. An
-/// invalid one is the point of its request, and stays.
+/// Keeps the number that a request now has in a field, or takes the smallest that the guard allows.
+/// An invalid one is the point of its request, and stays.
 fn avoid_listed_number<'c>(known: &Knowledge<'c>, at: usize, draft: &mut Draft<'c>, field: &Field) {
     let fits = |value: &Value| field.ty.iter().all(|ty| known.validator.check(ty, value).is_ok());
     let is_free = |value: &Value| {
@@ -206,7 +206,8 @@ fn avoid_listed_number<'c>(known: &Knowledge<'c>, at: usize, draft: &mut Draft<'
     };
 
     let present = draft.at(&field.spot).cloned();
-    let mut numbers = present.into_iter().chain((1..=MAX_SMALL).map(Value::from));
+    let above_all = known.keys.highest(&field.name).map(|highest| highest + 1);
+    let mut numbers = present.into_iter().chain((1..=MAX_SMALL).chain(above_all).map(Value::from));
     if fits(&field.value)
         && let Some(number) = numbers.find(is_free)
     {

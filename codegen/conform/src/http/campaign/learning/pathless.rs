@@ -88,6 +88,10 @@ impl<'c> Learner<'_, 'c> {
         fields.retain(|field| {
             field.kind != Kind::Other || self.known.provenance.is_unique_name(&field.text())
         });
+        // A number or an enum value serves too if it tells the listed items apart.
+        let mut keys = self.known.scalars(success.draft);
+        keys.retain(|field| self.known.keys.highest(&field.name).is_some());
+        fields.extend(keys);
         let mark_below = |start: &str| {
             let inside = fields.iter().filter(|field| field.spot.pointer.starts_with(start));
             let field = inside.min_by_key(|field| field.kind == Kind::Other)?;
@@ -120,8 +124,7 @@ impl Creations {
         pathless.retain(|resource| !resource.parent.as_ref().is_some_and(is_gone));
 
         // A server that merges equal alerts has fewer of them than it has accepted.
-        let may_be_merged =
-            |one: &Pathless| one.evidence == Evidence::Operation && one.parent.is_none();
+        let may_be_merged = |one: &Pathless| one.evidence != Evidence::Id && one.parent.is_none();
         let can_be_fewer = !pathless.is_empty() && pathless.iter().all(may_be_merged);
         let descriptions = pathless.iter().map(Pathless::description);
         let Some(growth) = can_be_fewer.then(growth).flatten() else {
@@ -131,7 +134,10 @@ impl Creations {
         let mut seen = HashSet::new();
         let (distinct, repeated): (Vec<_>, Vec<_>) =
             descriptions.partition(|text| seen.insert(text.clone()));
-        distinct.into_iter().chain(repeated).take(growth).collect()
+        // After status 201 or an id, a resource may also be hidden from the list.
+        let is_certain = pathless.iter().any(|one| one.evidence == Evidence::Strong);
+        let count = if is_certain { growth.max(distinct.len()) } else { growth };
+        distinct.into_iter().chain(repeated).take(count).collect()
     }
 }
 

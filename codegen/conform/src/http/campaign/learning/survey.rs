@@ -6,6 +6,7 @@
 //! numbers 1, 3, 7, 15, 11, 9 and 10. A response with 10 then has a new draft, and one with 9 not.
 
 use std::collections::HashSet;
+use std::ops::Range;
 
 use counterpart_model::Method;
 use counterpart_values::resources::{Address, ItemPath, items_in, resource_in, serial_number};
@@ -28,6 +29,8 @@ pub(super) struct Survey {
     list: Option<List>,
     /// The resources with a serial number that the list or the search has shown.
     taken: HashSet<Address>,
+    /// The numbers between the list and the first vacancy, of which the search has read a few.
+    beyond_list: Range<u32>,
     /// The first address above the known numbers at which nothing was.
     vacancy: Option<Address>,
     /// Whether the operation has responded with one of `taken`.
@@ -63,8 +66,11 @@ impl Survey {
     /// Some servers assign random numbers, so a low one is only suspect once the operation has
     /// responded with a resource that the run has seen.
     pub(super) fn recognise(&mut self, address: &Address) -> bool {
-        self.has_reused |= self.taken.contains(address);
-        self.taken.contains(address) || (self.has_reused && self.is_below_vacancy(address))
+        let is_taken = self.taken.contains(address)
+            || (self.is_below_vacancy(address)
+                && number_of(address).is_some_and(|number| self.beyond_list.contains(&number)));
+        self.has_reused |= is_taken;
+        is_taken || (self.has_reused && self.is_below_vacancy(address))
     }
 }
 
@@ -96,12 +102,13 @@ impl<'c> Learner<'_, 'c> {
         self.creations.survey =
             Survey { parents: Some(parents.clone()), list, taken, ..Survey::default() };
         let found = if has_parents { self.search_vacancy(&start, highest) } else { Vec::new() };
+        let survey = &mut self.creations.survey;
+        survey.beyond_list = highest + 1..survey.vacancy.as_ref().and_then(number_of).unwrap_or(0);
 
-        // Without a list, the resources that the search has read show the keys.
-        let may_have_pages = listed.is_none();
+        // The resources that the search has read show the keys too, and that the list is a page.
+        let may_have_pages = listed.is_none() || !found.is_empty();
         let found = found.iter().map(|body| resource_in(body, &kind));
-        let items: Vec<&Value> =
-            listed.as_ref().map_or_else(|| found.collect(), |all| all.iter().collect());
+        let items: Vec<&Value> = listed.iter().flatten().chain(found).collect();
         let mut existing = items.clone();
         existing.retain(|item| !self.known.has_made_up_text(item));
 
@@ -109,7 +116,7 @@ impl<'c> Learner<'_, 'c> {
         let listing =
             Listing { at: self.at, noun, items: &items, existing: &existing, may_have_pages };
         self.known.keys.note_list(&listing);
-        if may_have_pages {
+        if listed.is_none() {
             self.learn_key(&kind, &existing, &parents);
         }
     }

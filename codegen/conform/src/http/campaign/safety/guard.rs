@@ -130,9 +130,10 @@ impl<'c> Knowledge<'c> {
                 self.may_select_others(at, probe) || self.fields(at, draft).iter().any(is_risky)
             }
             Method::Put => {
-                let is_named = |path: &ItemPath| self.plan.value(&path.parameter).is_some();
+                let named =
+                    item_paths(operation).pop().and_then(|path| self.plan.value(&path.parameter));
                 self.plan.may_overwrite(operation)
-                    || item_paths(operation).last().is_some_and(is_named)
+                    || named.is_some_and(|named| draft.ids().last().is_some_and(|id| id == named))
             }
             _ => false,
         }

@@ -38,6 +38,8 @@ struct Property {
     /// The noun of the items, if they have a path.
     noun: Option<String>,
     values: HashSet<String>,
+    /// The highest of the values that are serial numbers, or 0.
+    highest: u32,
     is_shared: bool,
     /// Set if items that the run has not seen may have other numbers.
     is_incomplete: bool,
@@ -58,7 +60,8 @@ pub(crate) struct Listing<'l> {
 pub(crate) enum Clash {
     /// An item on another page may have this number. The guard looks it up if it is the key.
     Possible,
-    /// The same, for a number that may be the key and cannot be looked up.
+    /// The same, for a number that may be the key and cannot be looked up, or that is not above
+    /// the numbers of the known items.
     Unverifiable,
     Certain,
 }
@@ -90,8 +93,18 @@ impl Keys {
             if !property.is_shared && (is_number || column.len() > 1) {
                 property.is_incomplete |= is_number && listing.may_have_pages && values.len() > 1;
                 property.values.extend(values.values().map(|text| folded(text)));
+                let numbers = values.values().filter_map(|text| serial_number(text));
+                property.highest = numbers.fold(property.highest, u32::max);
             }
         }
+    }
+
+    /// The highest serial number that an existing item has in a property with this name. `None` if
+    /// the property tells no items apart.
+    pub(crate) fn highest(&self, name: &str) -> Option<u32> {
+        let properties = self.listed.get(&stem(name))?.values();
+        let keys = properties.filter(|one| !one.is_shared && !one.values.is_empty());
+        keys.map(|key| key.highest).max()
     }
 
     /// Clears the properties in which a new resource equals another one next to it.
@@ -110,7 +123,11 @@ impl Keys {
         {
             let name = stem(&field.name);
             let holder = (new.template.clone(), name.clone(), field.text());
-            if self.holders.insert(holder, new.clone()).is_some_and(is_sibling) {
+            let Some(other) = self.holders.insert(holder, new.clone()) else { continue };
+
+            // A `PUT` that saves under the key in its body responds with that other resource.
+            let is_in_path = [&other, new].iter().any(|one| one.ids.last() == Some(&field.text()));
+            if !is_in_path && is_sibling(other) {
                 self.shared.insert((new.template.clone(), name));
             }
         }
@@ -186,11 +203,16 @@ impl<'c> Knowledge<'c> {
             if readings.iter().any(|reading| property.values.contains(&folded(reading))) {
                 return Some(Clash::Certain);
             }
-            let is_small = readings.iter().any(|reading| serial_number(reading).is_some());
-            if !property.is_incomplete || !is_small {
-                return None;
-            }
-            Some(if is_unverifiable(property) { Clash::Unverifiable } else { Clash::Possible })
+            let number = readings.iter().find_map(|reading| serial_number(reading));
+            let number = number.filter(|_| property.is_incomplete)?;
+
+            // Keys tend to rise, so the other pages have those below the highest. If the schema
+            // allows no number above that, the property is more likely an amount.
+            let next = Value::from(property.highest + 1);
+            let is_passed = number <= property.highest
+                && field.ty.iter().all(|ty| self.validator.check(ty, &next).is_ok());
+            let is_risky = is_passed || is_unverifiable(property);
+            Some(if is_risky { Clash::Unverifiable } else { Clash::Possible })
         };
         properties.filter(is_related).filter_map(clash).max()
     }

@@ -81,7 +81,14 @@ enum Task<'c> {
 
 impl<'c> Trials<'c> {
     /// The trials of those operations that have let the caller in.
-    pub(crate) fn new(session: &Session<'c>, operations: &[usize]) -> Self {
+    pub(crate) fn new(session: &mut Session<'c>, operations: &[usize]) -> Self {
+        // An operation without a baseline can still succeed, as a `DELETE` does in the clean-up.
+        for at in operations {
+            if session.sender.have_tests_ended() && session.known.baseline(*at).is_none() {
+                miss_unlisted_trials(session, *at);
+            }
+        }
+
         let mut agendas: Vec<_> =
             operations.iter().filter_map(|at| Agenda::new(session, *at)).collect();
         // Reading comes last, so that lists contain the resources with unusual values.
@@ -141,10 +148,7 @@ impl<'c> Trials<'c> {
         for mut agenda in self.agendas {
             while let Some(task) = agenda.tasks.pop_front() {
                 if task.lists_trials() && session.sender.now() > end {
-                    let hindrance = session.sender.hindrance_to_trial(agenda.at);
-                    let trials = &mut session.records[agenda.at].reach.trials;
-                    trials.miss(1, hindrance.unwrap_or(Hindrance::Time));
-                    trials.is_lower_bound = true;
+                    miss_unlisted_trials(session, agenda.at);
                 } else {
                     agenda.perform(session, task);
                 }
@@ -308,6 +312,14 @@ impl<'c> Tester<'_, 'c> {
     fn record(&mut self) -> &mut Record {
         &mut self.session.records[self.at]
     }
+}
+
+/// Records that an operation lacks an unknown number of trials.
+fn miss_unlisted_trials(session: &mut Session<'_>, at: usize) {
+    let hindrance = session.sender.hindrance_to_trial(at);
+    let trials = &mut session.records[at].reach.trials;
+    trials.miss(1, hindrance.unwrap_or(Hindrance::Time));
+    trials.is_lower_bound = true;
 }
 
 /// The time at which `part` of `whole` equal shares of the time until `end` have passed.

@@ -7,13 +7,13 @@ use std::collections::HashSet;
 use std::sync::{Arc, LazyLock};
 
 use cel::common::types::{
-    CelBool, CelBytes, CelDouble, CelDuration, CelInt, CelList, CelString, CelUInt, DYN_TYPE,
-    STRING_TYPE,
+    CelBool, CelBytes, CelDouble, CelDuration, CelInt, CelList, CelString, CelTimestamp, CelUInt,
+    DYN_TYPE, STRING_TYPE,
 };
 use cel::common::value::{CowVal, Val};
 use cel::{DeclarationError, Env, ExecutionError, add_member_overload};
 use chrono::TimeDelta;
-use counterpart_formats::date_time::is_date_time;
+use counterpart_formats::cel::is_refused_by_go;
 use counterpart_formats::go_duration;
 use counterpart_formats::ip_address::is_ipv4;
 use counterpart_formats::protovalidate::{self as formats, IpNetwork};
@@ -55,24 +55,13 @@ pub(crate) fn call_declared<'b, 'v>(
             .map(|length| CowVal::owned(CelDuration::from(TimeDelta::nanoseconds(length))))
             .ok_or_else(malformed),
         Some(text) if is_refused_by_go(name, text) => Err(malformed()),
+        // The interpreter would keep the offset, and `getHours()` is in UTC.
+        Some(_) if name == "timestamp" => overload(arguments).and_then(|time| {
+            let time = time.downcast_ref::<CelTimestamp>().ok_or_else(malformed)?.inner();
+            Ok(CowVal::owned(CelTimestamp::from(time.to_utc().fixed_offset())))
+        }),
         _ => overload(arguments),
     })
-}
-
-/// The interpreter converts text with the parsers of Rust and chrono, which accept more than those
-/// of CEL's implementation in Go.
-fn is_refused_by_go(conversion: &str, text: &str) -> bool {
-    match conversion {
-        "timestamp" => {
-            !is_date_time(text) || text.contains(['t', 'z']) || text.get(17..19) == Some("60")
-        }
-        "uint" => text.starts_with('+'),
-        "double" => text.parse::<f64>().is_ok_and(|number| {
-            let overflows = number.is_infinite() && text.contains(|c: char| c.is_ascii_digit());
-            overflows || number.is_nan() && text.starts_with(['+', '-'])
-        }),
-        _ => false,
-    }
 }
 
 fn declare(env: &mut Env) -> Result<(), DeclarationError> {

@@ -13,11 +13,25 @@ use std::net::{IpAddr, Ipv6Addr};
 use crate::date_time::is_date;
 use crate::go_duration;
 
+const SECOND: i64 = 1_000_000_000;
+
+/// The abbreviations of each unit of time, the start of its name, and its nanoseconds.
+const UNITS: [(&[&str], &str, i64); 8] = [
+    (&["ns"], "nano", 1),
+    (&["us", "µs", "μs"], "micro", 1_000),
+    (&["ms"], "milli", 1_000_000),
+    (&["s"], "sec", SECOND),
+    (&["m"], "min", 60 * SECOND),
+    (&["h", "hr"], "hour", 3_600 * SECOND),
+    (&["d"], "day", 86_400 * SECOND),
+    (&["w", "wk"], "week", 604_800 * SECOND),
+];
+
 /// Whether the API server may accept a text. It ignores hyphens in the name of a format, and
 /// formats that it does not know.
 pub fn allows(format: &str, text: &str) -> bool {
     match format.replace('-', "").as_str() {
-        "duration" => go_duration::nanoseconds(text).is_some() || has_number_with_unit(text),
+        "duration" => duration(text).is_some(),
         "date" => is_date(text),
         "datetime" => {
             text.split_once(['T', 't']).is_some_and(|(date, time)| is_date(date) && is_time(time))
@@ -50,6 +64,36 @@ pub fn allows(format: &str, text: &str) -> bool {
         "k8slongname" => text.len() <= 253 && text.split('.').all(is_name),
         _ => true,
     }
+}
+
+/// The nanoseconds of a text with `format: duration`.
+///
+/// If it is no duration of Go, the API server adds up all parts such as `3 days` or `1w`, and
+/// ignores the rest.
+#[doc(hidden)]
+pub fn duration(text: &str) -> Option<i64> {
+    if let Some(nanoseconds) = go_duration::nanoseconds(text) {
+        return Some(nanoseconds);
+    }
+
+    let text = text.to_lowercase();
+    let mut rest = text.as_str();
+    let mut sum = None::<i64>;
+    while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
+        let part = &rest[start..];
+        rest = part.trim_start_matches(|c: char| c.is_ascii_digit());
+        let number: i64 = part[..part.len() - rest.len()].parse().ok()?;
+
+        let is_letter = |c: char| c.is_ascii_lowercase() || matches!(c, 'µ' | 'μ');
+        let word = rest.trim_start().split(|c| !is_letter(c)).next()?;
+        let mut units = UNITS.iter();
+        if let Some((.., unit)) =
+            units.find(|(short, long, _)| short.contains(&word) || word.starts_with(long))
+        {
+            sum = Some(number.saturating_mul(*unit).saturating_add(sum.unwrap_or(0)));
+        }
+    }
+    sum
 }
 
 /// Whether the API server may accept a number, given as JSON, for `multipleOf: factor`.
@@ -85,26 +129,6 @@ fn fits(text: &str, template: &str) -> bool {
 
 fn is_hex(text: &str, length: usize) -> bool {
     text.len() == length && text.bytes().all(|byte| byte.is_ascii_hexdigit())
-}
-
-/// Any text that contains something like `3 days` or `1w`.
-fn has_number_with_unit(text: &str) -> bool {
-    let is_unit = |word: &str| {
-        ["nano", "micro", "milli", "sec", "min", "hour", "day", "week"]
-            .iter()
-            .any(|start| word.starts_with(start))
-            || ["ns", "us", "µs", "μs", "ms", "s", "m", "h", "hr", "d", "w", "wk"].iter().any(
-                |unit| {
-                    word.strip_prefix(unit)
-                        .is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_lowercase()))
-                },
-            )
-    };
-    text.to_lowercase()
-        .split(|c: char| c.is_ascii_digit())
-        .skip(1)
-        .map(str::trim_start)
-        .any(is_unit)
 }
 
 fn is_time(text: &str) -> bool {

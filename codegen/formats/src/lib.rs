@@ -22,6 +22,8 @@
 pub mod base64;
 mod byte_set;
 #[doc(hidden)]
+pub mod cel;
+#[doc(hidden)]
 pub mod coverage;
 pub mod date_time;
 pub mod decimal;

@@ -1,6 +1,14 @@
 //! Gives a value the form in which the API server shows it to a rule.
 
-use serde_json::{Map, Value, json};
+use std::collections::HashMap;
+
+use counterpart_formats::kubernetes;
+use k8s_openapi::ByteString;
+use kube::core::cel::cel::Value as Shown;
+use serde::Deserialize as _;
+use serde_json::Value;
+
+use super::functions;
 
 /// The words of CEL that a rule can write as `__namespace__`, and since Kubernetes 1.31 also
 /// without the underscores.
@@ -44,25 +52,11 @@ pub(super) fn elements(schema: &Value) -> Option<&Value> {
         .filter(|inner| inner.is_object())
 }
 
-/// The schema by which the library converts the result of [`value`], for example strings to
-/// timestamps.
-pub(super) fn types(schema: &Value) -> Value {
-    let mut properties = Map::new();
-    for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
-        insert_property(&mut properties, name, types(inner));
-    }
-    // With `additionalProperties`, the library leaves names as they are. It would escape them in
-    // another way.
-    let elements = elements(schema).map_or(Value::Bool(true), types);
-    let keyword = if schema.get("items").is_some() { "items" } else { "additionalProperties" };
-    json!({ "format": schema["format"], "properties": properties, keyword: elements })
-}
-
-pub(super) fn value(schema: &Value, written: &Value, order: Order) -> Value {
+pub(super) fn value(schema: &Value, written: &Value, order: Order) -> Shown {
     let element_schema = elements(schema).unwrap_or(&Value::Null);
     match written {
         Value::Object(object) => {
-            let mut shown = Map::new();
+            let mut shown = HashMap::new();
             for (name, inner) in object {
                 match schema["properties"].get(name) {
                     // `has` is false for a property that is `null`.
@@ -71,26 +65,52 @@ pub(super) fn value(schema: &Value, written: &Value, order: Order) -> Value {
                     None => drop(shown.insert(name.clone(), value(element_schema, inner, order))),
                 }
             }
-            Value::Object(shown)
+            shown.into()
         }
         Value::Array(items) => {
-            let mut shown: Vec<Value> =
-                items.iter().map(|item| value(element_schema, item, order)).collect();
+            let mut items: Vec<&Value> = items.iter().collect();
             if order == Order::Comparable
                 && matches!(schema["x-kubernetes-list-type"].as_str(), Some("map" | "set"))
             {
-                shown.iter_mut().for_each(Value::sort_all_objects);
-                shown.sort_by_cached_key(Value::to_string);
+                items.sort_by_cached_key(|item| identity(schema, item));
             }
-            Value::Array(shown)
+            let shown = items.into_iter().map(|item| value(element_schema, item, order));
+            shown.collect::<Vec<_>>().into()
         }
-        Value::Number(number) if schema["type"] == "number" => number.as_f64().into(),
-        other => other.clone(),
+        Value::String(text) => formatted(schema, written).unwrap_or_else(|| text.as_str().into()),
+        Value::Number(number) => match number.as_i64().filter(|_| schema["type"] != "number") {
+            Some(integer) => integer.into(),
+            None => number.as_f64().into(),
+        },
+        Value::Bool(truth) => (*truth).into(),
+        Value::Null => Shown::Null,
     }
 }
 
+/// The value of a string whose format has a type of its own in CEL.
+fn formatted(schema: &Value, written: &Value) -> Option<Shown> {
+    let text = written.as_str()?;
+    match schema["format"].as_str()? {
+        "byte" => Some(ByteString::deserialize(written).ok()?.0.into()),
+        "date" => functions::timestamp(&format!("{text}T00:00:00Z")).ok(),
+        "date-time" => functions::timestamp(text).ok(),
+        "duration" => functions::duration(kubernetes::duration(text)?).ok(),
+        _ => None,
+    }
+}
+
+/// A text that tells the items of a set, or of a list with keys, apart.
+fn identity(list_schema: &Value, item: &Value) -> String {
+    let mut identity: Value = match list_schema["x-kubernetes-list-map-keys"].as_array() {
+        Some(keys) => keys.iter().filter_map(Value::as_str).map(|key| item[key].clone()).collect(),
+        None => item.clone(),
+    };
+    identity.sort_all_objects();
+    identity.to_string()
+}
+
 /// Inserts a value under each name by which a rule can refer to the property.
-fn insert_property(object: &mut Map<String, Value>, name: &str, value: Value) {
+fn insert_property(object: &mut HashMap<String, Shown>, name: &str, value: Shown) {
     if RESERVED.contains(&name) {
         object.insert(format!("__{name}__"), value.clone());
     }

@@ -1,23 +1,20 @@
 //! Checks the rules in CEL of a definition, with kube's library.
 //!
-//! A rule is violated if it is evaluated to `false`, or to an error that the object causes. The
-//! library evaluates the rules of one place at a time here, because its own walk pairs old and new
-//! items by their index, and evaluates rules for `null`.
+//! A rule is violated if it is evaluated to `false`, or to an error that the object causes. Only
+//! the library's interpreter and functions are used, because its own walk pairs old and new items
+//! by their index, and evaluates rules for `null`.
 
+mod functions;
 mod input;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeMap;
-use std::error::Error as _;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::OnceLock;
 
-use kube::core::cel::cel::ExecutionError;
-use kube::core::cel::{
-    CompiledSchema, ErrorKind, ValidationError, compile_schema, validate_compiled,
-};
-use serde_json::{Value, json};
+use kube::core::cel::cel::{self, Context, ExecutionError, Program};
+use serde_json::Value;
 
 use self::input::Order;
 use crate::kind::Kind;
@@ -27,9 +24,9 @@ use crate::violation::{Step, Violation};
 /// rules.
 const PARSER_STACK_BYTES: usize = 64 << 20;
 
-/// The functions that fail for a malformed text.
-const CONVERSIONS: &[&str] =
-    &["cidr", "double", "duration", "int", "ip", "quantity", "semver", "timestamp", "uint", "url"];
+/// The functions that fail for some values of the right type, such as a malformed text.
+const PARTIAL_FUNCTIONS: &str = "asInteger charAt cidr containsCIDR containsIP double duration int \
+                                 ip max min quantity semver slice substring timestamp uint url";
 
 /// The rules of one version of a kind. They are compiled when they are first needed.
 #[derive(Debug, Default)]
@@ -82,9 +79,9 @@ impl Compiled {
 /// A schema that has rules, or contains one that has.
 #[derive(Debug)]
 struct Place {
-    rules: Option<CompiledSchema>,
+    rules: Vec<Rule>,
     /// The rules with `oldSelf`.
-    transitions: Option<CompiledSchema>,
+    transitions: Vec<Rule>,
     properties: BTreeMap<String, Place>,
     /// The items of a list, or the values of a map.
     elements: Option<Box<Place>>,
@@ -95,44 +92,43 @@ impl Place {
         let all = schema["x-kubernetes-validations"].as_array().into_iter().flatten();
         // The library does not make `oldSelf` an optional value, so it would misjudge these.
         let supported = all.filter(|rule| rule["optionalOldSelf"] != true);
-        let is_transition =
-            |rule: &&Value| rule["rule"].as_str().is_some_and(|text| text.contains("oldSelf"));
-        let (transitions, rules): (Vec<&Value>, Vec<&Value>) = supported.partition(is_transition);
+        let (transitions, rules): (Vec<_>, Vec<_>) =
+            supported.filter_map(Rule::new).partition(|rule| rule.text.contains("oldSelf"));
         let properties = schema["properties"].as_object().into_iter().flatten();
         let place = Self {
-            rules: compile(schema, &rules),
-            transitions: compile(schema, &transitions),
+            rules,
+            transitions,
             properties: properties
                 .filter_map(|(name, inner)| Some((name.clone(), Self::new(inner)?)))
                 .collect(),
             elements: input::elements(schema).and_then(Self::new).map(Box::new),
         };
-        let has_own = place.rules.is_some() || place.transitions.is_some();
+        let has_own = !place.rules.is_empty() || !place.transitions.is_empty();
         (has_own || !place.properties.is_empty() || place.elements.is_some()).then_some(place)
     }
 }
 
-fn compile(schema: &Value, rules: &[&Value]) -> Option<CompiledSchema> {
-    // `messageExpression` is not used, because it can show a value, which could be a secret.
-    let with_message = |rule: &&Value| {
-        let expression = rule["rule"].as_str().unwrap_or_default().trim();
+#[derive(Debug)]
+struct Rule {
+    text: String,
+    /// The text of a violation.
+    message: String,
+    program: Program,
+}
+
+impl Rule {
+    /// Returns `None` if the library cannot parse the rule.
+    fn new(rule: &Value) -> Option<Self> {
+        let text = rule["rule"].as_str()?.trim();
+        // `messageExpression` is not used, because it can show a value, which could be a secret.
         let message = match rule["message"].as_str() {
             Some(message) => format!("must satisfy the rule \"{}\"", message.trim()),
-            None => format!("must satisfy `{expression}`"),
+            None => format!("must satisfy `{text}`"),
         };
-        json!({ "rule": expression, "message": message })
-    };
-    (!rules.is_empty()).then(|| {
-        let mut compiled = compile_schema(&input::types(schema));
-        for rule in rules.iter().map(with_message) {
-            // If the parser panics, only this rule is lost.
-            let alone = json!({ "x-kubernetes-validations": [rule] });
-            compiled
-                .validations
-                .extend(catch_unwind(|| compile_schema(&alone).validations).unwrap_or_default());
-        }
-        compiled
-    })
+        // If the parser panics, only this rule is lost.
+        let program = catch_unwind(|| Program::compile(text).ok()).ok()??;
+        Some(Self { text: text.to_owned(), message, program })
+    }
 }
 
 #[derive(Default)]
@@ -147,12 +143,18 @@ impl<'v> Walk<'v> {
             return;
         }
         let old = old.filter(|old| !old.is_null());
-        if let Some(rules) = &place.rules {
-            self.evaluate(rules, &input::value(schema, new, Order::AsWritten), None);
+        if !place.rules.is_empty() {
+            let mut context = functions::CONTEXT.new_inner_scope();
+            context.add_variable_from_value("self", input::value(schema, new, Order::AsWritten));
+            self.evaluate(&place.rules, &context, new);
         }
-        if let (Some(rules), Some(old)) = (&place.transitions, old) {
-            let [new, old] = [new, old].map(|value| input::value(schema, value, Order::Comparable));
-            self.evaluate(rules, &new, Some(&old));
+        if let Some(old) = old.filter(|_| !place.transitions.is_empty()) {
+            let mut context = functions::CONTEXT.new_inner_scope();
+            for (name, value) in [("self", new), ("oldSelf", old)] {
+                context
+                    .add_variable_from_value(name, input::value(schema, value, Order::Comparable));
+            }
+            self.evaluate(&place.transitions, &context, new);
         }
         let elements = place.elements.as_deref().zip(input::elements(schema));
         for (name, inner) in new.as_object().into_iter().flatten() {
@@ -175,50 +177,44 @@ impl<'v> Walk<'v> {
         }
     }
 
-    fn evaluate(&mut self, rules: &CompiledSchema, new: &Value, old: Option<&Value>) {
-        // The library panics on some expressions that it does not support.
-        let Ok(Err(errors)) = catch_unwind(AssertUnwindSafe(|| validate_compiled(rules, new, old)))
-        else {
-            return;
-        };
-        for error in errors {
-            // Its `size` counts the bytes of a string, and that of the API server counts
-            // characters.
-            if error.rule.contains("size") && !old.into_iter().chain([new]).all(is_ascii) {
-                continue;
-            }
-            if error.kind == ErrorKind::ValidationFailure {
-                self.found.push(Violation::new(&self.path, error.message, new));
-            } else if is_caused_by_object(&error) {
-                let message = format!("has a missing or invalid value for `{}`", error.rule.trim());
-                let mut violation = Violation::new(&self.path, message, new);
-                violation.is_failed_evaluation = true;
-                self.found.push(violation);
+    fn evaluate(&mut self, rules: &[Rule], context: &Context<'_>, value: &Value) {
+        for rule in rules {
+            // The library panics on some expressions that it does not support.
+            match catch_unwind(AssertUnwindSafe(|| rule.program.execute(context))) {
+                Ok(Ok(cel::Value::Bool(false))) => {
+                    self.found.push(Violation::new(&self.path, rule.message.clone(), value));
+                }
+                Ok(Err(error)) if is_caused_by_object(&error, &rule.text) => {
+                    let message = format!("has a missing or invalid value for `{}`", rule.text);
+                    let mut violation = Violation::new(&self.path, message, value);
+                    violation.is_failed_evaluation = true;
+                    self.found.push(violation);
+                }
+                _ => {}
             }
         }
     }
 }
 
 /// Returns true for an error that the API server gets too. Others show what the library lacks.
-fn is_caused_by_object(error: &ValidationError) -> bool {
+fn is_caused_by_object(error: &ExecutionError, rule: &str) -> bool {
     // The library's `exists` stops at an error, although a later item can make it true. And the API
     // server may generate `metadata.name` before it checks the rules.
-    if [".exists(", "metadata.name"].iter().any(|part| error.rule.contains(part)) {
+    if [".exists(", "metadata.name"].iter().any(|part| rule.contains(part)) {
         return false;
     }
-    match error.source().and_then(|source| source.downcast_ref::<ExecutionError>()) {
-        Some(ExecutionError::FunctionError { function, message }) => {
-            // The library lacks some types of arguments, and the sign for micro in a duration.
-            let is_unsupported = message.starts_with("cannot convert") || !message.is_ascii();
-            CONVERSIONS.contains(&function.as_str()) && !is_unsupported
+    match error {
+        ExecutionError::FunctionError { function, message } => {
+            // The library lacks some types of arguments.
+            let gaps = ["cannot convert", "expected", "not supported"];
+            PARTIAL_FUNCTIONS.split(' ').any(|name| name == function)
+                && !gaps.iter().any(|gap| message.contains(gap))
         }
-        Some(
-            ExecutionError::NoSuchKey(_)
-            | ExecutionError::IndexOutOfBounds(_)
-            | ExecutionError::DivisionByZero(_)
-            | ExecutionError::RemainderByZero(_)
-            | ExecutionError::Overflow(..),
-        ) => true,
+        ExecutionError::NoSuchKey(_)
+        | ExecutionError::IndexOutOfBounds(_)
+        | ExecutionError::DivisionByZero(_)
+        | ExecutionError::RemainderByZero(_)
+        | ExecutionError::Overflow(..) => true,
         _ => false,
     }
 }
@@ -230,8 +226,4 @@ fn earlier_item<'o>(list_schema: &Value, old_list: &'o Value, item: &Value) -> O
         keys.iter().filter_map(Value::as_str).all(|key| old.get(key) == item.get(key))
     };
     old_list.as_array()?.iter().find(has_same_keys)
-}
-
-fn is_ascii(value: &Value) -> bool {
-    value.to_string().is_ascii()
 }

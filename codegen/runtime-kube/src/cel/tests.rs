@@ -39,6 +39,23 @@ fn values_have_the_names_and_types_of_the_api_server() {
         (json!({ "type": "number" }), "self / 2.0 < 1.0", json!(1), json!(2)),
         (json!({ "format": "duration" }), "self < duration('1h')", json!("59m"), json!("61m")),
         (json!({ "type": "string" }), "size(self) <= 2", json!("äö"), json!("abc")),
+        (json!({ "items": {} }), "size(self) <= 1", json!(["ä"]), json!(["ä", "b"])),
+        (json!({}), r"self.matches('^\\w+$')", json!("ab"), json!("äö")),
+        (json!({}), "type(self) == string ? self == '9%' : self == 9", json!(9), json!("5%")),
+        (json!({ "format": "duration" }), "self < duration('2h')", json!("1 hour"), json!("1d")),
+        (json!({ "format": "byte" }), "size(self) == 1", json!("YQ=="), json!("YWJj")),
+        (
+            json!({ "format": "date" }),
+            "self > timestamp('2000-01-01T00:00:00Z')",
+            json!("2020-01-01"),
+            json!("1999-01-01"),
+        ),
+        (
+            json!({ "format": "date-time" }),
+            "self.getHours() < 12",
+            json!("2020-01-01T13:00:00+02:00"),
+            json!("2020-01-01T00:30:00+01:00"),
+        ),
     ];
     for (schema, rule, valid, invalid) in cases {
         let schema = with_rule(schema, rule);
@@ -78,6 +95,11 @@ fn an_error_that_the_object_causes_is_a_violation() {
         "1 / self.zero == 1",
         "int(self.mode) > 0",
         "duration(self.mode) > duration('1s')",
+        "duration('1h ' + self.micro) > duration('1s')",
+        "timestamp('2030-01-31 12:00:00Z').getHours() == 12",
+        "uint('+5') == 5u",
+        "self.mode.substring(1, 3) == ''",
+        "[].min() > 0",
         "quantity(self.mode).isInteger()",
     ] {
         assert_eq!(

@@ -8,7 +8,7 @@ const QUICK_TESTS: &str = "test";
 const ALL_TESTS: &str = "xtask test";
 
 /// The arguments of cargo.
-const COMMANDS: [&str; 4] = ["xtask demo", QUICK_TESTS, "xtask test toolkit", ALL_TESTS];
+const COMMANDS: [&str; 3] = ["xtask demo", QUICK_TESTS, ALL_TESTS];
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     let is_wanted = |command: &&str| {

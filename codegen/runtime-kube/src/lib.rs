@@ -54,10 +54,16 @@
 //! lets it through, since the object may be a partial one for server-side apply.
 //!
 //! If the rule has `exists` or `metadata.name`, such an error is left to the API server, which may
-//! not get it. A rule that the library cannot evaluate is left to it too: one with `cel.bind`,
-//! `sortBy`, optional values or a macro with two variables, and one with `size` on a value that is
-//! not ASCII. The library's `duration()` ignores what follows the first valid part of a text, so it
-//! accepts some that the API server refuses.
+//! not get it. A rule that the library cannot evaluate is left to it too, without a warning: one
+//! with `cel.bind`, `sortBy`, `bool()`, a time zone, optional values or a macro with two variables.
+//!
+//! The result can also differ from the API server's in these cases, so only that has the last word:
+//!
+//! - Two sets, or lists with keys, are compared in their order, except in a rule with `oldSelf`.
+//! - A comparison of a string with an integer, or with `NaN`, is no violation.
+//! - The overflow of a time, a duration or a `sum()` is no violation.
+//! - Unusual texts are read in another way, such as a URL that begins with a space, the network
+//!   `10.0.0.0/08`, or the number `0x1p2`.
 //!
 //! A violation has the rule's `message`, and not its `messageExpression`, which could show a
 //! secret.

@@ -1,6 +1,6 @@
 //! The traits that the user of a generated crate implements, as data.
 //!
-//! The command writes handlers from them. A [`Sheet`] records each trait while it prints it, so an
+//! The command writes handlers from them. A `Sheet` records each trait while it prints it, so an
 //! outline cannot differ from the code.
 
 use std::collections::BTreeMap;

@@ -189,7 +189,7 @@ impl<'a> Schemas<'a> {
         object
     }
 
-    /// Returns true if a message lacks a required field when only the fields at these paths are set.
+    /// Returns true if a message lacks a required field when only those at these paths are set.
     fn needs_value(
         &self,
         message: &MessageDescriptor,

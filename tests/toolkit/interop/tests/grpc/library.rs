@@ -6,8 +6,7 @@
 
 use std::net::SocketAddr;
 
-use counterpart_grpc::__private::Defaults;
-use counterpart_grpc::RestBindings;
+use counterpart_grpc::{RestBindings, rest_bindings};
 use counterpart_interop_tests::library::grpc::{
     self, Call, Failure, Receiver, Sender, Status, StatusError,
 };
@@ -19,14 +18,14 @@ use counterpart_interop_tests::library::types::library::v1::{
     Book, BookName, Count, CreateBookRequest, FilePath, Fine, ListBooksRequest, ListBooksResponse,
     Loan, Page, TagBookRequest, Update, UpdateBookRequest, WatchBooksRequest, WriteFileRequest,
 };
-use counterpart_interop_tests::library::{REST_BINDINGS, problem};
+use counterpart_interop_tests::library::{FILE_DESCRIPTOR_SET, REST_BINDINGS, problem};
 use tonic::transport::server::TcpIncoming;
 
 pub(crate) struct Library;
 
 /// The routes with the defaults of grpc-gateway, as the interfaces before `v4` have them.
 pub(crate) const GATEWAY_BINDINGS: RestBindings =
-    RestBindings { defaults: Defaults::Gateway, ..REST_BINDINGS };
+    RestBindings { bindings: REST_BINDINGS.bindings, ..rest_bindings! { FILE_DESCRIPTOR_SET; } };
 
 /// Serves [`Library`] on loopback, until the runtime of the test ends.
 pub(crate) fn serve() -> SocketAddr {

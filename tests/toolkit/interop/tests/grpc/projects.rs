@@ -25,7 +25,7 @@ pub(crate) fn runtime_folder() -> String {
 
 pub(crate) fn as_crate(build: Build, name: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-    build.layout(Layout::Crate(Package {
+    build.interface(Interface::V4).layout(Layout::Crate(Package {
         name: name.to_owned(),
         runtime,
         membership: Membership::Plain,
@@ -33,7 +33,7 @@ pub(crate) fn as_crate(build: Build, name: &str) -> Build {
 }
 
 pub(crate) fn generate(build: &Build) -> Product {
-    build.clone().interface(Interface::V4).generate(&mut |_| ()).unwrap().into_product()
+    build.generate(&mut |_| ()).unwrap().into_product()
 }
 
 pub(crate) fn diagnostics(product: &Product) -> String {

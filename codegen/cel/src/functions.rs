@@ -48,6 +48,15 @@ pub(crate) fn call_declared<'b, 'v>(
 ) -> Option<Result<CowVal<'b, 'v>, ExecutionError>> {
     let overload =
         environment().function(name)?.find_overload(style == Style::Method, &arguments)?;
+
+    // Without a time zone, `getHours()` and its like are in UTC, whatever the time's offset is.
+    if let [only] = arguments.as_slice()
+        && let Some(time) = only.downcast_ref::<CelTimestamp>().filter(|_| style == Style::Method)
+    {
+        let in_utc = CelTimestamp::from(time.inner().to_utc().fixed_offset());
+        return Some(overload(vec![CowVal::owned(in_utc)]));
+    }
+
     let text = arguments.first().and_then(|first| first.downcast_ref::<CelString>());
     Some(match text.map(CelString::inner) {
         // The interpreter's own function ignores all that follows the first valid parts.
@@ -55,11 +64,6 @@ pub(crate) fn call_declared<'b, 'v>(
             .map(|length| CowVal::owned(CelDuration::from(TimeDelta::nanoseconds(length))))
             .ok_or_else(malformed),
         Some(text) if is_refused_by_go(name, text) => Err(malformed()),
-        // The interpreter would keep the offset, and `getHours()` is in UTC.
-        Some(_) if name == "timestamp" => overload(arguments).and_then(|time| {
-            let time = time.downcast_ref::<CelTimestamp>().ok_or_else(malformed)?.inner();
-            Ok(CowVal::owned(CelTimestamp::from(time.to_utc().fixed_offset())))
-        }),
         _ => overload(arguments),
     })
 }

@@ -82,7 +82,7 @@ pub fn duration(text: &str) -> Option<i64> {
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let part = &rest[start..];
         rest = part.trim_start_matches(|c: char| c.is_ascii_digit());
-        let number: i64 = part[..part.len() - rest.len()].parse().ok()?;
+        let digits = &part[..part.len() - rest.len()];
 
         let is_letter = |c: char| c.is_ascii_lowercase() || matches!(c, 'µ' | 'μ');
         let word = rest.trim_start().split(|c| !is_letter(c)).next()?;
@@ -90,6 +90,7 @@ pub fn duration(text: &str) -> Option<i64> {
         if let Some((.., unit)) =
             units.find(|(short, long, _)| short.contains(&word) || word.starts_with(long))
         {
+            let number: i64 = digits.parse().ok()?;
             sum = Some(number.saturating_mul(*unit).saturating_add(sum.unwrap_or(0)));
         }
     }

@@ -6,6 +6,7 @@ use counterpart_formats::cel::is_refused_by_go;
 use counterpart_formats::{go_duration, re2};
 use kube::core::cel::KubeCelExt;
 use kube::core::cel::cel::extractors::This;
+use kube::core::cel::cel::functions::time;
 use kube::core::cel::cel::{
     Context, ExecutionError, FunctionContext, ResolveResult, Value, functions,
 };
@@ -22,7 +23,7 @@ pub(super) static CONTEXT: LazyLock<Context<'static>> = LazyLock::new(|| {
     });
     context.add_function("timestamp", |text: Arc<String>| {
         check_text("timestamp", &Value::String(Arc::clone(&text)))?;
-        timestamp(&text)
+        functions::timestamp(text)
     });
     for (name, convert) in [("uint", functions::uint as Conversion), ("double", functions::double)]
     {
@@ -31,6 +32,7 @@ pub(super) static CONTEXT: LazyLock<Context<'static>> = LazyLock::new(|| {
             convert(call, value)
         });
     }
+    add_time_getters(&mut context);
 
     // The library has no values for types, so their names stand for them. Only an integer or a
     // string needs that, since all other values have a fixed type.
@@ -45,12 +47,44 @@ pub(super) fn duration(nanoseconds: i64) -> ResolveResult {
     functions::duration(Arc::new(format!("{nanoseconds}ns")))
 }
 
-/// The library would keep the offset, and `getHours()` is in UTC.
 pub(super) fn timestamp(text: &str) -> ResolveResult {
-    Ok(match functions::timestamp(Arc::new(text.to_owned()))? {
-        Value::Timestamp(time) => Value::Timestamp(time.to_utc().fixed_offset()),
-        other => other,
-    })
+    functions::timestamp(Arc::new(text.to_owned()))
+}
+
+/// Those of the library use the offset of the time, and the API server's use UTC.
+fn add_time_getters(context: &mut Context<'_>) {
+    let of_dates: [(_, fn(_) -> _); 6] = [
+        ("getFullYear", time::timestamp_year),
+        ("getMonth", time::timestamp_month),
+        ("getDate", time::timestamp_date),
+        ("getDayOfMonth", time::timestamp_month_day),
+        ("getDayOfWeek", time::timestamp_weekday),
+        ("getDayOfYear", time::timestamp_year_day),
+    ];
+    for (name, get) in of_dates {
+        context.add_function(name, move |call: &FunctionContext<'_, '_>, value: This<Value>| {
+            let Value::Timestamp(time) = in_utc(call, value)? else { return Err(malformed(name)) };
+            get(This(time))
+        });
+    }
+
+    // These also take a duration.
+    let of_times: [(_, fn(_) -> _); 2] =
+        [("getHours", time::get_hours), ("getMinutes", time::get_minutes)];
+    for (name, get) in of_times {
+        context.add_function(name, move |call: &FunctionContext<'_, '_>, value: This<Value>| {
+            get(This(in_utc(call, value)?))
+        });
+    }
+}
+
+fn in_utc(call: &FunctionContext<'_, '_>, This(value): This<Value>) -> ResolveResult {
+    match value {
+        // The library would ignore the time zone. With an error, the rule is skipped.
+        _ if !call.args.is_empty() => Err(call.error("time zones are not supported")),
+        Value::Timestamp(time) => Ok(Value::Timestamp(time.to_utc().fixed_offset())),
+        other => Ok(other),
+    }
 }
 
 /// The library counts the bytes of a string, and the API server its characters.

@@ -206,9 +206,9 @@ fn is_caused_by_object(error: &ExecutionError, rule: &str) -> bool {
     match error {
         ExecutionError::FunctionError { function, message } => {
             // The library lacks some types of arguments.
-            let gaps = ["cannot convert", "expected", "not supported"];
+            let gaps = ["cannot convert", "expected"];
             PARTIAL_FUNCTIONS.split(' ').any(|name| name == function)
-                && !gaps.iter().any(|gap| message.contains(gap))
+                && !gaps.iter().any(|gap| message.starts_with(gap))
         }
         ExecutionError::NoSuchKey(_)
         | ExecutionError::IndexOutOfBounds(_)

@@ -100,6 +100,7 @@ fn an_error_that_the_object_causes_is_a_violation() {
         "uint('+5') == 5u",
         "self.mode.substring(1, 3) == ''",
         "[].min() > 0",
+        "semver(self.mode).major() > 0",
         "quantity(self.mode).isInteger()",
     ] {
         assert_eq!(
@@ -112,6 +113,9 @@ fn an_error_that_the_object_causes_is_a_violation() {
         "self.list.exists(item, item.a == 1)",
         "self.?values.first.orValue(1) == 1",
         "self.metadata.name != 'a'",
+        "string(timestamp('2030-01-31T12:00:00+01:00')) == '2030-01-31T12:00:00+01:00'",
+        "timestamp('2030-01-31T12:00:00Z').getHours('Europe/Berlin') == 13",
+        "timestamp('2030-01-01T00:30:00+01:00').getFullYear() == 2029",
         "duration(self.micro) < duration('1s')",
         "int(timestamp('2030-01-31T12:00:00Z')) > 0",
     ] {

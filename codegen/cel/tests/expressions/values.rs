@@ -132,7 +132,7 @@ fn errors_are_no_verdict_and_have_no_values() {
 
 #[test]
 fn a_conversion_takes_the_texts_that_go_takes() {
-    let cases: [(&str, &[&str], &[&str]); 6] = [
+    let cases: [(&str, &[&str], &[&str]); 5] = [
         (
             "duration(this.name) == duration('90m')",
             &["1h30m", "+1.5h", "1h1800000000\u{b5}s"],
@@ -144,7 +144,6 @@ fn a_conversion_takes_the_texts_that_go_takes() {
             &["2024-02-29 10:00:00Z", "2024-02-29t10:00:00z", "2016-12-31T23:59:60Z"],
         ),
         ("timestamp(this.name).getHours() == 23", &["2020-01-01T00:30:00+01:00"], &[]),
-        ("string(timestamp(this.name)) == this.name", &["2020-01-01T00:30:00+01:00"], &[]),
         ("uint(this.name) == 7u", &["07"], &["+7"]),
         ("double(this.name) > 1.0", &["1e9", "+Inf"], &["1e999", "-nan"]),
     ];

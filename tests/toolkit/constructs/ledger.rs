@@ -157,7 +157,7 @@ async fn a_value_without_the_format_is_not_sent() {
     let nan = BookRequest::new(noon(), Entry { weight: Some(f32::NAN), ..body.clone() });
     for request in [far, nan] {
         let error = client().call(request).await.unwrap_err();
-        assert!(error.is_not_sent() && error.to_string().contains("cannot be written in the format"), "{error}");
+        assert!(error.is_not_done() && error.to_string().contains("cannot be written in the format"), "{error}");
     }
     let error = client().call(BookRequest::new(noon(), Entry { count: Some(4), ..body })).await.unwrap_err();
     assert!(error.to_string().contains("500"), "{error}");

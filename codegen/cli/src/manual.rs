@@ -87,7 +87,12 @@ fn item(argument: &Arg) -> String {
     let help = argument.get_long_help().or(argument.get_help()).map(ToString::to_string);
     let short = argument.get_short().map(|short| format!("`-{short}`, ")).unwrap_or_default();
     let mut text = format!("- {short}`{argument}`");
-    text.extend(help.map(|help| format!(": {}", help.replace('\n', " "))));
+    // Further paragraphs are indented, so that they stay in the item of the list.
+    let indented = |paragraph: &str| paragraph.replace('\n', "\n  ");
+    if let Some(help) = help {
+        text +=
+            &format!(": {}", help.split("\n\n").map(indented).collect::<Vec<_>>().join("\n\n  "));
+    }
 
     if !argument.get_action().takes_values() {
         return text + "\n";

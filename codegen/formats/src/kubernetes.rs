@@ -11,7 +11,7 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use crate::date_time::is_date;
-use crate::go_duration;
+use crate::{go_duration, go_url};
 
 const SECOND: i64 = 1_000_000_000;
 
@@ -38,7 +38,7 @@ pub fn allows(format: &str, text: &str) -> bool {
         }
         "byte" => is_base64(text),
         // The target of a request: a URL with a scheme, or an absolute path.
-        "uri" => text == "*" || text.starts_with('/') || has_scheme(text),
+        "uri" => text == "*" || text.starts_with('/') || go_url::split_scheme(text).is_some(),
         // It can have a name and comments around the address.
         "email" => text
             .as_bytes()
@@ -63,6 +63,31 @@ pub fn allows(format: &str, text: &str) -> bool {
         "k8sshortname" => text.len() <= 63 && is_name(text),
         "k8slongname" => text.len() <= 253 && text.split('.').all(is_name),
         _ => true,
+    }
+}
+
+/// Whether the API server refuses a text although [`allows`] lets it through.
+#[doc(hidden)]
+pub fn refuses(format: &str, text: &str) -> bool {
+    match format {
+        "uri" => !go_url::is_request_uri(text),
+        "email" => !has_mailbox(text),
+        "hostname" => match text.rsplit_once('.') {
+            Some((_, last)) => {
+                text.contains("-.") || last.len() < 2 || !last.chars().all(char::is_alphabetic)
+            }
+            // The API server's pattern allows a hyphen only as the second character of such a name.
+            None => text.chars().skip(2).any(|c| c == '-'),
+        },
+        "mac" => {
+            let digits = text.bytes().filter(u8::is_ascii_hexdigit).count();
+            let has_groups = |(separator, length)| {
+                text.split(separator).all(|group: &str| group.len() == length)
+            };
+            ![12, 16, 40].contains(&digits)
+                || ![(':', 2), ('-', 2), ('.', 4)].into_iter().any(has_groups)
+        }
+        _ => false,
     }
 }
 
@@ -153,10 +178,17 @@ fn is_base64(text: &str) -> bool {
         && digits.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte))
 }
 
-fn has_scheme(text: &str) -> bool {
-    let after_scheme =
-        text.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "+.-".contains(c));
-    text.starts_with(|c: char| c.is_ascii_alphabetic()) && after_scheme.starts_with(':')
+/// `ada@example.com` or `Ada <ada@example.com>`. Quotes, comments and groups are not checked.
+fn has_mailbox(text: &str) -> bool {
+    let text = text.trim_matches([' ', '\t']);
+    let bracketed = text.strip_suffix('>').and_then(|rest| rest.split_once('<'));
+    let address = bracketed.map_or(text, |(_, address)| address);
+
+    let is_atom = |atom: &str| {
+        !atom.is_empty() && !atom.contains(|c: char| c <= ' ' || "<>@,:\\)]".contains(c))
+    };
+    text.contains(['"', '(', '[', ';'])
+        || address.splitn(2, '@').flat_map(|part| part.split('.')).all(is_atom)
 }
 
 /// From 6 to 20 bytes: `00:1a:2b:3c:4d:5e`, also with hyphens or without separators, or
@@ -205,7 +237,7 @@ fn is_cidr(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{allows, is_multiple};
+    use super::{allows, is_multiple, refuses};
 
     #[test]
     fn formats_have_the_meaning_of_kubernetes() {
@@ -268,6 +300,27 @@ mod tests {
                 .for_each(|text| assert!(!allows(format, text), "{format} accepts {text:?}"));
         }
         assert!(allows("time", "noon"));
+    }
+
+    #[test]
+    fn some_texts_that_are_allowed_are_refused() {
+        for (format, valid, invalid) in [
+            (
+                "uri",
+                "*|/a b|//a b|mailto:a b|http://u:p@[::1]:80/%41?%|http://ä/#a|http://",
+                "http://a b|http://a:x|http://a/%zz|http://a#b|http://[a]|http://%41|/a\n",
+            ),
+            ("email", "a.b@c|Ada <a@b.c>|a@b (Ada)", "a b@c|a@b@c|a..b@c|a@b.|a@b, c@d"),
+            ("hostname", "localhost|a-b|my-host.example", "my-host|a.b1|a.b|a-.com"),
+            ("mac", "00-1a-2b-3c-4d-5e|001a.2b3c.4d5e", "00:1a-2b:3c:4d:5e|00:1a:2b:3c:4d:5e:6f"),
+        ] {
+            for (texts, is_invalid) in [(valid, false), (invalid, true)] {
+                for text in texts.split('|') {
+                    assert!(allows(format, text), "{format} {text:?}");
+                    assert_eq!(refuses(format, text), is_invalid, "{format} {text:?}");
+                }
+            }
+        }
     }
 
     #[test]

@@ -31,6 +31,8 @@ pub mod duration;
 pub mod email;
 #[doc(hidden)]
 pub mod go_duration;
+#[doc(hidden)]
+pub mod go_url;
 pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;

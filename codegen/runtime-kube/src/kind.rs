@@ -88,7 +88,8 @@ pub fn serialize_kind<K: Kind, S: Serializer>(
     let known: HashSet<u64> =
         object.rest().known_violations().iter().map(Violation::fingerprint).collect();
     let mut violations = K::schema().violations(value.clone());
-    violations.retain(|violation| !known.contains(&violation.fingerprint()));
+    violations
+        .retain(|violation| violation.stops_writing() && !known.contains(&violation.fingerprint()));
     violations.extend(new_rule_violations(object, &value));
     Violations::of(violations).map_err(|all| {
         serde::ser::Error::custom(format_args!("invalid {}: {all}", K::kind(&())))

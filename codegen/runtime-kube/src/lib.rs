@@ -47,23 +47,28 @@
 //!
 //! # Rules in CEL
 //!
-//! The feature `cel` checks rules with kube's library. Rules with `oldSelf` apply if an object
-//! still has the `resourceVersion` that it was read with, and in
-//! `validate_update(&before, &after)`. A rule that fails because of the object, for example by
-//! reading a missing property, is a violation for `validate` and `validate_update`. Serialising
-//! lets it through, since the object may be a partial one for server-side apply.
+//! With the feature `cel`, each rule holds, is a violation, or is named in a warning:
 //!
-//! If the rule has `exists` or `metadata.name`, such an error is left to the API server, which may
-//! not get it. A rule that the library cannot evaluate is left to it too, without a warning: one
-//! with `cel.bind`, `sortBy`, `bool()`, a time zone, optional values or a macro with two variables.
+//! | the rule | `validate` | serialising |
+//! |---|---|---|
+//! | is false | fails | fails |
+//! | is false, and has `.?`, `[?` or `optionalOldSelf` | fails | succeeds |
+//! | fails with an error, such as a missing property | fails | succeeds |
+//! | calls an unknown function, or reads a missing `metadata.name` | warns | warns |
 //!
-//! The result can also differ from the API server's in these cases, so only that has the last word:
+//! Serialising is more lenient, since the object may be a partial one for server-side apply. The
+//! warning is an event of `tracing`, once for each rule; such a rule is left to the API server.
 //!
-//! - Two sets, or lists with keys, are compared in their order, except in a rule with `oldSelf`.
-//! - A comparison of a string with an integer, or with `NaN`, is no violation.
-//! - The overflow of a time, a duration or a `sum()` is no violation.
-//! - Unusual texts are read in another way, such as a URL that begins with a space, the network
-//!   `10.0.0.0/08`, or the number `0x1p2`.
+//! Rules with `oldSelf` apply if an object still has the `resourceVersion` that it was read with,
+//! and in `validate_update(&before, &after)`. Those with `optionalOldSelf` also apply to an object
+//! without a `resourceVersion`, which counts as new.
+//!
+//! The API server has the last word. Only it limits the cost of rules, and its results can differ
+//! in these cases:
+//!
+//! - `+` of two lists with keys, if both have the same key with different values
+//! - unusual numbers in texts, such as `0x1p2`, `1_0` or the quantity `Mi`
+//! - the time zone `Local`, and offsets such as `+25:00`
 //!
 //! A violation has the rule's `message`, and not its `messageExpression`, which could show a
 //! secret.

@@ -135,19 +135,14 @@ impl Schema {
     /// The pattern, if the text does not match it.
     fn missed_pattern(&self, text: &str) -> Option<&str> {
         let pattern = self.pattern.as_deref()?;
-        let compile = || {
-            RegexBuilder::new(self.regex.as_deref().unwrap_or(pattern))
-                .size_limit(MAX_REGEX_BYTES)
-                .build()
-                .ok()
-        };
+        let compile = || compile_pattern(self.regex.as_deref().unwrap_or(pattern));
         (!self.compiled.get_or_init(compile).as_ref()?.is_match(text)).then_some(pattern)
     }
 
     fn accepts(&self, value: &Value) -> bool {
         let mut check = Check::default();
         check.value(self, value);
-        check.found.is_empty()
+        !check.found.iter().any(Violation::stops_writing)
     }
 }
 
@@ -219,10 +214,13 @@ impl<'v> Check<'v> {
         if let Some(pattern) = schema.missed_pattern(text) {
             self.report(value, format!("must match `{pattern}`"));
         }
-        if let Some(format) =
-            schema.format.as_deref().filter(|format| !kubernetes::allows(format, text))
-        {
-            self.report(value, format!("must have the format `{format}`"));
+
+        let Some(format) = &schema.format else { return };
+        let is_allowed = kubernetes::allows(format, text);
+        if !is_allowed || kubernetes::refuses(format, text) {
+            let message = format!("must have the format `{format}`");
+            self.found
+                .push(Violation::new(&self.path, message, value).stop_writing_if(!is_allowed));
         }
     }
 
@@ -314,6 +312,11 @@ impl<'v> Check<'v> {
             }
         }
     }
+}
+
+/// Takes the syntax of the crate `regex`.
+pub(crate) fn compile_pattern(pattern: &str) -> Option<Regex> {
+    RegexBuilder::new(pattern).size_limit(MAX_REGEX_BYTES).build().ok()
 }
 
 #[cfg(test)]

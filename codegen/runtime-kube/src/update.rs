@@ -40,7 +40,7 @@ pub(crate) fn rule_violations<K: Kind>(object: &K, json: &Value) -> Vec<Violatio
 pub(crate) fn new_rule_violations<K: Kind>(object: &K, json: &Value) -> Vec<Violation> {
     let mut violations = rule_violations(object, json);
     // A partial object for server-side apply lacks values that its rules read.
-    violations.retain(|violation| !violation.is_failed_evaluation);
+    violations.retain(Violation::stops_writing);
     if !violations.is_empty()
         && let Some(original) = object.rest().as_read()
     {

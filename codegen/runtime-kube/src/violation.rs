@@ -12,8 +12,7 @@ pub struct Violation {
     path: String,
     message: String,
     fingerprint: u64,
-    /// Set if a rule has failed with an error, which does not stop serialising.
-    pub(crate) is_failed_evaluation: bool,
+    stops_writing: bool,
 }
 
 /// A step from a value to a part of it.
@@ -41,7 +40,16 @@ impl Violation {
         if !value.is_object() && !value.is_array() {
             value.to_string().hash(&mut hasher);
         }
-        Self { path, message, fingerprint: hasher.finish(), is_failed_evaluation: false }
+        Self { path, message, fingerprint: hasher.finish(), stops_writing: true }
+    }
+
+    /// Otherwise only `validate` reports it.
+    pub(crate) fn stop_writing_if(self, stops_writing: bool) -> Self {
+        Self { stops_writing, ..self }
+    }
+
+    pub(crate) fn stops_writing(&self) -> bool {
+        self.stops_writing
     }
 
     /// The place in the object, as the API server writes it: `spec.rules[0].host`. Empty for the

@@ -13,6 +13,7 @@ kind! {
         pub metadata: k8s::ObjectMeta = required "metadata",
         pub size: Option<i64> = optional "size",
         pub copies: Option<i64> = optional "copies",
+        pub server: Option<String> = optional "server",
     }
     names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
     definition: "
@@ -29,7 +30,7 @@ spec:
                 - { rule: self % 2 == 0, message: sizes are even }
                 - { rule: self >= oldSelf, message: disks only grow }
 ",
-    schema: r#"{"properties":{"size":{"default":4}}}"#,
+    schema: r#"{"properties":{"size":{"default":4},"server":{"format":"uri"}}}"#,
 }
 
 fn stored(size: i64) -> Disk {
@@ -79,4 +80,13 @@ fn a_rule_that_reads_a_missing_property_fails_validation_but_not_writing() {
     assert_eq!(validate_update(&stored(2), &large).unwrap_err().to_string(), lacks);
     assert_eq!(write(&large), Ok(json!(100)));
     assert_eq!(Disk { copies: Some(2), ..large }.validate(), Ok(()));
+}
+
+#[test]
+fn a_url_that_go_cannot_parse_fails_validation_but_not_writing() {
+    let disk = |server: &str| Disk { server: Some(server.to_owned()), ..Disk::new("a") };
+    let malformed = "`server` must have the format `uri`";
+    assert_eq!(disk("nfs://a b").validate().unwrap_err().to_string(), malformed);
+    assert_eq!(write(&disk("nfs://a b")), Ok(Value::Null));
+    assert_eq!(write(&disk("a")), Err(format!("invalid Disk: {malformed}")));
 }

@@ -1,118 +1,164 @@
-//! The functions of kube's library, and replacements for those that differ from the API server's.
+//! The functions of the API server that the interpreter lacks, or defines in another way.
 
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
+use cel::common::value::CowVal;
+use cel::objects::Opaque;
+use cel::{ExecutionError, FunctionContext, ResolveResult, Value};
+use chrono::{DateTime, SecondsFormat, TimeDelta};
 use counterpart_formats::cel::is_refused_by_go;
+use counterpart_formats::go_url::{self, Url};
 use counterpart_formats::{go_duration, re2};
-use kube::core::cel::KubeCelExt;
-use kube::core::cel::cel::extractors::This;
-use kube::core::cel::cel::functions::time;
-use kube::core::cel::cel::{
-    Context, ExecutionError, FunctionContext, ResolveResult, Value, functions,
-};
 
-/// A function of the library that converts a value.
-type Conversion = fn(&FunctionContext<'_, '_>, This<Value>) -> ResolveResult;
+use super::{library, unordered};
+use crate::schema::compile_pattern;
 
-pub(super) static CONTEXT: LazyLock<Context<'static>> = LazyLock::new(|| {
-    let mut context = Context::default().with_all();
-    context.add_function("size", size);
-    context.add_function("matches", matches);
-    context.add_function("duration", |text: Arc<String>| {
-        duration(go_duration::nanoseconds(&text).ok_or_else(|| malformed("duration"))?)
-    });
-    context.add_function("timestamp", |text: Arc<String>| {
-        check_text("timestamp", &Value::String(Arc::clone(&text)))?;
-        functions::timestamp(text)
-    });
-    for (name, convert) in [("uint", functions::uint as Conversion), ("double", functions::double)]
-    {
-        context.add_function(name, move |call: &FunctionContext<'_, '_>, value: This<Value>| {
-            check_text(name, &value.0)?;
-            convert(call, value)
-        });
-    }
-    add_time_getters(&mut context);
+/// The functions that only Kubernetes has.
+pub(super) const ADDED: &str = "isSorted sum min max url isURL getScheme getHost getHostname \
+                                getPort getEscapedPath getQuery";
 
-    // The library has no values for types, so their names stand for them. Only an integer or a
-    // string needs that, since all other values have a fixed type.
-    context.add_function("type", |This(value): This<Value>| Arc::new(value.type_of().to_string()));
-    for name in ["int", "string"] {
-        context.add_variable_from_value(name, name);
-    }
-    context
-});
+/// The functions of the interpreter that differ for some arguments.
+pub(super) const CORRECTED: &str = "bool double duration string timestamp uint matches indexOf \
+    lastIndexOf getFullYear getMonth getDate getDayOfMonth getDayOfWeek getDayOfYear getHours \
+    getMinutes";
 
-pub(super) fn duration(nanoseconds: i64) -> ResolveResult {
-    functions::duration(Arc::new(format!("{nanoseconds}ns")))
-}
+/// The times that CEL has, from the year 1 to 9999.
+const UNIX_TIMES: std::ops::Range<i64> = -62_135_596_800..253_402_300_800;
 
-pub(super) fn timestamp(text: &str) -> ResolveResult {
-    functions::timestamp(Arc::new(text.to_owned()))
-}
+/// The text of a valid URL.
+#[derive(Debug, PartialEq, Eq)]
+struct UrlText(Arc<String>);
 
-/// Those of the library use the offset of the time, and the API server's use UTC.
-fn add_time_getters(context: &mut Context<'_>) {
-    let of_dates: [(_, fn(_) -> _); 6] = [
-        ("getFullYear", time::timestamp_year),
-        ("getMonth", time::timestamp_month),
-        ("getDate", time::timestamp_date),
-        ("getDayOfMonth", time::timestamp_month_day),
-        ("getDayOfWeek", time::timestamp_weekday),
-        ("getDayOfYear", time::timestamp_year_day),
-    ];
-    for (name, get) in of_dates {
-        context.add_function(name, move |call: &FunctionContext<'_, '_>, value: This<Value>| {
-            let Value::Timestamp(time) = in_utc(call, value)? else { return Err(malformed(name)) };
-            get(This(time))
-        });
-    }
-
-    // These also take a duration.
-    let of_times: [(_, fn(_) -> _); 2] =
-        [("getHours", time::get_hours), ("getMinutes", time::get_minutes)];
-    for (name, get) in of_times {
-        context.add_function(name, move |call: &FunctionContext<'_, '_>, value: This<Value>| {
-            get(This(in_utc(call, value)?))
-        });
+impl Opaque for UrlText {
+    fn runtime_type_name(&self) -> &'static str {
+        "kubernetes.URL"
     }
 }
 
-fn in_utc(call: &FunctionContext<'_, '_>, This(value): This<Value>) -> ResolveResult {
-    match value {
-        // The library would ignore the time zone. With an error, the rule is skipped.
-        _ if !call.args.is_empty() => Err(call.error("time zones are not supported")),
-        Value::Timestamp(time) => Ok(Value::Timestamp(time.to_utc().fixed_offset())),
-        other => Ok(other),
+/// Calls a function of [`ADDED`], [`CORRECTED`] or [`library::FUNCTIONS`].
+pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult {
+    let is_method = call.this.is_some();
+    let given = call.this.iter().chain(&call.args).cloned().map(unordered::ordered);
+    let mut arguments: Vec<Value> =
+        given.map(|value| value.as_ref().try_into()).collect::<Result<_, _>>()?;
+    adapt(name, &mut arguments)?;
+
+    if library::FUNCTIONS.split(' ').any(|other| other == name) {
+        return library::call(name, is_method, &arguments);
+    }
+    let result = match (name, arguments.as_slice()) {
+        ("bool", [Value::String(text)]) if ["T", "F"].contains(&text.as_str()) => {
+            Some((**text == "T").into())
+        }
+        // The interpreter refuses an offset beyond the end.
+        ("indexOf" | "lastIndexOf", [Value::String(_), _, _]) => {
+            library::call(name, is_method, &arguments).ok()
+        }
+        ("duration", [Value::String(text)]) => go_duration::nanoseconds(text).map(duration),
+        ("timestamp", [Value::String(text)]) => timestamp(text),
+        ("string", [Value::Timestamp(time)]) => {
+            Some(time.to_rfc3339_opts(SecondsFormat::AutoSi, true).into())
+        }
+        ("matches", [Value::String(text), Value::String(pattern)]) => {
+            compile_pattern(pattern).map(|pattern| pattern.is_match(text).into())
+        }
+        ("isURL", [Value::String(text)]) => Some(go_url::is_request_uri(text).into()),
+        ("url", [Value::String(text)]) => {
+            Url::new(text).map(|_| Value::Opaque(Arc::new(UrlText(Arc::clone(text)))))
+        }
+        (_, [Value::Opaque(opaque)]) if let Some(UrlText(text)) = opaque.downcast_ref() => {
+            Url::new(text).and_then(|url| part_of_url(name, &url))
+        }
+        (_, [Value::List(items), rest @ ..]) => of_list(name, items, rest.first()),
+        _ => call_interpreter(name, is_method, arguments),
+    };
+    result.ok_or_else(|| invalid_arguments(name))
+}
+
+/// Prepares arguments that libraries in Rust would read in another way than those in Go.
+fn adapt(name: &str, arguments: &mut [Value]) -> Result<(), ExecutionError> {
+    match (name, arguments) {
+        // In the syntax of Go, `\d` and `\w` only match ASCII.
+        ("matches" | "find" | "findAll", [_, Value::String(pattern), ..]) => {
+            *pattern = re2::translate(pattern).map_err(|_| invalid_arguments(name))?.into();
+        }
+        // Without a time zone, `getHours()` and its like are in UTC.
+        (_, [Value::Timestamp(time)]) if name.starts_with("get") => {
+            *time = time.to_utc().fixed_offset();
+        }
+        ("double" | "uint", [Value::String(text)]) if is_refused_by_go(name, text) => {
+            return Err(invalid_arguments(name));
+        }
+        // The library ignores spaces around a quantity. It refuses the empty text.
+        ("quantity" | "isQuantity", [Value::String(text)]) if text.trim() != text.as_str() => {
+            *text = Arc::default();
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn call_interpreter(name: &str, is_method: bool, arguments: Vec<Value>) -> Option<Value> {
+    let convert = |value: Value| value.try_into().ok().map(CowVal::Owned);
+    let arguments: Vec<_> = arguments.into_iter().map(convert).collect::<Option<_>>()?;
+    let overload =
+        super::program::ENVIRONMENT.function(name)?.find_overload(is_method, &arguments)?;
+    overload(arguments).ok()?.as_ref().try_into().ok()
+}
+
+pub(super) fn duration(nanoseconds: i64) -> Value {
+    Value::Duration(TimeDelta::nanoseconds(nanoseconds))
+}
+
+pub(super) fn timestamp(text: &str) -> Option<Value> {
+    // Go also accepts a comma before the fraction.
+    let text = text.replace(',', ".");
+    let time = DateTime::parse_from_rfc3339(&text).ok()?;
+    let is_valid = !is_refused_by_go("timestamp", &text) && UNIX_TIMES.contains(&time.timestamp());
+    is_valid.then_some(Value::Timestamp(time))
+}
+
+fn of_list(name: &str, items: &[Value], wanted: Option<&Value>) -> Option<Value> {
+    let mut all = items.iter().cloned();
+    let is_wanted = |item: Value| Some(&item) == wanted;
+    let index = |found: Option<usize>| found.map_or(Some(-1), |index| i64::try_from(index).ok());
+    match name {
+        "isSorted" => Some(items.is_sorted().into()),
+        "min" => all.reduce(|least, item| if item < least { item } else { least }),
+        "max" => all.reduce(|most, item| if item > most { item } else { most }),
+        "sum" => {
+            let first = all.next().unwrap_or(Value::Int(0));
+            all.try_fold(first, |sum, item| sum + item).ok()
+        }
+        "indexOf" => index(all.position(is_wanted)).map(Value::Int),
+        "lastIndexOf" => index(all.rposition(is_wanted)).map(Value::Int),
+        _ => None,
     }
 }
 
-/// The library counts the bytes of a string, and the API server its characters.
-fn size(call: &FunctionContext<'_, '_>, value: This<Value>) -> Result<i64, ExecutionError> {
-    match &value.0 {
-        Value::String(text) => Ok(i64::try_from(text.chars().count()).unwrap_or(i64::MAX)),
-        _ => functions::size(call, value),
+fn part_of_url(name: &str, url: &Url<'_>) -> Option<Value> {
+    Some(match name {
+        "getScheme" => url.scheme.to_ascii_lowercase().into(),
+        "getHost" => url.host.into(),
+        "getHostname" => url.hostname.into(),
+        "getPort" => url.port.into(),
+        "getEscapedPath" => url.path.bytes().map(escape_in_path).collect::<String>().into(),
+        "getQuery" => {
+            let parsed = library::call("url", false, &[format!("/?{}", url.query).into()]).ok()?;
+            library::call(name, true, &[parsed]).ok()?
+        }
+        _ => return None,
+    })
+}
+
+fn escape_in_path(byte: u8) -> String {
+    if byte.is_ascii_graphic() && !b"\"<>\\^`{|}".contains(&byte) {
+        char::from(byte).into()
+    } else {
+        format!("%{byte:02X}")
     }
 }
 
-/// In the syntax of Go, `\d` and `\w` only match ASCII.
-#[expect(clippy::needless_pass_by_value, reason = "the library decides the signature")]
-fn matches(
-    call: &FunctionContext<'_, '_>,
-    text: This<Arc<String>>,
-    pattern: Arc<String>,
-) -> Result<bool, ExecutionError> {
-    let pattern = re2::translate(&pattern).map_err(|reason| call.error(reason))?;
-    functions::matches(call, text, Arc::new(pattern))
-}
-
-fn check_text(conversion: &str, value: &Value) -> Result<(), ExecutionError> {
-    match value {
-        Value::String(text) if is_refused_by_go(conversion, text) => Err(malformed(conversion)),
-        _ => Ok(()),
-    }
-}
-
-fn malformed(conversion: &str) -> ExecutionError {
-    ExecutionError::function_error(conversion, "the text is malformed")
+fn invalid_arguments(function: &str) -> ExecutionError {
+    ExecutionError::function_error(function, "the arguments are invalid")
 }

@@ -1,32 +1,30 @@
-//! Checks the rules in CEL of a definition, with kube's library.
+//! Checks the rules in CEL of a definition.
 //!
-//! A rule is violated if it is evaluated to `false`, or to an error that the object causes. Only
-//! the library's interpreter and functions are used, because its own walk pairs old and new items
-//! by their index, and evaluates rules for `null`.
+//! Each rule holds, is violated, or is named in a warning. kube's own check is not used: it pairs
+//! old and new items by their index, and its older interpreter misjudges many expressions.
 
 mod functions;
 mod input;
+mod library;
+mod program;
 #[cfg(test)]
 mod tests;
+mod unordered;
 
 use std::collections::BTreeMap;
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::OnceLock;
+use std::sync::{Once, OnceLock};
 
-use kube::core::cel::cel::{self, Context, ExecutionError, Program};
+use cel::ExecutionError;
+use cel::common::types::CelOptional;
 use serde_json::Value;
 
-use self::input::Order;
+use self::program::{CONTEXT, Outcome, Program};
 use crate::kind::Kind;
 use crate::violation::{Step, Violation};
 
 /// Without optimisations, the parser needs more than the stack of an ordinary thread for long
 /// rules.
 const PARSER_STACK_BYTES: usize = 64 << 20;
-
-/// The functions that fail for some values of the right type, such as a malformed text.
-const PARTIAL_FUNCTIONS: &str = "asInteger charAt cidr containsCIDR containsIP double duration int \
-                                 ip max min quantity semver slice substring timestamp uint url";
 
 /// The rules of one version of a kind. They are compiled when they are first needed.
 #[derive(Debug, Default)]
@@ -42,7 +40,7 @@ impl Rules {
         *self.are_present.get_or_init(|| K::definition().contains("x-kubernetes-validations"))
     }
 
-    /// The objects have their defaults. Without `old`, rules with `oldSelf` are skipped.
+    /// The objects have their defaults. `old` is the one that `new` replaces, if that is known.
     pub(crate) fn violations<K: Kind>(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
         let compile =
             || Compiled::new(crate::definition::schema(K::definition(), &K::version(&())));
@@ -70,7 +68,8 @@ impl Compiled {
     }
 
     fn violations(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
-        let mut walk = Walk::default();
+        let is_created = new.pointer("/metadata/resourceVersion").is_none_or(|text| text == "");
+        let mut walk = Walk { knows_past: old.is_some() || is_created, ..Walk::default() };
         walk.visit(&self.root, &self.schema, new, old);
         walk.found
     }
@@ -80,8 +79,6 @@ impl Compiled {
 #[derive(Debug)]
 struct Place {
     rules: Vec<Rule>,
-    /// The rules with `oldSelf`.
-    transitions: Vec<Rule>,
     properties: BTreeMap<String, Place>,
     /// The items of a list, or the values of a map.
     elements: Option<Box<Place>>,
@@ -89,22 +86,17 @@ struct Place {
 
 impl Place {
     fn new(schema: &Value) -> Option<Self> {
-        let all = schema["x-kubernetes-validations"].as_array().into_iter().flatten();
-        // The library does not make `oldSelf` an optional value, so it would misjudge these.
-        let supported = all.filter(|rule| rule["optionalOldSelf"] != true);
-        let (transitions, rules): (Vec<_>, Vec<_>) =
-            supported.filter_map(Rule::new).partition(|rule| rule.text.contains("oldSelf"));
+        let rules = schema["x-kubernetes-validations"].as_array().into_iter().flatten();
         let properties = schema["properties"].as_object().into_iter().flatten();
         let place = Self {
-            rules,
-            transitions,
+            rules: rules.filter_map(Rule::new).collect(),
             properties: properties
                 .filter_map(|(name, inner)| Some((name.clone(), Self::new(inner)?)))
                 .collect(),
             elements: input::elements(schema).and_then(Self::new).map(Box::new),
         };
-        let has_own = !place.rules.is_empty() || !place.transitions.is_empty();
-        (has_own || !place.properties.is_empty() || place.elements.is_some()).then_some(place)
+        let has_inner = !place.properties.is_empty() || place.elements.is_some();
+        (has_inner || !place.rules.is_empty()).then_some(place)
     }
 }
 
@@ -113,11 +105,14 @@ struct Rule {
     text: String,
     /// The text of a violation.
     message: String,
-    program: Program,
+    /// `None` if the rule cannot be parsed.
+    program: Option<Program>,
+    /// If set, the rule also applies without an old value.
+    is_old_optional: bool,
+    warning: Once,
 }
 
 impl Rule {
-    /// Returns `None` if the library cannot parse the rule.
     fn new(rule: &Value) -> Option<Self> {
         let text = rule["rule"].as_str()?.trim();
         // `messageExpression` is not used, because it can show a value, which could be a secret.
@@ -125,9 +120,24 @@ impl Rule {
             Some(message) => format!("must satisfy the rule \"{}\"", message.trim()),
             None => format!("must satisfy `{text}`"),
         };
-        // If the parser panics, only this rule is lost.
-        let program = catch_unwind(|| Program::compile(text).ok()).ok()??;
-        Some(Self { text: text.to_owned(), message, program })
+        Some(Self {
+            text: text.to_owned(),
+            message,
+            program: Program::compile(text),
+            is_old_optional: rule["optionalOldSelf"] == true,
+            warning: Once::new(),
+        })
+    }
+
+    /// Such a rule can be false only because the object is a partial one for server-side apply.
+    fn has_optional_values(&self) -> bool {
+        self.is_old_optional || self.program.as_ref().is_some_and(Program::has_optional_values)
+    }
+
+    /// The API server can generate a name before it checks the rules.
+    fn lacks_name(&self, error: &ExecutionError) -> bool {
+        let ExecutionError::NoSuchKey(key) = error else { return false };
+        self.text.contains("metadata.name") && ["metadata", "name"].contains(&key.as_str())
     }
 }
 
@@ -135,6 +145,8 @@ impl Rule {
 struct Walk<'v> {
     path: Vec<Step<'v>>,
     found: Vec<Violation>,
+    /// False if the object replaces one that is unknown.
+    knows_past: bool,
 }
 
 impl<'v> Walk<'v> {
@@ -144,18 +156,9 @@ impl<'v> Walk<'v> {
         }
         let old = old.filter(|old| !old.is_null());
         if !place.rules.is_empty() {
-            let mut context = functions::CONTEXT.new_inner_scope();
-            context.add_variable_from_value("self", input::value(schema, new, Order::AsWritten));
-            self.evaluate(&place.rules, &context, new);
+            self.evaluate(&place.rules, schema, new, old);
         }
-        if let Some(old) = old.filter(|_| !place.transitions.is_empty()) {
-            let mut context = functions::CONTEXT.new_inner_scope();
-            for (name, value) in [("self", new), ("oldSelf", old)] {
-                context
-                    .add_variable_from_value(name, input::value(schema, value, Order::Comparable));
-            }
-            self.evaluate(&place.transitions, &context, new);
-        }
+
         let elements = place.elements.as_deref().zip(input::elements(schema));
         for (name, inner) in new.as_object().into_iter().flatten() {
             let property = place.properties.get(name).zip(schema["properties"].get(name));
@@ -177,45 +180,38 @@ impl<'v> Walk<'v> {
         }
     }
 
-    fn evaluate(&mut self, rules: &[Rule], context: &Context<'_>, value: &Value) {
-        for rule in rules {
-            // The library panics on some expressions that it does not support.
-            match catch_unwind(AssertUnwindSafe(|| rule.program.execute(context))) {
-                Ok(Ok(cel::Value::Bool(false))) => {
-                    self.found.push(Violation::new(&self.path, rule.message.clone(), value));
-                }
-                Ok(Err(error)) if is_caused_by_object(&error, &rule.text) => {
-                    let message = format!("has a missing or invalid value for `{}`", rule.text);
-                    let mut violation = Violation::new(&self.path, message, value);
-                    violation.is_failed_evaluation = true;
-                    self.found.push(violation);
-                }
-                _ => {}
-            }
-        }
-    }
-}
+    fn evaluate(&mut self, rules: &[Rule], schema: &Value, new: &Value, old: Option<&Value>) {
+        let mut context = CONTEXT.new_inner_scope();
+        context.add_variable_as_val("self", input::value(schema, new));
 
-/// Returns true for an error that the API server gets too. Others show what the library lacks.
-fn is_caused_by_object(error: &ExecutionError, rule: &str) -> bool {
-    // The library's `exists` stops at an error, although a later item can make it true. And the API
-    // server may generate `metadata.name` before it checks the rules.
-    if [".exists(", "metadata.name"].iter().any(|part| rule.contains(part)) {
-        return false;
-    }
-    match error {
-        ExecutionError::FunctionError { function, message } => {
-            // The library lacks some types of arguments.
-            let gaps = ["cannot convert", "expected"];
-            PARTIAL_FUNCTIONS.split(' ').any(|name| name == function)
-                && !gaps.iter().any(|gap| message.starts_with(gap))
+        for rule in rules {
+            if rule.text.contains("oldSelf") {
+                match old.map(|old| input::value(schema, old)) {
+                    old if rule.is_old_optional && self.knows_past => {
+                        context.add_variable_as_val("oldSelf", Box::new(CelOptional::from(old)));
+                    }
+                    Some(old) => context.add_variable_as_val("oldSelf", old),
+                    None => continue,
+                }
+            }
+
+            let outcome = rule.program.as_ref().map(|program| program.run(&context));
+            let (message, stops_writing) = match outcome.unwrap_or(Outcome::Unknown) {
+                Outcome::Holds => continue,
+                Outcome::IsFalse => (rule.message.clone(), !rule.has_optional_values()),
+                Outcome::Fails(error) if !rule.lacks_name(&error) => {
+                    (format!("has a missing or invalid value for `{}`", rule.text), false)
+                }
+                Outcome::Fails(_) | Outcome::Unknown => {
+                    rule.warning.call_once(|| {
+                        tracing::warn!(rule = rule.text, "only the API server can check this rule");
+                    });
+                    continue;
+                }
+            };
+            self.found
+                .push(Violation::new(&self.path, message, new).stop_writing_if(stops_writing));
         }
-        ExecutionError::NoSuchKey(_)
-        | ExecutionError::IndexOutOfBounds(_)
-        | ExecutionError::DivisionByZero(_)
-        | ExecutionError::RemainderByZero(_)
-        | ExecutionError::Overflow(..) => true,
-        _ => false,
     }
 }
 

@@ -1,10 +1,14 @@
 //! Rules have the meaning that they have in the API server.
 
-use counterpart_test_support::random::sample_or_all;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use counterpart_test_support::random::{Random, sample_or_all, seed};
 use kube::core::cel::apply_defaults;
 use serde_json::{Value, json};
+use tracing_subscriber::layer::{Layer, SubscriberExt as _};
 
 use super::Compiled;
+use crate::Violation;
 
 fn violations(schema: &Value, new: &Value, old: Option<&Value>) -> Vec<String> {
     let found =
@@ -67,21 +71,141 @@ fn values_have_the_names_and_types_of_the_api_server() {
     }
 }
 
+/// Counts the events of `tracing`.
+#[derive(Default)]
+struct Warnings(AtomicUsize);
+
+impl<S: tracing::Subscriber> Layer<S> for &'static Warnings {
+    fn on_event(&self, _: &tracing::Event<'_>, _: tracing_subscriber::layer::Context<'_, S>) {
+        self.0.fetch_add(1, Ordering::Relaxed);
+    }
+}
+
+/// The only test with warnings, since `tracing` remembers if nobody has listened to one.
 #[test]
-fn a_rule_that_cannot_be_evaluated_is_no_violation() {
+fn a_rule_that_cannot_be_evaluated_gives_one_warning() {
     let schema = json!({ "x-kubernetes-validations": [
-        { "rule": "cel.bind(x, self, x > 5)" },
+        { "rule": "self.isPrime()" },
         { "rule": "self >" },
-        { "rule": "self + 'a' == 'b'" },
         { "rule": "self" },
-        { "rule": "oldSelf == 7", "optionalOldSelf": true },
-        { "rule": "self > 2", "message": "too small", "messageExpression": "'it is ' + string(self)" },
+        { "rule": "self == Point{x: 1}" },
+        { "rule": "self.metadata.name != 'a'" },
+        { "rule": "self.a > 2", "message": "too small", "messageExpression": "string(self.a)" },
     ] });
-    assert_eq!(
-        violations(&schema, &json!(1), Some(&json!(1))),
-        ["the object must satisfy the rule \"too small\""]
-    );
-    assert_eq!(violations(&with_rule(json!({}), "self == Point{x: 1}"), &json!(1), None), [""; 0]);
+    let rules = Compiled::new(schema).unwrap();
+    let warnings: &Warnings = Box::leak(Box::default());
+
+    tracing::subscriber::with_default(tracing_subscriber::registry().with(warnings), || {
+        for _ in 0..2 {
+            let found = rules.violations(&json!({ "a": 1 }), None);
+            let texts: Vec<_> = found.iter().map(ToString::to_string).collect();
+            assert_eq!(texts, ["the object must satisfy the rule \"too small\""]);
+        }
+    });
+    assert_eq!(warnings.0.load(Ordering::Relaxed), 5);
+}
+
+#[test]
+fn functions_and_macros_give_the_results_of_the_api_server() {
+    let set = json!({ "x-kubernetes-list-type": "set", "items": {} });
+    let schema = json!({ "properties": { "a": set, "b": set } });
+    let object = json!({ "a": [1, 2], "b": [2, 1], "map": { "k": "v" }, "text": "äb1" });
+    for rule in [
+        "self.a == self.b && self.b == [1, 2] && [2, 1] == self.b && [1, 2] != self.b",
+        "self.b[0] == 2 && 1 in self.b && size(self.a + self.b) == 2 && self.b.sort() == [1, 2]",
+        "self.a.isSorted() && !self.b.isSorted() && self.a.sum() == 3 && self.b.indexOf(1) == 1",
+        "self.b.min() == 1 && self.a.max() == 2 && self.a.lastIndexOf(3) == -1",
+        "self.?none.first.orValue(1) == 1 && self.map[?'k'].hasValue()",
+        "self.map.all(key, value, key != value) && self.a.map(n, n + 1) == [2, 3]",
+        "bool('T') && !bool('false') && !(double('NaN') < 1.0)",
+        "self.text.indexOf('b') == 1 && self.text.indexOf('b', 9) == -1",
+        r"self.text.find('\\w+') == 'b1' && self.text.findAll('[a-z]') == ['b']",
+        "url('HTTP://localhost:80').getScheme() == 'http' && url('http://a:80').getPort() == '80'",
+        "url('http://[::1]:1').getHost() == '[::1]:1' && url('//[::1]').getHostname() == '::1'",
+        "url('http://a').getEscapedPath() == '' && url('/../ä b').getEscapedPath() == '/../%C3%A4%20b'",
+        "url('/?a=1&a=2#b').getQuery() == {'a': ['1', '2']} && !isURL(' http://a')",
+        "cidr('10.0.0.0/8').containsIP('10.1.1.1') && !isCIDR('10.0.0.0/08')",
+        "quantity('1Ki').add(1) == quantity('1025') && !isQuantity(' 1')",
+        "semver('1.2.3').isLessThan(semver('1.10.0')) && isSemver('v1', true)",
+        "format.dns1123Label().validate('A').hasValue() && !format.named('x').hasValue()",
+        "timestamp('2030-01-31T12:00:00,5Z').getHours('Europe/Berlin') == 13",
+    ] {
+        let check = |rule: &str| violations(&with_rule(schema.clone(), rule), &object, None);
+        assert_eq!(check(rule), [""; 0], "{rule}");
+        // A rule that is skipped would pass the first check too.
+        assert_eq!(check(&format!("!({rule})")), [format!("the object must satisfy `!({rule})`")]);
+    }
+}
+
+#[test]
+fn an_optional_old_value_is_missing_only_in_a_new_object() {
+    let rule = json!({ "rule": "self == oldSelf.orValue(1)", "optionalOldSelf": true });
+    let schema = json!({ "properties": { "size": { "x-kubernetes-validations": [rule] } } });
+    let rules = Compiled::new(schema).unwrap();
+    let stored = json!({ "metadata": { "resourceVersion": "7" }, "size": 2 });
+
+    assert_eq!(rules.violations(&json!({ "size": 1 }), None), []);
+    assert_eq!(rules.violations(&stored, None), []);
+    assert_eq!(rules.violations(&stored, Some(&stored)), []);
+    assert_eq!(rules.violations(&stored, Some(&json!({}))).len(), 1);
+    let found = rules.violations(&json!({ "size": 2 }), None);
+    assert_eq!(found.iter().map(Violation::stops_writing).collect::<Vec<_>>(), [false]);
+}
+
+#[test]
+fn only_a_false_rule_without_optional_values_stops_writing() {
+    for (rule, stops) in [("has(self.a)", true), ("self.?a.hasValue()", false), ("self.a", false)] {
+        let found = Compiled::new(with_rule(json!({}), rule)).unwrap().violations(&json!({}), None);
+        assert_eq!(found.iter().map(Violation::stops_writing).collect::<Vec<_>>(), [stops]);
+    }
+}
+
+/// CEL's logic has three values: an error vanishes only next to an operand that decides the result.
+#[test]
+fn random_conditions_hold_only_if_no_error_decides_them() {
+    let object = json!({ "one": 1, "text": "a", "list": [{}, { "a": 1 }] });
+    let mut random = Random::new(seed());
+    for _ in 0..sample_or_all(100, 3000) {
+        let (rule, expected) = random_condition(&mut random, 3);
+        let message = match expected {
+            Some(true) => None,
+            Some(false) => Some(format!("the object must satisfy `{rule}`")),
+            None => Some(format!("the object has a missing or invalid value for `{rule}`")),
+        };
+        assert_eq!(
+            violations(&with_rule(json!({}), &rule), &object, None),
+            Vec::from_iter(message)
+        );
+    }
+}
+
+/// Returns a rule and its result, which is `None` for an error.
+fn random_condition(random: &mut Random, depth: u8) -> (String, Option<bool>) {
+    if depth == 0 {
+        let (rule, result) = *random.one(&[
+            ("self.one == 1", Some(true)),
+            ("self.list.exists(item, item.a == 1)", Some(true)),
+            ("has(self.none)", Some(false)),
+            ("self.list.all(item, item.a == 2)", Some(false)),
+            ("self.none == 1", None),
+            ("self.text < 1", None),
+            ("int(self.text) == 1", None),
+            ("self.list.exists(item, item.a == 2)", None),
+        ]);
+        return (rule.to_owned(), result);
+    }
+
+    let (left, first) = random_condition(random, depth - 1);
+    let (right, second) = random_condition(random, depth - 1);
+    let fold = |deciding: bool| {
+        if [first, second].contains(&Some(deciding)) { Some(deciding) } else { first.and(second) }
+    };
+    match random.below(4) {
+        0 => (format!("({left} && {right})"), fold(false)),
+        1 => (format!("({left} || {right})"), fold(true)),
+        2 => (format!("[0, 1].exists(n, n == 0 ? {left} : {right})"), fold(true)),
+        _ => (format!("!({left})"), first.map(|truth| !truth)),
+    }
 }
 
 #[test]
@@ -102,6 +226,10 @@ fn an_error_that_the_object_causes_is_a_violation() {
         "[].min() > 0",
         "semver(self.mode).major() > 0",
         "quantity(self.mode).isInteger()",
+        "self.mode.matches('(' + self.mode)",
+        "[9223372036854775807, 1].sum() > 0",
+        "duration('2562047h') + duration('2562047h') > duration('0s')",
+        "timestamp('9999-12-31T23:59:59-01:00').getHours() >= 0",
     ] {
         assert_eq!(
             check(rule),
@@ -112,7 +240,6 @@ fn an_error_that_the_object_causes_is_a_violation() {
         "self.values[0] == 1 || has(self.mode)",
         "self.list.exists(item, item.a == 1)",
         "self.?values.first.orValue(1) == 1",
-        "self.metadata.name != 'a'",
         "string(timestamp('2030-01-31T12:00:00+01:00')) == '2030-01-31T12:00:00+01:00'",
         "timestamp('2030-01-31T12:00:00Z').getHours('Europe/Berlin') == 13",
         "timestamp('2030-01-01T00:30:00+01:00').getFullYear() == 2029",

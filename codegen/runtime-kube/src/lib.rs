@@ -52,7 +52,7 @@
 //! | the rule | `validate` | serialising |
 //! |---|---|---|
 //! | is false | fails | fails |
-//! | is false, and has `.?`, `[?` or `optionalOldSelf` | fails | succeeds |
+//! | is false, and has optional values or a macro with two variables | fails | succeeds |
 //! | fails with an error, such as a missing property | fails | succeeds |
 //! | calls an unknown function, or reads a missing `metadata.name` | warns | warns |
 //!
@@ -68,6 +68,8 @@
 //!
 //! - `+` of two lists with keys, if both have the same key with different values
 //! - unusual numbers in texts, such as `0x1p2`, `1_0` or the quantity `Mi`
+//! - malformed URLs in `getQuery()` and `format.uri()`
+//! - `min()`, `max()` and `isSorted()` of lists of bytes
 //! - the time zone `Local`, and offsets such as `+25:00`
 //!
 //! A violation has the rule's `message`, and not its `messageExpression`, which could show a

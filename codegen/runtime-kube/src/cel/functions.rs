@@ -10,7 +10,9 @@ use counterpart_formats::cel::is_refused_by_go;
 use counterpart_formats::go_url::{self, Url};
 use counterpart_formats::{go_duration, re2};
 
-use super::{library, unordered};
+use super::library;
+use super::program::ENVIRONMENT;
+use super::unordered::ordered;
 use crate::schema::compile_pattern;
 
 /// The functions that only Kubernetes has.
@@ -38,9 +40,13 @@ impl Opaque for UrlText {
 /// Calls a function of [`ADDED`], [`CORRECTED`] or [`library::FUNCTIONS`].
 pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult {
     let is_method = call.this.is_some();
-    let given = call.this.iter().chain(&call.args).cloned().map(unordered::ordered);
+    let given: Vec<_> = call.this.iter().chain(&call.args).cloned().map(ordered).collect();
     let mut arguments: Vec<Value> =
-        given.map(|value| value.as_ref().try_into()).collect::<Result<_, _>>()?;
+        match given.iter().map(|value| value.as_ref().try_into()).collect() {
+            Ok(arguments) => arguments,
+            // An IP address, for example, cannot be converted.
+            Err(error) => return call_interpreter(name, is_method, given).ok_or(error),
+        };
     adapt(name, &mut arguments)?;
 
     if library::FUNCTIONS.split(' ').any(|other| other == name) {
@@ -51,8 +57,10 @@ pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult 
             Some((**text == "T").into())
         }
         // The interpreter refuses an offset beyond the end.
-        ("indexOf" | "lastIndexOf", [Value::String(_), _, _]) => {
-            library::call(name, is_method, &arguments).ok()
+        ("indexOf" | "lastIndexOf", [Value::String(text), _, Value::Int(offset)])
+            if usize::try_from(*offset).is_ok_and(|offset| offset > text.chars().count()) =>
+        {
+            Some(Value::Int(-1))
         }
         ("duration", [Value::String(text)]) => go_duration::nanoseconds(text).map(duration),
         ("timestamp", [Value::String(text)]) => timestamp(text),
@@ -70,7 +78,10 @@ pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult 
             Url::new(text).and_then(|url| part_of_url(name, &url))
         }
         (_, [Value::List(items), rest @ ..]) => of_list(name, items, rest.first()),
-        _ => call_interpreter(name, is_method, arguments),
+        _ => {
+            let adapted = arguments.into_iter().map(|value| value.try_into().map(CowVal::Owned));
+            call_interpreter(name, is_method, adapted.collect::<Result<_, _>>()?)
+        }
     };
     result.ok_or_else(|| invalid_arguments(name))
 }
@@ -98,11 +109,8 @@ fn adapt(name: &str, arguments: &mut [Value]) -> Result<(), ExecutionError> {
     Ok(())
 }
 
-fn call_interpreter(name: &str, is_method: bool, arguments: Vec<Value>) -> Option<Value> {
-    let convert = |value: Value| value.try_into().ok().map(CowVal::Owned);
-    let arguments: Vec<_> = arguments.into_iter().map(convert).collect::<Option<_>>()?;
-    let overload =
-        super::program::ENVIRONMENT.function(name)?.find_overload(is_method, &arguments)?;
+fn call_interpreter(name: &str, is_method: bool, arguments: Vec<CowVal<'_, '_>>) -> Option<Value> {
+    let overload = ENVIRONMENT.function(name)?.find_overload(is_method, &arguments)?;
     overload(arguments).ok()?.as_ref().try_into().ok()
 }
 

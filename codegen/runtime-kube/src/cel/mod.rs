@@ -18,13 +18,9 @@ use cel::ExecutionError;
 use cel::common::types::CelOptional;
 use serde_json::Value;
 
-use self::program::{CONTEXT, Outcome, Program};
+use self::program::{CONTEXT, Outcome, Program, on_large_stack};
 use crate::kind::Kind;
 use crate::violation::{Step, Violation};
-
-/// Without optimisations, the parser needs more than the stack of an ordinary thread for long
-/// rules.
-const PARSER_STACK_BYTES: usize = 64 << 20;
 
 /// The rules of one version of a kind. They are compiled when they are first needed.
 #[derive(Debug, Default)]
@@ -58,13 +54,7 @@ struct Compiled {
 impl Compiled {
     /// Returns `None` if there are no rules.
     fn new(schema: Value) -> Option<Self> {
-        let compile = move || Place::new(&schema).map(|root| Self { schema, root });
-        std::thread::Builder::new()
-            .stack_size(PARSER_STACK_BYTES)
-            .spawn(compile)
-            .ok()?
-            .join()
-            .ok()?
+        on_large_stack(move || Place::new(&schema).map(|root| Self { schema, root }))
     }
 
     fn violations(&self, new: &Value, old: Option<&Value>) -> Vec<Violation> {
@@ -129,9 +119,9 @@ impl Rule {
         })
     }
 
-    /// Such a rule can be false only because the object is a partial one for server-side apply.
-    fn has_optional_values(&self) -> bool {
-        self.is_old_optional || self.program.as_ref().is_some_and(Program::has_optional_values)
+    /// Such a rule may be false merely because the object is a partial one for server-side apply.
+    fn needs_whole_object(&self) -> bool {
+        self.is_old_optional || self.program.as_ref().is_some_and(|program| program.inspects_keys)
     }
 
     /// The API server can generate a name before it checks the rules.
@@ -198,7 +188,7 @@ impl<'v> Walk<'v> {
             let outcome = rule.program.as_ref().map(|program| program.run(&context));
             let (message, stops_writing) = match outcome.unwrap_or(Outcome::Unknown) {
                 Outcome::Holds => continue,
-                Outcome::IsFalse => (rule.message.clone(), !rule.has_optional_values()),
+                Outcome::IsFalse => (rule.message.clone(), !rule.needs_whole_object()),
                 Outcome::Fails(error) if !rule.lacks_name(&error) => {
                     (format!("has a missing or invalid value for `{}`", rule.text), false)
                 }

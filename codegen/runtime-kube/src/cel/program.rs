@@ -11,15 +11,20 @@ use cel::{Context, Env, ExecutionError, FunctionContext, IdedExpr, Value, extens
 
 use super::{functions, library, unordered};
 
-/// The names of functions that [`rewrite`] inserts. No rule can contain a name with `@`.
+/// The names of functions that [`Program::rewrite`] inserts. No rule can contain a name with `@`.
 const ORDERED: &str = "@ordered";
 const IN_RANGE: &str = "@inRange";
+
+/// Without optimisations, the parser and the interpreter need up to 53 KB for each level of a rule.
+const LARGE_STACK_BYTES: usize = 64 << 20;
+
+/// Rules with more levels run on a large stack.
+const MOST_LEVELS: usize = 12;
 
 pub(super) static ENVIRONMENT: LazyLock<Arc<Env>> = LazyLock::new(|| {
     let mut environment = Env::stdlib();
     for extend in [
         extensions::lists,
-        extensions::math,
         extensions::network,
         extensions::sets,
         extensions::strings,
@@ -27,7 +32,8 @@ pub(super) static ENVIRONMENT: LazyLock<Arc<Env>> = LazyLock::new(|| {
     ] {
         extend(&mut environment).expect("the extensions have distinct functions");
     }
-    for (name, function) in [(ORDERED, ordered as Function), (IN_RANGE, in_range)] {
+    let ordered: Function = |mut arguments| Ok(unordered::ordered(arguments.remove(0)));
+    for (name, function) in [(ORDERED, ordered), (IN_RANGE, in_range)] {
         environment.add_overload(name, name, vec![DYN_TYPE], function).expect("the name is new");
     }
     Arc::new(environment)
@@ -48,8 +54,14 @@ pub(super) static CONTEXT: LazyLock<Context<'static, 'static>> = LazyLock::new(|
     context
 });
 
-#[derive(Debug)]
-pub(super) struct Program(IdedExpr);
+#[derive(Debug, Default)]
+pub(super) struct Program {
+    expression: IdedExpr,
+    is_deep: bool,
+    /// Set by optional values and by macros with two variables, which ask for the keys that an
+    /// object has.
+    pub(super) inspects_keys: bool,
+}
 
 pub(super) enum Outcome {
     Holds,
@@ -61,51 +73,63 @@ pub(super) enum Outcome {
 }
 
 impl Program {
+    /// It needs a large stack.
     pub(super) fn compile(text: &str) -> Option<Self> {
         // If the parser panics, only this rule is lost.
         let mut expression = catch_unwind(|| ENVIRONMENT.parser().parse(text).ok()).ok()??;
-        rewrite(&mut expression);
-        Some(Self(expression))
-    }
-
-    pub(super) fn has_optional_values(&self) -> bool {
-        let references = self.0.references();
-        [operators::OPT_SELECT, operators::OPT_INDEX]
-            .iter()
-            .any(|name| references.has_function(name))
+        let mut program = Self::default();
+        program.rewrite(&mut expression, 1);
+        Some(Self { expression, ..program })
     }
 
     /// The API server has checked the types of each rule. So an error is caused by the object,
     /// unless it names an unknown function or type.
     pub(super) fn run(&self, context: &Context<'_, '_>) -> Outcome {
         // kube's library panics if a quantity overflows.
-        match catch_unwind(AssertUnwindSafe(|| context.resolve(&self.0))) {
-            Ok(Ok(Value::Bool(true))) => Outcome::Holds,
-            Ok(Ok(Value::Bool(false))) => Outcome::IsFalse,
-            Ok(Ok(_) | Err(ExecutionError::UndeclaredReference(_)))
-            | Ok(Err(ExecutionError::UnexpectedType { .. }))
-            | Err(_) => Outcome::Unknown,
-            Ok(Err(error)) => Outcome::Fails(error),
+        let run = || catch_unwind(AssertUnwindSafe(|| context.resolve(&self.expression))).ok();
+        match if self.is_deep { on_large_stack(run) } else { run() } {
+            Some(Ok(Value::Bool(true))) => Outcome::Holds,
+            Some(Ok(Value::Bool(false))) => Outcome::IsFalse,
+            Some(
+                Err(ExecutionError::UndeclaredReference(_) | ExecutionError::UnexpectedType { .. })
+                | Ok(_),
+            )
+            | None => Outcome::Unknown,
+            Some(Err(error)) => Outcome::Fails(error),
+        }
+    }
+
+    /// Changes the calls for which the interpreter's result would differ from the API server's.
+    fn rewrite(&mut self, expression: &mut IdedExpr, level: usize) {
+        self.is_deep |= level > MOST_LEVELS;
+        for operand in operands(&mut expression.expr) {
+            self.rewrite(operand, level + 1);
+        }
+
+        if let Expr::Comprehension(parts) = &expression.expr {
+            self.inspects_keys |= parts.iter_var2.is_some();
+        }
+        let Expr::Call(call) = &mut expression.expr else { return };
+        match (call.func_name.as_str(), call.args.as_mut_slice()) {
+            (operators::OPT_SELECT | operators::OPT_INDEX, _) => self.inspects_keys = true,
+            // The left list decides whether the order matters. An ordinary one only knows its like.
+            (operators::EQUALS | operators::NOT_EQUALS, [_, right]) => wrap(right, ORDERED),
+            // The interpreter has to recognise this step of `map` and `filter`, to append in place.
+            (operators::ADD, [_, IdedExpr { expr: Expr::List(_), .. }]) => {}
+            (operators::ADD | operators::SUBSTRACT, _) => wrap(expression, IN_RANGE),
+            (name, _) if functions::CORRECTED.split(' ').any(|corrected| corrected == name) => {
+                call.func_name.insert(0, '@');
+            }
+            _ => {}
         }
     }
 }
 
-/// Changes the calls for which the interpreter's result would differ from the API server's.
-fn rewrite(expression: &mut IdedExpr) {
-    operands(&mut expression.expr).into_iter().for_each(rewrite);
-
-    let Expr::Call(call) = &mut expression.expr else { return };
-    match (call.func_name.as_str(), call.args.as_mut_slice()) {
-        // The left list decides whether the order matters, and an ordinary one only knows its like.
-        (operators::EQUALS | operators::NOT_EQUALS, [_, right]) => wrap(right, ORDERED),
-        // The interpreter has to recognise this step of `map` and `filter`, to append in place.
-        (operators::ADD, [_, IdedExpr { expr: Expr::List(_), .. }]) => {}
-        (operators::ADD | operators::SUBSTRACT, _) => wrap(expression, IN_RANGE),
-        (name, _) if functions::CORRECTED.split(' ').any(|corrected| corrected == name) => {
-            call.func_name.insert(0, '@');
-        }
-        _ => {}
-    }
+pub(super) fn on_large_stack<T: Send>(work: impl FnOnce() -> Option<T> + Send) -> Option<T> {
+    std::thread::scope(|scope| {
+        let thread = std::thread::Builder::new().stack_size(LARGE_STACK_BYTES);
+        thread.spawn_scoped(scope, work).ok()?.join().ok()?
+    })
 }
 
 fn operands(expression: &mut Expr) -> Vec<&mut IdedExpr> {
@@ -135,10 +159,6 @@ fn operands(expression: &mut Expr) -> Vec<&mut IdedExpr> {
 fn wrap(expression: &mut IdedExpr, function: &str) {
     let args = vec![std::mem::take(expression)];
     expression.expr = Expr::Call(CallExpr { func_name: function.to_owned(), target: None, args });
-}
-
-fn ordered<'b, 'v>(mut arguments: Vec<CowVal<'b, 'v>>) -> Result<CowVal<'b, 'v>, ExecutionError> {
-    Ok(unordered::ordered(arguments.remove(0)))
 }
 
 /// A duration of Go has at most 292 years.

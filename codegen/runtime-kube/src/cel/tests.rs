@@ -112,6 +112,8 @@ fn functions_and_macros_give_the_results_of_the_api_server() {
     let object = json!({ "a": [1, 2], "b": [2, 1], "map": { "k": "v" }, "text": "äb1" });
     for rule in [
         "self.a == self.b && self.b == [1, 2] && [2, 1] == self.b && [1, 2] != self.b",
+        "self.b + [3, 3] == [1, 2, 3] && self.text.lastIndexOf('b', 9) == -1",
+        "string(cidr('10.0.0.1/8').masked()) == '10.0.0.0/8' && string(1) == '1'",
         "self.b[0] == 2 && 1 in self.b && size(self.a + self.b) == 2 && self.b.sort() == [1, 2]",
         "self.a.isSorted() && !self.b.isSorted() && self.a.sum() == 3 && self.b.indexOf(1) == 1",
         "self.b.min() == 1 && self.a.max() == 2 && self.a.lastIndexOf(3) == -1",
@@ -153,8 +155,20 @@ fn an_optional_old_value_is_missing_only_in_a_new_object() {
 }
 
 #[test]
-fn only_a_false_rule_without_optional_values_stops_writing() {
-    for (rule, stops) in [("has(self.a)", true), ("self.?a.hasValue()", false), ("self.a", false)] {
+fn a_long_rule_fits_into_the_stack() {
+    let rule = format!("{} <= 1", ["(has(self.a) ? 1 : 0)"; 90].join(" + "));
+    let check = |object| violations(&with_rule(json!({}), &rule), &object, None).len();
+    assert_eq!((check(json!({})), check(json!({ "a": 1 }))), (0, 1));
+}
+
+#[test]
+fn only_some_violations_stop_writing() {
+    for (rule, stops) in [
+        ("has(self.a)", true),
+        ("self.?a.hasValue()", false),
+        ("self.exists(key, value, key == 'a')", false),
+        ("self.a", false),
+    ] {
         let found = Compiled::new(with_rule(json!({}), rule)).unwrap().violations(&json!({}), None);
         assert_eq!(found.iter().map(Violation::stops_writing).collect::<Vec<_>>(), [stops]);
     }

@@ -2,10 +2,10 @@
 
 use std::any::Any;
 
-use cel::ExecutionError;
 use cel::common::traits::{Adder, Container, Indexer, Iterable, Sizer};
 use cel::common::types::{CelList, Type};
 use cel::common::value::{CowVal, StaticVal, Val};
+use cel::{ExecutionError, Value};
 
 #[derive(Debug, Clone)]
 pub(super) struct Unordered(pub(super) CelList<'static>);
@@ -36,10 +36,11 @@ impl Val for Unordered {
     }
 
     fn equals(&self, other: &dyn Val) -> bool {
-        items(other).is_some_and(|others| {
-            others.len() == self.0.len()
-                && others.into_iter().all(|item| self.0.contains(item) == Ok(true))
-        })
+        let Some(others) = items(other) else { return false };
+        // Searching is slow, and most items are in the same place.
+        let mut pairs = self.0.inner().iter().zip(&others);
+        others.len() == self.0.len()
+            && pairs.all(|(own, item)| own.equals(*item) || self.0.contains(*item) == Ok(true))
     }
 
     fn as_adder<'b, 'v>(&'b self) -> Option<&'b (dyn Adder + 'v)> {
@@ -77,12 +78,17 @@ impl Adder for Unordered {
     where
         Self: 'v,
     {
-        let mut union: Vec<Box<dyn Val + 'v>> = self.0.clone().into_inner();
-        for item in items(other).unwrap_or_default() {
-            if !self.0.contains(item)? {
+        // The result must not borrow from the rule.
+        let other: Box<dyn Val> = match other.downcast_ref::<Self>() {
+            Some(list) => Box::new(list.clone()),
+            None => Value::try_from(other)?.try_into()?,
+        };
+        let mut union = self.0.clone().into_inner();
+        for item in items(other.as_ref()).unwrap_or_default() {
+            if !union.iter().any(|own| own.equals(item)) {
                 union.push(item.clone_as_boxed());
             }
         }
-        Ok(CowVal::owned(CelList::from(union)))
+        Ok(CowVal::owned(Self(union.into())))
     }
 }

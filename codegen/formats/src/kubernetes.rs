@@ -70,6 +70,9 @@ pub fn allows(format: &str, text: &str) -> bool {
 #[doc(hidden)]
 pub fn refuses(format: &str, text: &str) -> bool {
     match format {
+        "byte" => text.is_empty(),
+        "cidr" => text.contains('+'),
+        "ssn" => text.len() != 11,
         "uri" => !go_url::is_request_uri(text),
         "email" => !has_mailbox(text),
         "hostname" => match text.rsplit_once('.') {
@@ -310,6 +313,9 @@ mod tests {
                 "*|/a b|//a b|mailto:a b|http://u:p@[::1]:80/%41?%|http://ä/#a|http://",
                 "http://a b|http://a:x|http://a/%zz|http://a#b|http://[a]|http://%41|/a\n",
             ),
+            ("byte", "YQ==", ""),
+            ("cidr", "10.0.0.0/8", "10.0.0.0/+8"),
+            ("ssn", "000 12-3456", "000123456"),
             ("email", "a.b@c|Ada <a@b.c>|a@b (Ada)", "a b@c|a@b@c|a..b@c|a@b.|a@b, c@d"),
             ("hostname", "localhost|a-b|my-host.example", "my-host|a.b1|a.b|a-.com"),
             ("mac", "00-1a-2b-3c-4d-5e|001a.2b3c.4d5e", "00:1a-2b:3c:4d:5e|00:1a:2b:3c:4d:5e:6f"),

@@ -54,26 +54,35 @@
 //! | is false | fails | fails |
 //! | is false, and has optional values or a macro with two variables | fails | succeeds |
 //! | fails with an error, such as a missing property | fails | succeeds |
-//! | calls an unknown function, or reads a missing `metadata.name` | warns | warns |
+//! | cannot be decided here | warns | warns |
 //!
 //! Serialising is more lenient, since the object may be a partial one for server-side apply. The
-//! warning is an event of `tracing`, once for each rule; such a rule is left to the API server.
+//! warning is an event of `tracing`, once for each rule, and leaves the rule to the API server.
+//! These cannot be decided: `first()`, `last()`, unwrapping a list of optional values, whether a
+//! quantity is an integer, a missing `metadata.name`, and the sum of no durations or fractions.
 //!
 //! Rules with `oldSelf` apply if an object still has the `resourceVersion` that it was read with,
-//! and in `validate_update(&before, &after)`. Those with `optionalOldSelf` also apply to an object
+//! and in the function [`validate_update`]. Those with `optionalOldSelf` also apply to an object
 //! without a `resourceVersion`, which counts as new.
-//!
-//! The API server has the last word. Only it limits the cost of rules, and its results can differ
-//! in these cases:
-//!
-//! - `+` of two lists with keys, if both have the same key with different values
-//! - unusual numbers in texts, such as `0x1p2`, `1_0` or the quantity `Mi`
-//! - malformed URLs in `getQuery()` and `format.uri()`
-//! - `min()`, `max()` and `isSorted()` of lists of bytes
-//! - the time zone `Local`, and offsets such as `+25:00`
 //!
 //! A violation has the rule's `message`, and not its `messageExpression`, which could show a
 //! secret.
+//!
+//! # Differences from the API server
+//!
+//! The checks follow Kubernetes 1.34, which has the last word. These differences are known:
+//!
+//! - Only the API server checks `metadata`, the syntax of an embedded `apiVersion` and `kind`, email
+//!   addresses with quotes or comments, and the cost of rules.
+//! - It removes unknown properties first, and the status of a new object. Here they count, for
+//!   example for `minProperties`.
+//! - In an update, it lets unchanged invalid values through. Serialising does too, but `validate`
+//!   and [`validate_update`] report them.
+//! - It ignores `int32`, `k8s-short-name` and `k8s-long-name`. It refuses integers beyond 64 bits,
+//!   and `1.0` for an integer that a rule reads. If a number has no fraction, it cuts off those of
+//!   `minimum`, `maximum` and `multipleOf`.
+//! - Unusual input to a function of CEL can have another result, such as the number `0x1p2`, the
+//!   quantity `Mi`, the time zone `Local`, a query with `;`, or `min()` of a list of bytes.
 
 #![warn(missing_docs)]
 

@@ -24,6 +24,8 @@ pub struct Schema {
     r#type: Option<String>,
     #[serde(rename = "x-kubernetes-int-or-string")]
     int_or_string: bool,
+    #[serde(rename = "x-kubernetes-embedded-resource")]
+    embedded_resource: bool,
     nullable: bool,
     default: Option<Value>,
     r#enum: Vec<Value>,
@@ -157,6 +159,11 @@ impl<'v> Check<'v> {
         self.found.push(Violation::new(&self.path, message.into(), value));
     }
 
+    /// For the API server's finer rules, which do not stop serialising.
+    fn report_to_validate(&mut self, value: &Value, message: impl Into<String>) {
+        self.found.push(Violation::new(&self.path, message.into(), value).stop_writing_if(false));
+    }
+
     fn within(&mut self, step: Step<'v>, check: impl FnOnce(&mut Self)) {
         self.path.push(step);
         check(self);
@@ -165,6 +172,9 @@ impl<'v> Check<'v> {
 
     fn value(&mut self, schema: &'v Schema, value: &'v Value) {
         if value.is_null() && schema.nullable {
+            if !schema.r#enum.is_empty() {
+                self.report_to_validate(value, "must not be `null`, since it has an `enum`");
+            }
             return;
         }
         if let Some(words) = schema.missed_type(value) {
@@ -216,11 +226,11 @@ impl<'v> Check<'v> {
         }
 
         let Some(format) = &schema.format else { return };
-        let is_allowed = kubernetes::allows(format, text);
-        if !is_allowed || kubernetes::refuses(format, text) {
-            let message = format!("must have the format `{format}`");
-            self.found
-                .push(Violation::new(&self.path, message, value).stop_writing_if(!is_allowed));
+        let message = || format!("must have the format `{format}`");
+        if !kubernetes::allows(format, text) {
+            self.report(value, message());
+        } else if kubernetes::refuses(format, text) {
+            self.report_to_validate(value, message());
         }
     }
 
@@ -280,6 +290,10 @@ impl<'v> Check<'v> {
         );
         for name in schema.required.iter().filter(|name| !object.contains_key(*name)) {
             self.within(Step::Property(name), |check| check.report(&Value::Null, "is required"));
+        }
+        let lacks = |name| object.get(name).is_none_or(|text| text == "");
+        if schema.embedded_resource && (lacks("apiVersion") || lacks("kind")) {
+            self.report_to_validate(value, "must have `apiVersion` and `kind`");
         }
         for (name, inner) in object {
             if let Some(schema) = schema.of_property(name) {

@@ -14,6 +14,7 @@ kind! {
         pub size: Option<i64> = optional "size",
         pub copies: Option<i64> = optional "copies",
         pub server: Option<String> = optional "server",
+        pub template: Option<Value> = optional "template",
     }
     names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
     definition: "
@@ -30,7 +31,9 @@ spec:
                 - { rule: self % 2 == 0, message: sizes are even }
                 - { rule: self >= oldSelf, message: disks only grow }
 ",
-    schema: r#"{"properties":{"size":{"default":4},"server":{"format":"uri"}}}"#,
+    schema: r#"{"properties":{"size":{"default":4},"server":{"format":"uri"},
+        "template":{"x-kubernetes-embedded-resource":true,
+            "properties":{"mode":{"nullable":true,"enum":["a"]}}}}}"#,
 }
 
 fn stored(size: i64) -> Disk {
@@ -89,4 +92,18 @@ fn a_url_that_go_cannot_parse_fails_validation_but_not_writing() {
     assert_eq!(disk("nfs://a b").validate().unwrap_err().to_string(), malformed);
     assert_eq!(write(&disk("nfs://a b")), Ok(Value::Null));
     assert_eq!(write(&disk("a")), Err(format!("invalid Disk: {malformed}")));
+}
+
+#[test]
+fn an_embedded_resource_needs_its_kind_and_an_enum_refuses_null() {
+    let disk = |template| Disk { template: Some(template), ..Disk::new("a") };
+    assert_eq!(disk(json!({ "apiVersion": "v1", "kind": "Pod" })).validate(), Ok(()));
+
+    let invalid = disk(json!({ "kind": "Pod", "mode": null }));
+    assert_eq!(
+        invalid.validate().unwrap_err().to_string(),
+        "`template` must have `apiVersion` and `kind`; \
+         `template.mode` must not be `null`, since it has an `enum`"
+    );
+    assert_eq!(write(&invalid), Ok(Value::Null));
 }

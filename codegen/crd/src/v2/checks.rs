@@ -53,6 +53,7 @@ fn values(schema: &Schema) -> Vec<(&'static str, Literal)> {
         Flag::ExclusiveMinimum,
         Flag::ExclusiveMaximum,
         Flag::UniqueItems,
+        Flag::EmbeddedResource,
     ];
     values.extend(
         checked

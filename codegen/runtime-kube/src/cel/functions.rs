@@ -8,7 +8,7 @@ use cel::{ExecutionError, FunctionContext, ResolveResult, Value};
 use chrono::{DateTime, SecondsFormat, TimeDelta};
 use counterpart_formats::cel::is_refused_by_go;
 use counterpart_formats::go_url::{self, Url};
-use counterpart_formats::{go_duration, re2};
+use counterpart_formats::{go_duration, kubernetes, re2};
 
 use super::library;
 use super::program::ENVIRONMENT;
@@ -17,7 +17,8 @@ use crate::schema::compile_pattern;
 
 /// The functions that only Kubernetes has.
 pub(super) const ADDED: &str = "isSorted sum min max url isURL getScheme getHost getHostname \
-                                getPort getEscapedPath getQuery";
+                                getPort getEscapedPath getQuery format.uri format.uuid format.byte \
+                                format.date format.datetime";
 
 /// The functions of the interpreter that differ for some arguments.
 pub(super) const CORRECTED: &str = "bool double duration string timestamp uint matches indexOf \
@@ -49,10 +50,16 @@ pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult 
         };
     adapt(name, &mut arguments)?;
 
-    if library::FUNCTIONS.split(' ').any(|other| other == name) {
-        return library::call(name, is_method, &arguments);
-    }
     let result = match (name, arguments.as_slice()) {
+        // A format that schemas have too is represented by its name.
+        ("validate", [Value::String(format), Value::String(text)]) => {
+            let is_valid = kubernetes::allows(format, text) && !kubernetes::refuses(format, text);
+            Some(library::optional((!is_valid).then(|| vec!["invalid"].into())))
+        }
+        _ if library::FUNCTIONS.split(' ').any(|other| other == name) => {
+            library::call(name, is_method, &arguments).ok()
+        }
+        (_, []) => name.strip_prefix("format.").map(Value::from),
         ("bool", [Value::String(text)]) if ["T", "F"].contains(&text.as_str()) => {
             Some((**text == "T").into())
         }
@@ -104,9 +111,19 @@ fn adapt(name: &str, arguments: &mut [Value]) -> Result<(), ExecutionError> {
         ("quantity" | "isQuantity", [Value::String(text)]) if text.trim() != text.as_str() => {
             *text = Arc::default();
         }
+        ("semver" | "isSemver", [Value::String(text), _]) if is_beyond_repair(text) => {
+            *text = Arc::default();
+        }
         _ => {}
     }
     Ok(())
+}
+
+/// The library would also normalise the versions `1.2.3.4` and `1.2-rc1`.
+fn is_beyond_repair(version: &str) -> bool {
+    let (numbers, suffix) = version.split_at(version.find(['-', '+']).unwrap_or(version.len()));
+    let count = numbers.split('.').count();
+    count > 3 || count < 3 && !suffix.is_empty()
 }
 
 fn call_interpreter(name: &str, is_method: bool, arguments: Vec<CowVal<'_, '_>>) -> Option<Value> {

@@ -55,8 +55,10 @@ pub(super) fn value(schema: &Value, written: &Value) -> Shown {
             let mut shown = HashMap::new();
             for (name, inner) in object {
                 match schema["properties"].get(name) {
-                    // `has` is false for a property that is `null`.
-                    Some(_) if inner.is_null() => {}
+                    // `has` is false for a property that is `null`, but `==` notices it.
+                    Some(own) if inner.is_null() => {
+                        shown.insert(format!("null {name}").into(), value(own, inner));
+                    }
                     Some(own) => insert_property(&mut shown, name, value(own, inner)),
                     None => drop(shown.insert(name.clone().into(), value(element_schema, inner))),
                 }

@@ -14,8 +14,7 @@ pub(super) const FUNCTIONS: &str = "quantity isQuantity isInteger asInteger asAp
     sign add sub isGreaterThan isLessThan compareTo semver isSemver major minor patch validate \
     format.named format.dns1123Label format.dns1123Subdomain format.dns1035Label \
     format.dns1123LabelPrefix format.dns1123SubdomainPrefix format.dns1035LabelPrefix \
-    format.qualifiedName format.labelValue format.uri format.uuid format.byte format.date \
-    format.datetime find findAll";
+    format.qualifiedName format.labelValue find findAll";
 
 static CONTEXT: LazyLock<older::Context<'static>> =
     LazyLock::new(|| older::Context::default().with_all());
@@ -45,7 +44,7 @@ pub(super) fn call(name: &str, is_method: bool, arguments: &[Value]) -> ResolveR
     match context.resolve(&call).map_err(|error| ExecutionError::function_error(name, error))? {
         // The library returns the format or `null`, and the API server an optional value.
         format if name == "format.named" => {
-            Ok(optional(Some(&format).filter(|format| **format != older::Value::Null)))
+            Ok(optional((format != older::Value::Null).then(|| from_older(&format))))
         }
         result => Ok(from_older(&result)),
     }
@@ -74,13 +73,12 @@ fn from_older(value: &older::Value) -> Value {
             entries.collect::<HashMap<_, _>>().into()
         }
         _ => match <&older::objects::OptionalValue>::try_from(value) {
-            Ok(inner) => optional(inner.value()),
+            Ok(inner) => optional(inner.value().map(from_older)),
             Err(_) => Value::Opaque(Arc::new(Foreign(value.clone()))),
         },
     }
 }
 
-fn optional(inner: Option<&older::Value>) -> Value {
-    let inner = inner.map(from_older);
+pub(super) fn optional(inner: Option<Value>) -> Value {
     Value::Opaque(Arc::new(inner.map_or_else(OptionalValue::none, OptionalValue::of)))
 }

@@ -124,10 +124,23 @@ impl Rule {
         self.is_old_optional || self.program.as_ref().is_some_and(|program| program.inspects_keys)
     }
 
-    /// The API server can generate a name before it checks the rules.
-    fn lacks_name(&self, error: &ExecutionError) -> bool {
-        let ExecutionError::NoSuchKey(key) = error else { return false };
-        self.text.contains("metadata.name") && ["metadata", "name"].contains(&key.as_str())
+    /// Returns true for an outcome that the API server may not get.
+    fn doubts(&self, outcome: &Outcome) -> bool {
+        let has = |part| self.text.contains(part);
+        match outcome {
+            // For the API server, `1.5Gi` and `2000m` are no integers.
+            Outcome::Holds => has("isInteger") || has("asInteger"),
+            Outcome::IsFalse => false,
+            // It can generate a name before it checks the rules.
+            Outcome::Fails(ExecutionError::NoSuchKey(key)) => {
+                has("metadata.name") && ["metadata", "name"].contains(&key.as_str())
+            }
+            // The sum of an empty list is an integer here, whatever the type of the items is.
+            Outcome::Fails(
+                ExecutionError::NoSuchOverload(_) | ExecutionError::UnsupportedBinaryOperator(..),
+            ) => has(".sum()"),
+            Outcome::Fails(_) => false,
+        }
     }
 }
 
@@ -185,14 +198,14 @@ impl<'v> Walk<'v> {
                 }
             }
 
-            let outcome = rule.program.as_ref().map(|program| program.run(&context));
-            let (message, stops_writing) = match outcome.unwrap_or(Outcome::Unknown) {
-                Outcome::Holds => continue,
-                Outcome::IsFalse => (rule.message.clone(), !rule.needs_whole_object()),
-                Outcome::Fails(error) if !rule.lacks_name(&error) => {
+            let outcome = rule.program.as_ref().and_then(|program| program.run(&context));
+            let (message, stops_writing) = match outcome.filter(|outcome| !rule.doubts(outcome)) {
+                Some(Outcome::Holds) => continue,
+                Some(Outcome::IsFalse) => (rule.message.clone(), !rule.needs_whole_object()),
+                Some(Outcome::Fails(_)) => {
                     (format!("has a missing or invalid value for `{}`", rule.text), false)
                 }
-                Outcome::Fails(_) | Outcome::Unknown => {
+                None => {
                     rule.warning.call_once(|| {
                         tracing::warn!(rule = rule.text, "only the API server can check this rule");
                     });

@@ -66,10 +66,7 @@ pub(super) struct Program {
 pub(super) enum Outcome {
     Holds,
     IsFalse,
-    /// The API server gets the error too.
     Fails(ExecutionError),
-    /// The interpreter lacks something that the rule needs.
-    Unknown,
 }
 
 impl Program {
@@ -82,20 +79,20 @@ impl Program {
         Some(Self { expression, ..program })
     }
 
-    /// The API server has checked the types of each rule. So an error is caused by the object,
-    /// unless it names an unknown function or type.
-    pub(super) fn run(&self, context: &Context<'_, '_>) -> Outcome {
+    /// Returns `None` if the interpreter lacks a function or a type. The API server has checked the
+    /// types of each rule, so other errors are caused by the object.
+    pub(super) fn run(&self, context: &Context<'_, '_>) -> Option<Outcome> {
         // kube's library panics if a quantity overflows.
         let run = || catch_unwind(AssertUnwindSafe(|| context.resolve(&self.expression))).ok();
-        match if self.is_deep { on_large_stack(run) } else { run() } {
-            Some(Ok(Value::Bool(true))) => Outcome::Holds,
-            Some(Ok(Value::Bool(false))) => Outcome::IsFalse,
-            Some(
-                Err(ExecutionError::UndeclaredReference(_) | ExecutionError::UnexpectedType { .. })
-                | Ok(_),
-            )
-            | None => Outcome::Unknown,
-            Some(Err(error)) => Outcome::Fails(error),
+        let result = if self.is_deep { on_large_stack(run) } else { run() };
+        match result? {
+            Ok(Value::Bool(true)) => Some(Outcome::Holds),
+            Ok(Value::Bool(false)) => Some(Outcome::IsFalse),
+            Ok(_)
+            | Err(ExecutionError::UndeclaredReference(_) | ExecutionError::UnexpectedType { .. }) => {
+                None
+            }
+            Err(error) => Some(Outcome::Fails(error)),
         }
     }
 
@@ -113,7 +110,8 @@ impl Program {
         match (call.func_name.as_str(), call.args.as_mut_slice()) {
             (operators::OPT_SELECT | operators::OPT_INDEX, _) => self.inspects_keys = true,
             // The left list decides whether the order matters. An ordinary one only knows its like.
-            (operators::EQUALS | operators::NOT_EQUALS, [_, right]) => wrap(right, ORDERED),
+            (operators::EQUALS | operators::NOT_EQUALS, [_, operand])
+            | (operators::IN, [operand, _]) => wrap(operand, ORDERED),
             // The interpreter has to recognise this step of `map` and `filter`, to append in place.
             (operators::ADD, [_, IdedExpr { expr: Expr::List(_), .. }]) => {}
             (operators::ADD | operators::SUBSTRACT, _) => wrap(expression, IN_RANGE),

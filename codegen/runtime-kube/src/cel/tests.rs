@@ -90,6 +90,8 @@ fn a_rule_that_cannot_be_evaluated_gives_one_warning() {
         { "rule": "self" },
         { "rule": "self == Point{x: 1}" },
         { "rule": "self.metadata.name != 'a'" },
+        { "rule": "quantity('1.5Gi').isInteger()" },
+        { "rule": "[].sum() < duration('1h')" },
         { "rule": "self.a > 2", "message": "too small", "messageExpression": "string(self.a)" },
     ] });
     let rules = Compiled::new(schema).unwrap();
@@ -102,7 +104,7 @@ fn a_rule_that_cannot_be_evaluated_gives_one_warning() {
             assert_eq!(texts, ["the object must satisfy the rule \"too small\""]);
         }
     });
-    assert_eq!(warnings.0.load(Ordering::Relaxed), 5);
+    assert_eq!(warnings.0.load(Ordering::Relaxed), 7);
 }
 
 #[test]
@@ -114,6 +116,8 @@ fn functions_and_macros_give_the_results_of_the_api_server() {
         "self.a == self.b && self.b == [1, 2] && [2, 1] == self.b && [1, 2] != self.b",
         "self.b + [3, 3] == [1, 2, 3] && self.text.lastIndexOf('b', 9) == -1",
         "string(cidr('10.0.0.1/8').masked()) == '10.0.0.0/8' && string(1) == '1'",
+        "self.a in [[1, 2]] && !isSemver('1.2.3.4', true) && !isSemver('1.2-rc1', true)",
+        "format.uri().validate('//h:port') == optional.none() && format.byte().validate('').hasValue()",
         "self.b[0] == 2 && 1 in self.b && size(self.a + self.b) == 2 && self.b.sort() == [1, 2]",
         "self.a.isSorted() && !self.b.isSorted() && self.a.sum() == 3 && self.b.indexOf(1) == 1",
         "self.b.min() == 1 && self.a.max() == 2 && self.a.lastIndexOf(3) == -1",
@@ -262,6 +266,15 @@ fn an_error_that_the_object_causes_is_a_violation() {
     ] {
         assert_eq!(check(rule), [""; 0], "{rule}");
     }
+}
+
+#[test]
+fn a_property_that_is_null_differs_from_a_missing_one() {
+    let schema =
+        with_rule(json!({ "properties": { "a": { "nullable": true } } }), "self == oldSelf");
+    let null = json!({ "a": null });
+    assert_eq!(violations(&schema, &null, Some(&null)), [""; 0]);
+    assert_eq!(violations(&schema, &null, Some(&json!({}))).len(), 1);
 }
 
 #[test]

@@ -78,9 +78,9 @@
 //!   example for `minProperties`.
 //! - In an update, it lets unchanged invalid values through. Serialising does too, but `validate`
 //!   and [`validate_update`] report them.
-//! - It ignores `int32`, `k8s-short-name` and `k8s-long-name`. It refuses integers beyond 64 bits,
-//!   and `1.0` for an integer that a rule reads. If a number has no fraction, it cuts off those of
-//!   `minimum`, `maximum` and `multipleOf`.
+//! - It ignores `int32`, `k8s-short-name` and `k8s-long-name`. It refuses `1.0` for an integer
+//!   that a rule reads. If a number has no fraction, it cuts off those of `minimum`, `maximum` and
+//!   `multipleOf`.
 //! - Unusual input to a function of CEL can have another result, such as the number `0x1p2`, the
 //!   quantity `Mi`, the time zone `Local`, a query with `;`, or `min()` of a list of bytes.
 

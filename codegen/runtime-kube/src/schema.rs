@@ -235,6 +235,10 @@ impl<'v> Check<'v> {
     }
 
     fn number(&mut self, schema: &Schema, value: &Value, number: f64) {
+        let is_too_large = !value.is_i64() && number.abs() >= 2_f64.powi(63);
+        if is_too_large && schema.r#type.as_deref() == Some("integer") {
+            self.report_to_validate(value, "must be an integer of 64 bits");
+        }
         match schema.minimum {
             Some(limit) if schema.exclusive_minimum && number <= limit => {
                 self.report(value, format!("must be greater than {limit}"));
@@ -342,11 +346,13 @@ mod tests {
         {"type":"integer"} | 1.0 | 1.5 | must be an integer
         {"type":"integer","format":"int32"} | 2147483647 | 2147483648 | must be an integer of 32 bits
         {"x-kubernetes-int-or-string":true} | "5%" | true | must be an integer or a string
-        {"type":"string","nullable":true,"enum":["a"]} | null | "b" | must be one of "a"
+        {"type":"string","nullable":true} | null | 1 | must be a string
+        {"type":"string","enum":["a"]} | "a" | "b" | must be one of "a"
         {"enum":[1,2]} | 2.0 | 3 | must be one of 1, 2
         {"minimum":1,"exclusiveMinimum":true} | 1.5 | 1 | must be greater than 1
         {"minimum":1} | 1 | 0 | must be at least 1
         {"maximum":1,"exclusiveMaximum":true} | 0 | 1 | must be less than 1
+        {"type":"integer"} | 9223372036854775807 | 9223372036854775808 | must be an integer of 64 bits
         {"maximum":1} | 1 | 2 | must be at most 1
         {"multipleOf":0.1} | 0.3 | 0.35 | must be a multiple of 0.1
         {"maxLength":2} | "äö" | "abc" | must have at most 2 characters

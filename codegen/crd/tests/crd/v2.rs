@@ -71,6 +71,14 @@ fn types_of_k8s_openapi_are_used_only_where_they_hold_everything() {
 }
 
 #[test]
+fn the_checks_know_an_embedded_resource() {
+    let template = "template: { type: object, x-kubernetes-embedded-resource: true }";
+    let output = of_file(&with_properties(template), Interface::V2);
+    let code = output.file("src/example_com/v1/greeting.rs");
+    assert!(code.contains(r#""x-kubernetes-embedded-resource":true"#), "{code}");
+}
+
+#[test]
 fn there_is_one_diagnostic_for_each_kind_of_finding() {
     let text = with_properties(
         "a: { type: string, x-kubernetes-validations: [{ rule: self != 'a' }], pattern: '(?!a)' }

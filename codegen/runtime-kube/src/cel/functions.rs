@@ -64,8 +64,11 @@ pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult 
             Some((**text == "T").into())
         }
         // The interpreter refuses an offset beyond the end.
-        ("indexOf" | "lastIndexOf", [Value::String(text), _, Value::Int(offset)])
-            if usize::try_from(*offset).is_ok_and(|offset| offset > text.chars().count()) =>
+        (
+            "indexOf" | "lastIndexOf",
+            [Value::String(text), Value::String(part), Value::Int(offset)],
+        ) if !part.is_empty()
+            && usize::try_from(*offset).is_ok_and(|offset| offset >= text.chars().count()) =>
         {
             Some(Value::Int(-1))
         }

@@ -124,7 +124,7 @@ fn functions_and_macros_give_the_results_of_the_api_server() {
         "self.?none.first.orValue(1) == 1 && self.map[?'k'].hasValue()",
         "self.map.all(key, value, key != value) && self.a.map(n, n + 1) == [2, 3]",
         "bool('T') && !bool('false') && !(double('NaN') < 1.0)",
-        "self.text.indexOf('b') == 1 && self.text.indexOf('b', 9) == -1",
+        "self.text.indexOf('b') == 1 && self.text.indexOf('b', 3) == -1",
         r"self.text.find('\\w+') == 'b1' && self.text.findAll('[a-z]') == ['b']",
         "url('HTTP://localhost:80').getScheme() == 'http' && url('http://a:80').getPort() == '80'",
         "url('http://[::1]:1').getHost() == '[::1]:1' && url('//[::1]').getHostname() == '::1'",

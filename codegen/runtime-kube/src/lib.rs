@@ -52,14 +52,15 @@
 //! | the rule | `validate` | serialising |
 //! |---|---|---|
 //! | is false | fails | fails |
-//! | is false, and has optional values or a macro with two variables | fails | succeeds |
+//! | is false, and has `.?`, `[?`, `optionalOldSelf` or a macro with two variables | fails | succeeds |
 //! | fails with an error, such as a missing property | fails | succeeds |
 //! | cannot be decided here | warns | warns |
 //!
 //! Serialising is more lenient, since the object may be a partial one for server-side apply. The
 //! warning is an event of `tracing`, once for each rule, and leaves the rule to the API server.
-//! These cannot be decided: `first()`, `last()`, unwrapping a list of optional values, whether a
-//! quantity is an integer, a missing `metadata.name`, and the sum of no durations or fractions.
+//! It is given for `first()`, `last()`, unwrapping a list of optional values, a missing
+//! `metadata.name`, `sum()` of an empty list of durations or doubles, and for a rule that seems to
+//! hold and has `isInteger()` or `asInteger()`.
 //!
 //! Rules with `oldSelf` apply if an object still has the `resourceVersion` that it was read with,
 //! and in the function [`validate_update`]. Those with `optionalOldSelf` also apply to an object
@@ -72,17 +73,19 @@
 //!
 //! The checks follow Kubernetes 1.34, which has the last word. These differences are known:
 //!
-//! - Only the API server checks `metadata`, the syntax of an embedded `apiVersion` and `kind`, email
-//!   addresses with quotes or comments, and the cost of rules.
+//! - Only the API server checks `metadata`, the syntax of an embedded `apiVersion` and `kind`,
+//!   email addresses with quotes or comments, and the cost of rules.
 //! - It removes unknown properties first, and the status of a new object. Here they count, for
 //!   example for `minProperties`.
 //! - In an update, it lets unchanged invalid values through. Serialising does too, but `validate`
 //!   and [`validate_update`] report them.
-//! - It ignores `int32`, `k8s-short-name` and `k8s-long-name`. It refuses `1.0` for an integer
-//!   that a rule reads. If a number has no fraction, it cuts off those of `minimum`, `maximum` and
-//!   `multipleOf`.
+//! - It ignores `int32`, `k8s-short-name` and `k8s-long-name`, and refuses `1.0` for an integer
+//!   that a rule reads. For a whole number, it truncates `minimum`, `maximum` and `multipleOf`.
+//! - Its `+` merges items with the same keys. It compares a set from an optional `oldSelf` in
+//!   order, and versions without their build metadata.
 //! - Unusual input to a function of CEL can have another result, such as the number `0x1p2`, the
-//!   quantity `Mi`, the time zone `Local`, a query with `;`, or `min()` of a list of bytes.
+//!   quantity `Mi`, the time zone `Local`, a query with `;`, an empty or overlong DNS label, or
+//!   `min()` of a list of bytes.
 
 #![warn(missing_docs)]
 

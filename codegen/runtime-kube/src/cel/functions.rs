@@ -56,6 +56,11 @@ pub(super) fn call(name: &str, call: &FunctionContext<'_, '_>) -> ResolveResult 
             let is_valid = kubernetes::allows(format, text) && !kubernetes::refuses(format, text);
             Some(library::optional((!is_valid).then(|| vec!["invalid"].into())))
         }
+        ("format.named", [format @ Value::String(own)])
+            if ADDED.split(' ').any(|added| added.strip_prefix("format.") == Some(own)) =>
+        {
+            Some(library::optional(Some(format.clone())))
+        }
         _ if library::FUNCTIONS.split(' ').any(|other| other == name) => {
             library::call(name, is_method, &arguments).ok()
         }
@@ -114,7 +119,7 @@ fn adapt(name: &str, arguments: &mut [Value]) -> Result<(), ExecutionError> {
         ("quantity" | "isQuantity", [Value::String(text)]) if text.trim() != text.as_str() => {
             *text = Arc::default();
         }
-        ("semver" | "isSemver", [Value::String(text), _]) if is_beyond_repair(text) => {
+        ("semver" | "isSemver", [Value::String(text), _]) if go_cannot_normalise(text) => {
             *text = Arc::default();
         }
         _ => {}
@@ -123,7 +128,7 @@ fn adapt(name: &str, arguments: &mut [Value]) -> Result<(), ExecutionError> {
 }
 
 /// The library would also normalise the versions `1.2.3.4` and `1.2-rc1`.
-fn is_beyond_repair(version: &str) -> bool {
+fn go_cannot_normalise(version: &str) -> bool {
     let (numbers, suffix) = version.split_at(version.find(['-', '+']).unwrap_or(version.len()));
     let count = numbers.split('.').count();
     count > 3 || count < 3 && !suffix.is_empty()

@@ -55,7 +55,8 @@ pub(super) fn value(schema: &Value, written: &Value) -> Shown {
             let mut shown = HashMap::new();
             for (name, inner) in object {
                 match schema["properties"].get(name) {
-                    // `has` is false for a property that is `null`, but `==` notices it.
+                    // `has` is false for a property that is `null`, but `==` notices it. No rule
+                    // can select a name with a space.
                     Some(own) if inner.is_null() => {
                         shown.insert(format!("null {name}").into(), value(own, inner));
                     }

@@ -13,6 +13,7 @@ use super::{functions, library, unordered};
 
 /// The names of functions that [`Program::rewrite`] inserts. No rule can contain a name with `@`.
 const ORDERED: &str = "@ordered";
+const IS_IN: &str = "@isIn";
 const IN_RANGE: &str = "@inRange";
 
 /// Without optimisations, the parser and the interpreter need up to 53 KB for each level of a rule.
@@ -33,8 +34,10 @@ pub(super) static ENVIRONMENT: LazyLock<Arc<Env>> = LazyLock::new(|| {
         extend(&mut environment).expect("the extensions have distinct functions");
     }
     let ordered: Function = |mut arguments| Ok(unordered::ordered(arguments.remove(0)));
-    for (name, function) in [(ORDERED, ordered), (IN_RANGE, in_range)] {
-        environment.add_overload(name, name, vec![DYN_TYPE], function).expect("the name is new");
+    let inserted = [(ORDERED, 1, ordered), (IS_IN, 2, unordered::is_in), (IN_RANGE, 1, in_range)];
+    for (name, count, function) in inserted {
+        let types: Vec<_> = (0..count).map(|_| DYN_TYPE).collect();
+        environment.add_overload(name, name, types, function).expect("the name is new");
     }
     Arc::new(environment)
 });
@@ -58,8 +61,7 @@ pub(super) static CONTEXT: LazyLock<Context<'static, 'static>> = LazyLock::new(|
 pub(super) struct Program {
     expression: IdedExpr,
     is_deep: bool,
-    /// Set by optional values and by macros with two variables, which ask for the keys that an
-    /// object has.
+    /// Set by `.?`, `[?` and macros with two variables, which ask for the keys that an object has.
     pub(super) inspects_keys: bool,
 }
 
@@ -88,10 +90,8 @@ impl Program {
         match result? {
             Ok(Value::Bool(true)) => Some(Outcome::Holds),
             Ok(Value::Bool(false)) => Some(Outcome::IsFalse),
-            Ok(_)
-            | Err(ExecutionError::UndeclaredReference(_) | ExecutionError::UnexpectedType { .. }) => {
-                None
-            }
+            Ok(_) => None,
+            Err(error) if is_gap(&error) => None,
             Err(error) => Some(Outcome::Fails(error)),
         }
     }
@@ -110,8 +110,8 @@ impl Program {
         match (call.func_name.as_str(), call.args.as_mut_slice()) {
             (operators::OPT_SELECT | operators::OPT_INDEX, _) => self.inspects_keys = true,
             // The left list decides whether the order matters. An ordinary one only knows its like.
-            (operators::EQUALS | operators::NOT_EQUALS, [_, operand])
-            | (operators::IN, [operand, _]) => wrap(operand, ORDERED),
+            (operators::EQUALS | operators::NOT_EQUALS, [_, right]) => wrap(right, ORDERED),
+            (operators::IN, _) => IS_IN.clone_into(&mut call.func_name),
             // The interpreter has to recognise this step of `map` and `filter`, to append in place.
             (operators::ADD, [_, IdedExpr { expr: Expr::List(_), .. }]) => {}
             (operators::ADD | operators::SUBSTRACT, _) => wrap(expression, IN_RANGE),
@@ -121,6 +121,10 @@ impl Program {
             _ => {}
         }
     }
+}
+
+fn is_gap(error: &ExecutionError) -> bool {
+    matches!(error, ExecutionError::UndeclaredReference(_) | ExecutionError::UnexpectedType { .. })
 }
 
 pub(super) fn on_large_stack<T: Send>(work: impl FnOnce() -> Option<T> + Send) -> Option<T> {

@@ -3,7 +3,7 @@
 use std::any::Any;
 
 use cel::common::traits::{Adder, Container, Indexer, Iterable, Sizer};
-use cel::common::types::{CelList, Type};
+use cel::common::types::{CelBool, CelList, Type};
 use cel::common::value::{CowVal, StaticVal, Val};
 use cel::{ExecutionError, Value};
 
@@ -16,6 +16,20 @@ pub(super) fn ordered<'b, 'v>(value: CowVal<'b, 'v>) -> CowVal<'b, 'v> {
         Some(list) => CowVal::Owned(list.0.clone_as_boxed()),
         None => value,
     }
+}
+
+/// The operator `in`. As for `==`, its left operand decides whether the order matters.
+#[expect(clippy::needless_pass_by_value, reason = "the interpreter decides the signature")]
+pub(super) fn is_in<'b, 'v>(
+    operands: Vec<CowVal<'b, 'v>>,
+) -> Result<CowVal<'b, 'v>, ExecutionError> {
+    let (item, all) = (operands[0].as_ref(), operands[1].as_ref());
+    let is_found = match (item.downcast_ref::<Unordered>(), all.as_container()) {
+        (Some(list), _) => items(all).into_iter().flatten().any(|other| list.equals(other)),
+        (None, Some(container)) => container.contains(item)?,
+        (None, None) => return Err(ExecutionError::no_such_overload("in", Vec::new())),
+    };
+    Ok(CowVal::owned(CelBool::from(is_found)))
 }
 
 /// The items of any list.

@@ -130,8 +130,7 @@ impl Rule {
         match outcome {
             // For the API server, `1.5Gi` and `2000m` are no integers.
             Outcome::Holds => has("isInteger") || has("asInteger"),
-            Outcome::IsFalse => false,
-            // It can generate a name before it checks the rules.
+            // The API server can generate a name before it checks the rules.
             Outcome::Fails(ExecutionError::NoSuchKey(key)) => {
                 has("metadata.name") && ["metadata", "name"].contains(&key.as_str())
             }
@@ -139,7 +138,7 @@ impl Rule {
             Outcome::Fails(
                 ExecutionError::NoSuchOverload(_) | ExecutionError::UnsupportedBinaryOperator(..),
             ) => has(".sum()"),
-            Outcome::Fails(_) => false,
+            Outcome::IsFalse | Outcome::Fails(_) => false,
         }
     }
 }

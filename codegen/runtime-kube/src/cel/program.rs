@@ -51,7 +51,8 @@ pub(super) static CONTEXT: LazyLock<Context<'static, 'static>> = LazyLock::new(|
     {
         for name in names.split(' ') {
             let function = move |call: &FunctionContext<'_, '_>| functions::call(name, call);
-            context.add_function(&format!("{prefix}{name}"), function).expect("the name is new");
+            // If a later version of the interpreter has the function, that one is used.
+            let _ = context.add_function(&format!("{prefix}{name}"), function);
         }
     }
     context

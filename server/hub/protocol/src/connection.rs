@@ -5,7 +5,7 @@
 //! Each read starts from the path, so it makes no difference whether the file was overwritten,
 //! renamed, or swapped by a symbolic link as in a pod.
 
-use crate::errors::{invalid_uri, is_tls_failure};
+use crate::errors::{invalid_uri, is_tls_failure, is_unsent};
 use crate::kubeconfig::{InvalidKubeconfig, has_credentials, is_same_access, read_kubeconfig};
 use crate::pace::WatchPace;
 use crate::watch::is_watch;
@@ -116,7 +116,7 @@ impl Connection {
                 response.status() == StatusCode::UNAUTHORIZED && *target != Target::Anonymous
             }
             // After another failure, a write may have taken effect.
-            Err(error) => is_read || is_tls_failure(error),
+            Err(error) => is_read || is_tls_failure(error) || is_unsent(error),
         };
         let Some(copy) = copy.filter(|_| may_be_outdated) else { return result };
         let newest = self.not_older_than(Duration::ZERO);

@@ -60,6 +60,13 @@ pub(crate) fn is_tls_failure(error: &(dyn Error + 'static)) -> bool {
     }
 }
 
+/// Whether the connection has ended before the request was written. That is all that a client
+/// learns if the server's refusal of its certificate arrives first.
+pub(crate) fn is_unsent(error: &(dyn Error + 'static)) -> bool {
+    error.downcast_ref().is_some_and(hyper::Error::is_canceled)
+        || error.source().is_some_and(is_unsent)
+}
+
 pub(crate) fn invalid_uri(error: http::uri::InvalidUri) -> kube::Error {
     kube::Error::HttpError(error.into())
 }

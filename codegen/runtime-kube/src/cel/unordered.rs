@@ -18,7 +18,7 @@ pub(super) fn ordered<'b, 'v>(value: CowVal<'b, 'v>) -> CowVal<'b, 'v> {
     }
 }
 
-/// The operator `in`. As for `==`, its left operand decides whether the order matters.
+/// The operator `in`, which finds an unordered list in any order.
 #[expect(clippy::needless_pass_by_value, reason = "the interpreter decides the signature")]
 pub(super) fn is_in<'b, 'v>(
     operands: Vec<CowVal<'b, 'v>>,

@@ -97,6 +97,7 @@ struct Rule {
     message: String,
     /// `None` if the rule cannot be parsed.
     program: Option<Program>,
+    reads_old: bool,
     /// If set, the rule also applies without an old value.
     is_old_optional: bool,
     warning: Once,
@@ -114,6 +115,7 @@ impl Rule {
             text: text.to_owned(),
             message,
             program: Program::compile(text),
+            reads_old: text.contains("oldSelf"),
             is_old_optional: rule["optionalOldSelf"] == true,
             warning: Once::new(),
         })
@@ -157,9 +159,7 @@ impl<'v> Walk<'v> {
             return;
         }
         let old = old.filter(|old| !old.is_null());
-        if !place.rules.is_empty() {
-            self.evaluate(&place.rules, schema, new, old);
-        }
+        self.evaluate(&place.rules, schema, new, old);
 
         let elements = place.elements.as_deref().zip(input::elements(schema));
         for (name, inner) in new.as_object().into_iter().flatten() {
@@ -183,18 +183,23 @@ impl<'v> Walk<'v> {
     }
 
     fn evaluate(&mut self, rules: &[Rule], schema: &Value, new: &Value, old: Option<&Value>) {
+        let knows_past = self.knows_past;
+        let applies =
+            |rule: &&Rule| !rule.reads_old || old.is_some() || rule.is_old_optional && knows_past;
+        let mut rules = rules.iter().filter(applies).peekable();
+        if rules.peek().is_none() {
+            return;
+        }
+
         let mut context = CONTEXT.new_inner_scope();
         context.add_variable_as_val("self", input::value(schema, new));
-
         for rule in rules {
-            if rule.text.contains("oldSelf") {
-                match old.map(|old| input::value(schema, old)) {
-                    old if rule.is_old_optional && self.knows_past => {
-                        context.add_variable_as_val("oldSelf", Box::new(CelOptional::from(old)));
-                    }
-                    Some(old) => context.add_variable_as_val("oldSelf", old),
-                    None => continue,
-                }
+            if rule.reads_old {
+                let old = match old.map(|old| input::value(schema, old)) {
+                    Some(old) if !rule.is_old_optional => old,
+                    optional => Box::new(CelOptional::from(optional)),
+                };
+                context.add_variable_as_val("oldSelf", old);
             }
 
             let outcome = rule.program.as_ref().and_then(|program| program.run(&context));

@@ -5,8 +5,11 @@
 //! with the workspace. It gets one more dependency here: an empty crate that requests every
 //! third-party crate exactly as the members of the workspace do.
 //!
-//! This hides a third-party feature that a project forgets to enable. The tests of generated
-//! manifests do not use it, and neither does `cargo xtask release-check`.
+//! For the same reason that crate usually requests all features of the [`Runtimes`], so that
+//! projects share one build of them.
+//!
+//! This hides a feature that a project forgets to enable. The tests of generated manifests do not
+//! use it, and neither does `cargo xtask release-check`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -14,19 +17,39 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::LazyLock;
 
 use serde_json::Value;
 
 use crate::cargo::{members, nested_cargo, shared_target, workspace_target};
 use crate::drift::write_if_changed;
+use crate::random::sample_or_all;
+
+const RUNTIMES: [&str; 2] = ["counterpart", "counterpart-grpc"];
+
+/// Which build of the runtimes a project uses.
+#[derive(Debug, Clone, Copy)]
+pub enum Runtimes {
+    /// The shared one, for a project that names them by their paths in this repository.
+    Checkout,
+    /// The shared one, for a project that names them by their versions.
+    Packaged,
+    /// One with only the features that the project enables.
+    Own,
+}
 
 /// A table to append to the manifest of a package. Its workspace also needs a copy of the
 /// repository's `Cargo.lock`.
 #[must_use]
 pub fn manifest_table() -> String {
-    static FOLDER: LazyLock<PathBuf> = LazyLock::new(write_crate);
-    format!("\n[dependencies.workspace-dependencies]\npath = {:?}\n", FOLDER.display().to_string())
+    manifest_table_with(Runtimes::Checkout)
+}
+
+/// Like [`manifest_table`], with another build of the runtimes. Under `cargo xtask soak`, every
+/// project has its [own](Runtimes::Own).
+#[must_use]
+pub fn manifest_table_with(runtimes: Runtimes) -> String {
+    let folder = write_crate(sample_or_all(runtimes, Runtimes::Own));
+    format!("\n[dependencies.workspace-dependencies]\npath = {:?}\n", folder.display().to_string())
 }
 
 /// The folder of the workspace's intermediate build results, for `CARGO_BUILD_BUILD_DIR`.
@@ -46,7 +69,7 @@ pub fn reusing_cargo(workspace: &Path) -> Command {
     command
 }
 
-fn write_crate() -> PathBuf {
+fn write_crate(runtimes: Runtimes) -> PathBuf {
     let mut normal = Requests::default();
     let mut build = Requests::default();
     for member in selected_members() {
@@ -57,12 +80,14 @@ fn write_crate() -> PathBuf {
     }
     let manifest = format!(
         "[package]\nname = \"workspace-dependencies\"\nedition = \"2024\"\n[workspace]\n\
-         [dependencies]\n{}[build-dependencies]\n{}",
+         [dependencies]\n{}{}[build-dependencies]\n{}",
         normal.to_lines(),
+        runtimes.to_lines(),
         build.to_lines()
     );
 
     let folder = shared_target().with_file_name("workspace-dependencies");
+    let folder = folder.join(format!("{runtimes:?}"));
     std::fs::create_dir_all(&folder).unwrap();
     // Several test programs arrive here at once.
     let lock = File::create(folder.join("lock")).unwrap();
@@ -70,6 +95,25 @@ fn write_crate() -> PathBuf {
     write_if_changed(&folder.join("Cargo.toml"), &manifest);
     write_if_changed(&folder.join("src/lib.rs"), "");
     folder
+}
+
+impl Runtimes {
+    fn to_lines(self) -> String {
+        let line = |runtime: &Value| {
+            let source = match self {
+                Self::Checkout => {
+                    let manifest = Path::new(runtime["manifest_path"].as_str().unwrap());
+                    format!("path = {:?}", manifest.parent().unwrap().display().to_string())
+                }
+                Self::Packaged => format!("version = {}", runtime["version"]),
+                Self::Own => return None,
+            };
+            let features: Vec<_> = runtime["features"].as_object().unwrap().keys().collect();
+            Some(format!("{} = {{ {source}, features = {features:?} }}\n", runtime["name"]))
+        };
+        let is_runtime = |member: &&Value| RUNTIMES.iter().any(|name| member["name"] == *name);
+        members().iter().filter(is_runtime).filter_map(line).collect()
+    }
 }
 
 /// The members whose tests were built: `cargo xtask test toolkit` excludes those of the systems.

@@ -16,7 +16,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::cargo::{remove_package_variables, shared_target};
-use crate::{dependencies, packaged, programs, root};
+use crate::dependencies::{self, Runtimes};
+use crate::{packaged, programs, root};
 
 /// Where the command and the libraries come from. `cargo xtask release-check` selects it with
 /// `COUNTERPART_INSTALL`.
@@ -116,7 +117,7 @@ impl Sandbox {
     pub fn reuse_dependencies(&self, project: &str) {
         if self.installation == Installation::Built {
             self.edit(&format!("{project}/Cargo.toml"), |text| {
-                text.to_owned() + &dependencies::manifest_table()
+                text.to_owned() + &dependencies::manifest_table_with(Runtimes::Packaged)
             });
             std::fs::copy(root().join("Cargo.lock"), self.folder.join(project).join("Cargo.lock"))
                 .unwrap();

@@ -1,4 +1,4 @@
-//! Generated crates compile without warnings, with every combination of features.
+//! Generated crates compile without warnings. `cargo xtask soak` also checks each side alone.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -9,8 +9,10 @@ use counterpart_build::write::File;
 use counterpart_build::{
     Build, Interface, Layout, Membership, Package, Runtime, RustType, Severity,
 };
-use counterpart_test_support::cargo::{check, nested_cargo};
+use counterpart_test_support::cargo::check;
 use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 use crate::seeded::Seeded;
@@ -371,18 +373,19 @@ pub(crate) fn put(path: &Path, text: &str) {
 
 /// Writes a workspace with all crates. Warnings in them are errors.
 fn write_workspace(folder: &Path, seeded: &Seeded) {
+    // Only for the tests, so that checking a crate still shows whether its manifest is complete.
+    let reused = manifest_table().replace("[dependencies.", "[dev-dependencies.");
+    let additions = format!(
+        "\n[dev-dependencies]\naxum = {{ version = \"0.8\", default-features = false }}\n\
+         http = \"1\"\nserde_json = \"1\"\n\
+         tokio = {{ version = \"1\", features = [\"macros\", \"rt\"] }}\n{reused}\n\
+         [lints.rust]\nwarnings = \"deny\"\n"
+    );
     let mut members = Vec::new();
     for Generated { name, files } in openapi_crates(seeded) {
         members.push(format!("{name:?}"));
         for file in files {
-            let more = match file.path.as_str() {
-                "Cargo.toml" => {
-                    "\n[dev-dependencies]\naxum = { version = \"0.8\", default-features = false }\nhttp = \"1\"\nserde_json = \"1\"\n\
-                     tokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
-                     [lints.rust]\nwarnings = \"deny\"\n"
-                }
-                _ => "",
-            };
+            let more = if file.path == "Cargo.toml" { additions.as_str() } else { "" };
             put(&folder.join(&name).join(file.path), &(file.text + more));
         }
     }
@@ -438,7 +441,8 @@ fn they_compile_without_warnings_and_calls_arrive() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("generated-crates");
     let seeded = Seeded::new();
     write_workspace(&folder, &seeded);
-    for features in ["client", "server", "client,server,serde"] {
+    let sides_alone = sample_or_all(&[][..], &["client", "server"]);
+    for features in sides_alone.iter().chain(&["client,server,serde"]) {
         let errors =
             check(&folder, &["--offline", "--no-default-features", "--features", features]);
         let texts: Vec<String> = errors.into_iter().map(|error| error.rendered).collect();
@@ -449,7 +453,7 @@ fn they_compile_without_warnings_and_calls_arrive() {
                      construct-ledger -p construct-webhooks --features construct-ledger/serde \
                      --test call"
         .split(' ');
-    let output = nested_cargo(&folder).args(arguments).output().unwrap();
+    let output = reusing_cargo(&folder).args(arguments).output().unwrap();
     assert!(
         output.status.success(),
         "{}",

@@ -12,7 +12,7 @@ use std::process::Command;
 use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::corpus::documents_with_operations_up_to;
-use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::dependencies::{Runtimes, manifest_table_with, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::{programs, root};
 
@@ -116,7 +116,9 @@ fn projects_compile_before_and_after_a_change() {
         .current_dir(&workspace));
 
     let manifest = mapped.join("Cargo.toml");
-    fs::write(&manifest, fs::read_to_string(&manifest).unwrap() + &manifest_table()).unwrap();
+    // The features of the runtime that `init` enables are a subject of this test.
+    let table = manifest_table_with(Runtimes::Own);
+    fs::write(&manifest, fs::read_to_string(&manifest).unwrap() + &table).unwrap();
     let records = workspace.join("records");
     let mut tests = reusing_cargo(&workspace);
     tests

@@ -1,12 +1,13 @@
-//! Runs all scenarios of Spector and compares the score with `tests/toolkit/corpus/spector.tsv`.
+//! Runs the scenarios of Spector and compares the score with `tests/toolkit/corpus/spector.tsv`.
 //!
-//! Each run takes the documents of one OpenAPI version, a few of them with the interface `v1`.
-//! `cargo xtask soak` takes both versions, and only the present interface. So does
-//! `COUNTERPART_WRITE=1`, which writes the new score to that file.
+//! Each run takes a seeded sample of the specs in one OpenAPI version, and a few specs with the
+//! interface `v1`. `cargo xtask soak` takes all specs in both versions, and only the present
+//! interface. So does `COUNTERPART_WRITE=1`, which writes the new score to that file.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use counterpart_interop_tests::spector::documents::{SETS, WITH_V1, all};
+use counterpart_build::Interface;
+use counterpart_interop_tests::spector::documents::{Document, SETS, entries, of_spec};
 use counterpart_interop_tests::spector::score::{difference, rows, table};
 use counterpart_interop_tests::spector::tools::Spector;
 use counterpart_interop_tests::spector::workspace::build;
@@ -14,37 +15,41 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::random::{sample_or_all, sample_within};
 use counterpart_test_support::root;
 
+const SAMPLED_SPECS: u64 = 12;
+
+/// The specs with which a sample tests the interface `v1`. Their score is the same as with the
+/// present one.
+const WITH_V1: [&str; 4] =
+    ["authentication_api-key", "encode_datetime", "parameters_spread", "type_dictionary"];
+
 #[test]
 fn the_score_matches_the_table() {
-    let documents = component("COUNTERPART_SPECTOR");
+    let public = component("COUNTERPART_SPECTOR");
     let tools = component("COUNTERPART_SPECTOR_TOOLS");
-    let (Some(documents), Some(tools)) = (documents, tools) else { return };
+    let (Some(public), Some(tools)) = (public, tools) else { return };
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("spector");
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("../spector/documents");
-    let folders = [&documents, &own];
+    let mut specs = [entries(&public), entries(&own)].concat();
+    specs.retain(|spec| spec.is_dir());
     let writes = std::env::var_os("COUNTERPART_WRITE").is_some();
-    let sets = if writes { SETS.to_vec() } else { sample_within(SETS.to_vec(), 1, |_| 1) };
-    let with_v1 = if writes { &[] } else { sample_or_all(WITH_V1, &[]) };
-    let documents: Vec<_> = sets
-        .iter()
-        .flat_map(|set| folders.map(|folder| all(folder, *set, with_v1)))
-        .flatten()
-        .collect();
-    let relay = build(&folder.join("relay"), "spector-relay", &documents);
+    let is_complete = sample_or_all(writes, true);
+    let documents = if is_complete { all_documents(&specs) } else { sampled_documents(specs) };
+
     let path = root().join("tests/toolkit/corpus/spector.tsv");
     let expected = std::fs::read_to_string(&path).unwrap_or_default();
-    let names: Vec<&str> = documents.iter().map(|document| document.name.as_str()).collect();
-    let spector = Spector::start(&tools, &folder);
-    let found =
-        sets.iter().flat_map(|(set, _)| rows(set, &names, &spector.knock(&relay, set), &expected));
-    let found = table(&found.collect::<Vec<_>>());
+    let relay = build(&folder.join("relay"), "spector-relay", &documents);
+    let found = score(&documents, &relay, &Spector::start(&tools, &folder), &expected);
     if writes {
         std::fs::write(&path, &found).expect("the table can be written");
         return;
     }
-    let is_sampled = |row: &&str| sets.iter().any(|(set, _)| row.starts_with(set));
-    let expected: Vec<String> = expected.lines().filter(is_sampled).map(str::to_owned).collect();
-    let differences = difference(&table(&expected), &found);
+
+    let compared = |table: &str| {
+        let is_compared = |row: &&str| is_complete || documents.iter().any(|one| is_of(one, row));
+        table.lines().filter(is_compared).collect::<Vec<_>>().join("\n")
+    };
+    assert_ne!(compared(&expected), "");
+    let differences = difference(&compared(&expected), &compared(&found));
     assert!(
         differences.is_empty(),
         "{} says otherwise (logs: {}):\n{}",
@@ -52,4 +57,34 @@ fn the_score_matches_the_table() {
         folder.display(),
         differences.join("\n")
     );
+}
+
+fn all_documents(specs: &[PathBuf]) -> Vec<Document> {
+    let of_set = |set| specs.iter().flat_map(move |spec| of_spec(spec, set, Interface::V4));
+    SETS.iter().copied().flat_map(of_set).collect()
+}
+
+fn sampled_documents(specs: Vec<PathBuf>) -> Vec<Document> {
+    let set = sample_within(SETS.to_vec(), 1, |_| 1)[0];
+    let (earlier, present): (Vec<_>, Vec<_>) =
+        specs.into_iter().partition(|spec| WITH_V1.iter().any(|name| spec.ends_with(name)));
+    let present = sample_within(present, SAMPLED_SPECS, |_| 1);
+
+    let earlier = earlier.iter().flat_map(|spec| of_spec(spec, set, Interface::V1));
+    earlier.chain(present.iter().flat_map(|spec| of_spec(spec, set, Interface::V4))).collect()
+}
+
+/// The table for these documents, with the reasons of the `expected` one.
+fn score(documents: &[Document], relay: &Path, spector: &Spector, expected: &str) -> String {
+    // A scenario of a document outside the sample must not count for one with a similar name.
+    let listed = expected.lines().filter_map(|row| row.split('\t').nth(1));
+    let names: Vec<&str> = documents.iter().map(|one| one.name.as_str()).chain(listed).collect();
+
+    let sets = SETS.iter().filter(|(set, _)| documents.iter().any(|one| one.set == *set));
+    let found = sets.flat_map(|(set, _)| rows(set, &names, &spector.knock(relay, set), expected));
+    table(&found.collect::<Vec<_>>())
+}
+
+fn is_of(document: &Document, row: &str) -> bool {
+    row.starts_with(&format!("{}\t{}\t", document.set, document.name))
 }

@@ -10,11 +10,6 @@ use counterpart_test_support::root;
 /// The OpenAPI versions of the documents: their name in the score, and their folder.
 pub const SETS: &[(&str, &str)] = &[("3.0", "3.0.0"), ("3.1", "3.1.0")];
 
-/// The documents with which a sample tests the interface `v1`. Their score is the same as with the
-/// present one.
-pub const WITH_V1: &[&str] =
-    &["authentication_api-key", "encode_datetime", "parameters_spread", "type_dictionary"];
-
 #[derive(Debug)]
 pub struct Document {
     /// The OpenAPI version.
@@ -26,28 +21,33 @@ pub struct Document {
     pub files: Vec<File>,
 }
 
-/// Generates all documents of an OpenAPI version, those in `with_v1` with that interface.
+/// Generates the documents that the folder of a spec has for an OpenAPI version.
 ///
 /// # Panics
 ///
 /// If the folder cannot be read, or if nothing is generated from a document.
 #[must_use]
-pub fn all(folder: &Path, (set, version): (&'static str, &str), with_v1: &[&str]) -> Vec<Document> {
-    let mut documents = Vec::new();
-    for name in entries(folder) {
-        let name = name.file_name().expect("an entry has a name").to_string_lossy().into_owned();
-        let interface = if with_v1.contains(&&*name) { Interface::V1 } else { Interface::V4 };
-        for path in entries(&folder.join(&name).join(version)) {
-            let stem = path.file_stem().expect("a document has a name").to_string_lossy();
-            let name = format!("{name}{}", stem.trim_start_matches("openapi"));
-            documents.push(Document::generate(set, &name, interface, Build::new(&path)));
-        }
-    }
-    documents
+pub fn of_spec(
+    spec: &Path,
+    (set, version): (&'static str, &str),
+    interface: Interface,
+) -> Vec<Document> {
+    let name = spec.file_name().expect("a spec has a name").to_string_lossy();
+    let generate = |path: &PathBuf| {
+        let stem = path.file_stem().expect("a document has a name").to_string_lossy();
+        let name = format!("{name}{}", stem.trim_start_matches("openapi"));
+        Document::generate(set, &name, interface, Build::new(path))
+    };
+    entries(&spec.join(version)).iter().map(generate).collect()
 }
 
-/// The entries of a folder, sorted.
-fn entries(folder: &Path) -> Vec<PathBuf> {
+/// The entries of a folder, sorted; none if it does not exist.
+///
+/// # Panics
+///
+/// If an entry cannot be read.
+#[must_use]
+pub fn entries(folder: &Path) -> Vec<PathBuf> {
     let mut entries: Vec<PathBuf> = std::fs::read_dir(folder)
         .into_iter()
         .flatten()

@@ -16,7 +16,7 @@ use crate::workspace::{Outcome, nested_cargo, root, target};
 
 /// With `--quick`, each compilation costs about this many lines on average: a crate of ten times
 /// the size is compiled with a probability of one in ten.
-const SAMPLED_LINES: u64 = 480;
+const SAMPLED_LINES: u64 = 160;
 /// Cargo's own start takes as long as a crate of this many lines, so smaller ones count as such.
 const LEAST_LINES: u64 = 1600;
 

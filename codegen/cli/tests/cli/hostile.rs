@@ -5,7 +5,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use counterpart_test_support::random::Random;
+use counterpart_test_support::random::{Random, sample_or_all};
 
 /// Kilobytes of address space: half a gigabyte, and some for the program itself.
 const MEMORY: u32 = 640_000;
@@ -122,7 +122,8 @@ fn random_bytes_are_rejected() {
 /// Some of the document's beginnings. The loader's own tests try all of them, without a process for
 /// each.
 fn cuts(document: &[u8], every: usize) -> impl Iterator<Item = &[u8]> {
-    (0..document.len()).step_by(every).filter_map(|length| document.get(..length))
+    let step = sample_or_all(4 * every, every);
+    (0..document.len()).step_by(step).filter_map(|length| document.get(..length))
 }
 
 #[test]

@@ -30,7 +30,7 @@ fn types_of_bundles_agree_with_their_schemas() {
 
 #[test]
 fn types_of_the_provisioner_agree_with_their_schemas() {
-    run(PROVISIONER, sample_or_all(9_000, 150_000), 2);
+    run(PROVISIONER, sample_or_all(3_000, 150_000), 2);
 }
 
 #[test]

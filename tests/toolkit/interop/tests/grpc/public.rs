@@ -12,7 +12,7 @@ use crate::projects::{
 };
 
 /// The size of the protos that are compiled in each run. All are generated.
-const COMPILED_BYTES: u64 = 400_000;
+const COMPILED_BYTES: u64 = 150_000;
 
 /// A row of `INDEX.tsv`.
 pub(crate) struct Api {

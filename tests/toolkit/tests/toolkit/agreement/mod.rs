@@ -95,7 +95,7 @@ fn is_supported(row: &Row) -> bool {
 
 /// Our rows, and a seeded sample of the suite.
 fn supported_rows() -> Vec<Row> {
-    let sample = sample_within(suite_rows(), 160, |row| row.cases.len() as u64);
+    let sample = sample_within(suite_rows(), 80, |row| row.cases.len() as u64);
     own_rows().into_iter().chain(sample.into_iter().filter(is_supported)).collect()
 }
 

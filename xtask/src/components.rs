@@ -217,19 +217,6 @@ pub(crate) const ALL: &[Component] = &[
                 @typespec/spector @typespec/spec-api node@22`",
     },
     Component {
-        name: "Stripe's mock server",
-        variable: "COUNTERPART_STRIPE_MOCK",
-        program: None,
-        needs: "a folder with `stripe-mock` and its document `spec3.json`, from `go install \
-                github.com/stripe/stripe-mock@v0.203.0`",
-    },
-    Component {
-        name: "Stripe's Python package",
-        variable: "COUNTERPART_STRIPE_PYTHON",
-        program: None,
-        needs: "a Python interpreter with `pip install stripe==17.1.0 requests`",
-    },
-    Component {
         name: "recordings of kcp",
         variable: "COUNTERPART_KCP",
         program: None,
@@ -287,6 +274,20 @@ pub(crate) const PEERS: &[Component] = &[
         variable: "COUNTERPART_PRISM",
         program: Some("prism"),
         needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
+    },
+    Component {
+        name: "Stripe's mock server",
+        variable: "COUNTERPART_STRIPE_MOCK",
+        program: None,
+        needs: "a folder with `stripe-mock` from `go install \
+                github.com/stripe/stripe-mock@v0.203.0`, and `embedded/openapi/spec3.json` of that \
+                module",
+    },
+    Component {
+        name: "Stripe's Python package",
+        variable: "COUNTERPART_STRIPE_PYTHON",
+        program: None,
+        needs: "a Python interpreter with `pip install stripe==17.1.0 requests`",
     },
     Component {
         name: "Chroma",

@@ -76,7 +76,8 @@ enum Command {
     /// forgets to enable.
     #[cfg(unix)]
     CheckReadme,
-    /// Check that the README's program compiles for Windows, for macOS and with the oldest Rust.
+    /// Check that the README's program compiles with the oldest Rust, and for Windows and macOS if
+    /// `COUNTERPART_RUST_CROSS` is set.
     #[cfg(unix)]
     CheckPlatforms(platforms::Arguments),
     /// Measure generated code against handwritten code, and how long generating and compiling take.
@@ -85,8 +86,8 @@ enum Command {
     /// Generate and compile all documents of a folder, and print a table.
     #[cfg(unix)]
     Corpus(corpus::Arguments),
-    /// Run in full what `test` only samples, and repeat the tests that stop or overload a running
-    /// service.
+    /// Run `check-readme` and all that `test` omits or only samples, and repeat the tests that stop
+    /// or overload a running service.
     #[cfg(unix)]
     Soak(soak::Arguments),
     /// Check the version number, advisories, the public API, the features of each package, and

@@ -37,7 +37,8 @@ pub(crate) struct Arguments {
 
 /// `cargo xtask check-platforms`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
-    let cross = toolchain(CROSS_RUST)?;
+    let has_cross = arguments.all || std::env::var_os(CROSS_RUST).is_some();
+    let cross = has_cross.then(|| toolchain(CROSS_RUST)).transpose()?;
     let oldest = toolchain(OLDEST_RUST)?;
     let folder = target().join("platforms");
     let checkout = checkout_as_on_windows(&folder)?;
@@ -49,6 +50,10 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     downgrade_for(&oldest, &program)?;
     workspace::run(&mut cargo(&oldest, "check", &program))?;
 
+    let Some(cross) = cross else {
+        println!("Windows and macOS are skipped, since {CROSS_RUST} is not set");
+        return Ok(());
+    };
     for platform in TARGETS {
         println!("the README's program, for {platform}");
         workspace::run(cargo(&cross, "check", &program).args(["--target", platform]))?;

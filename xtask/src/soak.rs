@@ -1,10 +1,11 @@
-//! `cargo xtask soak`: runs in full what other runs only sample, then repeats the tests that stop
-//! or overload a service.
+//! `cargo xtask soak`: runs in full what other runs only sample or omit, then repeats the tests
+//! that stop or overload a service.
 
 use std::time::{Duration, Instant};
 
 use clap::ValueEnum;
 
+use crate::selections;
 use crate::test::{self, Part};
 use crate::workspace::Outcome;
 
@@ -39,6 +40,10 @@ impl Campaign {
 
 /// `cargo xtask soak`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
+    if arguments.part.is_none() {
+        selections::check_readme()?;
+    }
+
     let variables = [("COUNTERPART_SOAK", "1".into())].into();
     test::run(&test::Arguments {
         all: true,

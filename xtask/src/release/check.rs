@@ -7,6 +7,10 @@ use super::{api, version};
 use crate::workspace::{self, Outcome, cargo, git, root};
 use crate::{platforms, selections, test};
 
+/// The variables that enable a tier of tests.
+const SLOW: &str = "COUNTERPART_SLOW_TESTS";
+const SOAK: &str = "COUNTERPART_SOAK";
+
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
     /// Only run these checks. A release needs all of them.
@@ -23,6 +27,8 @@ enum Check {
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
     Api,
+    /// Rustdoc has no warning for any package. CI checks only the toolkit and generated crates.
+    Rustdoc,
     /// Each package compiles alone: with its default features, without them, and with each single
     /// feature.
     Features,
@@ -62,7 +68,12 @@ impl Check {
                 Err("commit your changes first: an installation from git would not contain them"
                     .to_owned())
             }
-            Self::Features | Self::Git | Self::Packaged | Self::Templates | Self::Version => Ok(()),
+            Self::Features
+            | Self::Git
+            | Self::Packaged
+            | Self::Rustdoc
+            | Self::Templates
+            | Self::Version => Ok(()),
         }
     }
 
@@ -71,15 +82,29 @@ impl Check {
             Self::Version => version::check(),
             Self::Advisories => workspace::run(cargo().args(["deny", "check", "advisories"])),
             Self::Api => api::compare_with_release(),
+            Self::Rustdoc => workspace::run(
+                cargo()
+                    .args([
+                        "doc",
+                        "--workspace",
+                        "--all-features",
+                        "--no-deps",
+                        "--lib",
+                        "--examples",
+                    ])
+                    .env("RUSTDOCFLAGS", "--deny warnings"),
+            ),
             Self::Features => selections::check_each_package(),
             Self::Platforms => platforms::run(&platforms::Arguments { all: true }),
-            Self::Packaged => test_installed("packaged", "readme::five_minutes"),
-            Self::Git => {
-                test_installed(&format!("file://{}", root().display()), "readme::five_minutes")
-            }
+            Self::Packaged => test_installed("packaged", SLOW, "readme::five_minutes"),
+            Self::Git => test_installed(
+                &format!("file://{}", root().display()),
+                SLOW,
+                "readme::five_minutes",
+            ),
             Self::Templates => {
-                test_installed("packaged", "readme::next_steps")?;
-                test_installed("packaged", "template::a_new_")
+                test_installed("packaged", SLOW, "readme::next_steps")?;
+                test_installed("packaged", SOAK, "template::a_new_")
             }
         }
     }
@@ -94,9 +119,8 @@ fn require_subcommand(name: &str) -> Outcome {
 
 /// Runs tests whose sandbox installs the command from this source; see
 /// `tests/support/src/sandbox.rs`.
-fn test_installed(source: &str, filter: &str) -> Outcome {
-    let variables =
-        [("COUNTERPART_INSTALL", source.into()), ("COUNTERPART_SLOW_TESTS", "1".into())].into();
+fn test_installed(source: &str, tier: &'static str, filter: &str) -> Outcome {
+    let variables = [("COUNTERPART_INSTALL", source.into()), (tier, "1".into())].into();
     test::run(&test::Arguments {
         filter: Some(filter.to_owned()),
         variables,

@@ -2,7 +2,7 @@
 
 use counterpart_hub_tests::{Program, World};
 use counterpart_test_support::charts::helm::{Helm, Installation};
-use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::sandbox::Sandbox;
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use std::process::Command;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_provider_serves_tenants_and_breaks_when_its_definition_changes() {
-    if !slow_tests() {
+    if !soak_tests() {
         return;
     }
     let sandbox = Sandbox::with_counterpart();

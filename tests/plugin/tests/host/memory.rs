@@ -3,6 +3,7 @@
 use std::io::{BufRead, BufReader};
 use std::time::Duration;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
@@ -83,10 +84,13 @@ fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
 /// grpc-go sends each event in a separate frame, faster than the host prints them.
 #[test]
 fn a_flood_of_a_go_provider_reaches_a_reader_that_pauses_in_constant_memory() {
+    if !soak_tests() {
+        return;
+    }
     let Some(mut world) = crate::go::world() else { return };
     world.set("PROVIDER_FAULT", "flood:apply");
     let few = read_flood(&mut world, 10_000);
-    let many = read_flood(&mut world, sample_or_all(30_000, 1_000_000));
+    let many = read_flood(&mut world, 1_000_000);
     // The margin is for the garbage collector of Go. A million events in memory would need more
     // than 50 MB.
     assert!(few.iter().zip(many).all(|(few, many)| many < few + 8_000), "{few:?}, then {many:?}");

@@ -1,13 +1,13 @@
 //! `counterpart new --template plugin`, built outside the workspace from packaged crates only.
 
-use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::sandbox::Sandbox;
 
 use crate::world::World;
 
 #[test]
 fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
-    if !slow_tests() {
+    if !soak_tests() {
         return;
     }
     let sandbox = Sandbox::with_counterpart();

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use counterpart_provisioner_tests::{Provisioner, Report, World};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::root;
 use serde_json::json;
 
@@ -80,7 +80,7 @@ fn outputs_are_evidence_where_inspection_is_missing() {
 
 #[test]
 fn go() {
-    let Some(go) = component("COUNTERPART_GO") else { return };
+    let Some(go) = soak_component("COUNTERPART_GO") else { return };
     let world = World::new("");
     let mut build = Command::new(go);
     build

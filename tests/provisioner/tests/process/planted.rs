@@ -9,7 +9,7 @@ use std::process::Command;
 use std::thread;
 
 use counterpart_provisioner_tests::{Provisioner, Report, World};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, soak_tests};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use counterpart_test_support::root;
 
@@ -129,8 +129,11 @@ fn forgotten_operations_failed_null_settings_and_closed_kinds_pass() {
 
 #[test]
 fn lawful_variants_pass() {
+    if !soak_tests() {
+        return;
+    }
     let Some(variants) = names("VARIANTS") else { return };
-    for variant in sample(variants.into_iter().collect(), 1) {
+    for variant in variants {
         let report = check(&[&variant], &[]).unwrap();
         assert_eq!(report.code, Some(0), "{variant}: {:?}", report.findings());
     }
@@ -148,7 +151,7 @@ fn removals_without_effect_are_found() {
 
 #[test]
 fn shared_identities_are_found() {
-    assert_found(IDENTITIES, 3, &["P-15", "P-16", "P-17"]);
+    assert_found(IDENTITIES, 1, &["P-15", "P-16", "P-17"]);
 }
 
 #[test]

@@ -16,40 +16,21 @@ use counterpart_interop_tests::spector::documents::Document;
 use counterpart_interop_tests::spector::tools::{reached, start};
 use counterpart_interop_tests::spector::workspace::build;
 use counterpart_interop_tests::stripe::{Body, SampleRequest, sample_requests};
-use counterpart_test_support::components::{component, soak_component};
+use counterpart_test_support::components::soak_component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
-use counterpart_test_support::random::sample_within;
 use reqwest::blocking::{Client, multipart};
-
-/// The operations that `official_client.py` calls.
-const OF_THE_OFFICIAL_CLIENT: [&str; 9] = [
-    "DeleteCustomersCustomer",
-    "GetCustomers",
-    "GetCustomersCustomer",
-    "GetCustomersSearch",
-    "PostCustomers",
-    "PostCustomersCustomer",
-    "PostPaymentIntents",
-    "PostPaymentIntentsIntentConfirm",
-    "PostSubscriptions",
-];
-
-/// Compiling all operations takes minutes, so only `cargo xtask soak` does.
-const SAMPLED_OPERATIONS: u64 = 50;
 
 #[test]
 fn the_operations_and_the_official_client_work() {
-    let mock = component("COUNTERPART_STRIPE_MOCK");
-    let python = component("COUNTERPART_STRIPE_PYTHON");
+    let mock = soak_component("COUNTERPART_STRIPE_MOCK");
+    let python = soak_component("COUNTERPART_STRIPE_PYTHON");
     let (Some(mock), Some(python)) = (mock, python) else { return };
     let path = mock.join("spec3.json");
     let document = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     let requests = sample_requests(&document);
     assert!(requests.len() > 500, "{} operations", requests.len());
-    let requests = sample_within(requests, SAMPLED_OPERATIONS, |_| 1);
-    let operations =
-        requests.iter().map(|request| request.operation.as_str()).chain(OF_THE_OFFICIAL_CLIENT);
+    let operations = requests.iter().map(|request| request.operation.as_str());
     let relay = Relay::start("stripe", &mock, operations.fold(Build::new(&path), Build::operation));
     let failures: Vec<String> =
         requests.iter().filter_map(|request| relay.send(request).err()).collect();

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::write::{self, File};
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime};
 use counterpart_test_support::cargo::{CompilerError, check, nested_cargo};
-use counterpart_test_support::components::{component, slow_tests};
+use counterpart_test_support::components::{component, soak_tests};
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
@@ -105,7 +105,7 @@ fn the_readme_enables_the_feature_of_its_example() {
 
 #[test]
 fn each_feature_compiles_alone() {
-    if !slow_tests() {
+    if !soak_tests() {
         return;
     }
 

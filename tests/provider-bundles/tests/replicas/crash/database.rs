@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use counterpart_provider_bundles_tests::process::{Engines, World, bundle, run};
-use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::components::{slow_tests, soak_tests};
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
@@ -38,7 +38,7 @@ fn installations() -> Vec<Installation> {
 }
 
 fn porcupine() -> Option<Porcupine> {
-    if slow_tests() { Porcupine::build() } else { None }
+    if soak_tests() { Porcupine::build() } else { None }
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -51,7 +51,7 @@ async fn a_failover_loses_nothing_and_grants_nothing() {
         let servers = Injector::start(&cluster);
         let mut campaign = Campaign::start(&cluster, &mut Random::new(seed())).await;
         servers.await_changes(None);
-        for round in 1..=sample_or_all(1, 4) {
+        for round in 1..=4 {
             if round > 1 {
                 standby.follow(&cluster.world.postgres());
             }
@@ -176,7 +176,7 @@ async fn a_pooler_can_be_paused_for_a_restart() {
         servers.await_changes(None);
         // Later pauses outlast the timeout of statements, and the leases of events and of the
         // servers' locks.
-        for round in 0..sample_or_all(1, 3) {
+        for round in 0..3 {
             pooler.command("PAUSE");
             cluster.await_readiness(503, "database").await;
             cluster.world.postgres().crash();
@@ -185,9 +185,7 @@ async fn a_pooler_can_be_paused_for_a_restart() {
             pooler.command("RESUME");
             await_recovery(&cluster, &servers).await;
         }
-        if sample_or_all(false, true) {
-            campaign.await_coverage().await;
-        }
+        campaign.await_coverage().await;
         campaign.end().await;
         campaign.verify(&porcupine, |_| false).await;
         servers.stop().await;
@@ -203,9 +201,7 @@ async fn a_restore_keeps_what_preceded_the_dump_and_no_later_grant() {
     let servers = Injector::start(&cluster);
     let mut campaign = Campaign::start(&cluster, &mut Random::new(seed())).await;
     servers.await_changes(None);
-    if sample_or_all(false, true) {
-        campaign.await_coverage().await;
-    }
+    campaign.await_coverage().await;
     let dump_start = Instant::now();
     world.postgres().dump(world.database_url(), &world.file("dump"));
     servers.await_changes(None);

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Stdio;
 
+use counterpart_test_support::components::soak_tests;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::tofu::{DATABASE_PASSWORD, database_module, database_variables};
@@ -67,6 +68,9 @@ fn assert_removal_leaves_nothing(scene: &Scene, postgres: &Postgres) {
 
 #[test]
 fn a_database_is_created_updated_protected_repaired_and_destroyed() {
+    if !soak_tests() {
+        return;
+    }
     let (Some(mut scene), Some(postgres)) = (Scene::new(), Postgres::start_with_tls()) else {
         return;
     };

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::{Read, Write};
 use std::path::Path;
 
+use counterpart_test_support::components::soak_tests;
 use nix::pty::openpty;
 use serde_json::{Map, Value, json};
 
@@ -182,6 +183,9 @@ fn each_action_is_bound_to_its_fingerprint() {
 
 #[test]
 fn the_limits_of_a_saved_plan_are_explained() {
+    if !soak_tests() {
+        return;
+    }
     let Some(scene) = Scene::with_note() else { return };
     let module = r#"
         data "local_file" "random" { filename = "/proc/sys/kernel/random/uuid" }

@@ -9,6 +9,7 @@ use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::programs::program;
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 use crate::projects::folder;
@@ -33,6 +34,11 @@ fn the_code_of_the_pages_works() {
             None => assert_eq!(block.head, "sh", "this block is not tested: {}", block.text),
         }
     }
+    // The build script compiles the whole generator again, and only one test uses its code.
+    let runs_build_script = sample_or_all(false, true);
+    if !runs_build_script {
+        files.get_mut("tests/switched.rs").unwrap().clear();
+    }
     for (file, text) in &files {
         write_if_changed(&project.join(file), text);
     }
@@ -49,7 +55,8 @@ fn the_code_of_the_pages_works() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 
     let manifest = format!(
-        "[package]\nname = \"grpc-guide\"\nedition = \"2024\"\n[workspace]\n[lib]\nname = \"my_service\"\n\
+        "[package]\nname = \"grpc-guide\"\nedition = \"2024\"\nbuild = {runs_build_script}\n\
+         [workspace]\n[lib]\nname = \"my_service\"\n\
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
          [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\", features = [\"tls\"] }}\n\
          prost = \"0.14\"\n\
@@ -63,5 +70,6 @@ fn the_code_of_the_pages_works() {
     let output = reusing_cargo(&project).args(["test", "--quiet", "--tests"]).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
-    assert_eq!(text.matches("1 passed").count(), pages.matches("#[tokio::test]").count(), "{text}");
+    let tests: usize = files.values().map(|code| code.matches("#[tokio::test]").count()).sum();
+    assert_eq!(text.matches("1 passed").count(), tests, "{text}");
 }

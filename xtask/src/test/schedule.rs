@@ -26,9 +26,11 @@ pub(super) fn run_all(
     let record = logs.join(if arguments.all { "durations-all.json" } else { "durations.json" });
     let mut durations: Durations =
         serde_json::from_slice(&std::fs::read(&record).unwrap_or_default()).unwrap_or_default();
-    // Without a record, the tests of whole systems are likely to take longest.
+    // Without a record, the tests of the whole toolkit are likely to take longest, and then those
+    // of whole systems.
     suites.sort_by_key(|suite| {
-        Reverse((durations.get(&suite.name).copied(), suite.name.starts_with("tests/")))
+        let guess = [suite.folder.ends_with("tests/toolkit"), suite.name.starts_with("tests/")];
+        Reverse((durations.get(&suite.name).copied(), guess))
     });
 
     // Many suites mostly wait: for a timeout, a lease, or the lock of a build folder.

@@ -26,7 +26,7 @@ use crate::random::sample_or_all;
 
 const RUNTIMES: [&str; 2] = ["counterpart", "counterpart-grpc"];
 
-/// Which build of the runtimes a project uses.
+/// Selects the build of the runtime crates for a project.
 #[derive(Debug, Clone, Copy)]
 pub enum Runtimes {
     /// The shared one, for a project that names them by their paths in this repository.

@@ -60,8 +60,8 @@ pub(crate) fn is_tls_failure(error: &(dyn Error + 'static)) -> bool {
     }
 }
 
-/// Whether the connection has ended before the request was written. That is all that a client
-/// learns if the server's refusal of its certificate arrives first.
+/// Returns true if the connection closed before the request was written. hyper reports a refused
+/// client certificate in this way if the refusal arrives first.
 pub(crate) fn is_unsent(error: &(dyn Error + 'static)) -> bool {
     error.downcast_ref().is_some_and(hyper::Error::is_canceled)
         || error.source().is_some_and(is_unsent)

@@ -1,4 +1,5 @@
-//! Generated crates compile without warnings. `cargo xtask soak` also checks each side alone.
+//! Generated crates compile without warnings. `cargo xtask soak` also compiles them with only the
+//! feature `client`, and with only `server`.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 

@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::Write;
 use std::path::PathBuf;
 
-use crate::random::sample_or_all;
+use crate::random::is_soak_run;
 
 /// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test
 /// is [skipped](skip).
@@ -39,7 +39,7 @@ pub fn slow_tests() -> bool {
 /// listed as skipped.
 #[must_use]
 pub fn soak_tests() -> bool {
-    let enabled = sample_or_all(false, true);
+    let enabled = is_soak_run();
     if !enabled {
         list_as_skipped("`cargo xtask soak`");
     }

@@ -17,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Mutex;
 
 use serde_json::Value;
 
@@ -27,7 +28,7 @@ use crate::random::sample_or_all;
 const RUNTIMES: [&str; 2] = ["counterpart", "counterpart-grpc"];
 
 /// Selects the build of the runtime crates for a project.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Runtimes {
     /// The shared one, for a project that names them by their paths in this repository.
     Checkout,
@@ -48,8 +49,22 @@ pub fn manifest_table() -> String {
 /// project has its [own](Runtimes::Own).
 #[must_use]
 pub fn manifest_table_with(runtimes: Runtimes) -> String {
-    let folder = write_crate(sample_or_all(runtimes, Runtimes::Own));
-    format!("\n[dependencies.workspace-dependencies]\npath = {:?}\n", folder.display().to_string())
+    table("dependencies", runtimes)
+}
+
+/// Like [`manifest_table`], but only the tests of the package get the dependency.
+#[must_use]
+pub fn dev_manifest_table() -> String {
+    table("dev-dependencies", Runtimes::Checkout)
+}
+
+fn table(section: &str, runtimes: Runtimes) -> String {
+    static WRITTEN: Mutex<BTreeMap<Runtimes, PathBuf>> = Mutex::new(BTreeMap::new());
+
+    let runtimes = sample_or_all(runtimes, Runtimes::Own);
+    let mut written = WRITTEN.lock().unwrap();
+    let folder = written.entry(runtimes).or_insert_with(|| write_crate(runtimes));
+    format!("\n[{section}.workspace-dependencies]\npath = {:?}\n", folder.display().to_string())
 }
 
 /// The folder of the workspace's intermediate build results, for `CARGO_BUILD_BUILD_DIR`.

@@ -11,9 +11,15 @@ pub fn seed() -> u64 {
         .map_or(0, |seed| seed.parse().expect("`COUNTERPART_SEED` is a number"))
 }
 
+/// Returns true under `cargo xtask soak`.
+#[must_use]
+pub fn is_soak_run() -> bool {
+    std::env::var_os("COUNTERPART_SOAK").is_some()
+}
+
 /// Returns `all` under `cargo xtask soak`, and `sample` in every other run.
 pub fn sample_or_all<T>(sample: T, all: T) -> T {
-    if std::env::var_os("COUNTERPART_SOAK").is_some() { all } else { sample }
+    if is_soak_run() { all } else { sample }
 }
 
 /// A seeded sample of items whose sizes add up to at most `budget`, in their order; all items under

@@ -6,7 +6,7 @@ use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
 use counterpart_conform::http::{Options, Outcome, Plan, Report};
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::{is_soak_run, sample_or_all};
 use serde_json::{Value, json};
 
 use crate::support::{
@@ -211,7 +211,7 @@ fn a_slow_server_has_no_pass_and_each_operation_gets_time() {
     assert!(checks.clone().all(|check| check.outcome != Outcome::Pass), "{}", report.json());
 
     // A busy machine may leave no time for any trial.
-    if sample_or_all(false, true) {
+    if is_soak_run() {
         let text = complaints(&report);
         assert_eq!(
             text.matches("did not take place, because `--time` was up").count(),

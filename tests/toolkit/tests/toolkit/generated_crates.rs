@@ -12,7 +12,7 @@ use counterpart_build::{
 };
 use counterpart_test_support::cargo::check;
 use counterpart_test_support::components::slow_tests;
-use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::dependencies::{dev_manifest_table, reusing_cargo};
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
@@ -375,7 +375,7 @@ pub(crate) fn put(path: &Path, text: &str) {
 /// Writes a workspace with all crates. Warnings in them are errors.
 fn write_workspace(folder: &Path, seeded: &Seeded) {
     // Only for the tests, so that checking a crate still shows whether its manifest is complete.
-    let reused = manifest_table().replace("[dependencies.", "[dev-dependencies.");
+    let reused = dev_manifest_table();
     let additions = format!(
         "\n[dev-dependencies]\naxum = {{ version = \"0.8\", default-features = false }}\n\
          http = \"1\"\nserde_json = \"1\"\n\

@@ -7,7 +7,7 @@
 
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::markdown::blocks;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
 use counterpart_test_support::sandbox::Sandbox;
 
@@ -120,7 +120,7 @@ fn replaces_progenitor(reader: &Sandbox) {
     reader.run("cargo build --quiet --manifest-path keeper/Cargo.toml");
 
     // httpmock is no dependency of the workspace, and takes a minute to compile.
-    if sample_or_all(false, true) {
+    if is_soak_run() {
         let additions = "cli = true\nhttpmock = true\n";
         reader.edit("keeper/counterpart.toml", |text| {
             text.replace("\"progenitor\"", "'progenitor-builder'") + additions

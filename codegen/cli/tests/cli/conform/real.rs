@@ -12,7 +12,7 @@ use counterpart_test_support::components::{component, soak_component};
 use counterpart_test_support::gitea::Gitea;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::{is_soak_run, sample_or_all};
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::{Value, json};
 
@@ -63,11 +63,11 @@ fn most_operations_of_gitea_succeed_and_its_data_stays() {
 pub(super) fn add_to_gitea(server: &Server) {
     let add = |path: &str, body: Value| server.post(&format!("/api/v1{path}"), &body);
     add("/orgs", json!({ "username": "acme" }));
-    add("/user/repos", json!({ "name": "notes", "auto_init": sample_or_all(false, true) }));
+    add("/user/repos", json!({ "name": "notes", "auto_init": is_soak_run() }));
     add("/repos/ada/notes/issues", json!({ "title": "First" }));
     add("/repos/ada/notes/issues/1/comments", json!({ "body": "Agreed." }));
     add("/repos/ada/notes/labels", json!({ "name": "bug", "color": "#ee0701" }));
-    if sample_or_all(false, true) {
+    if is_soak_run() {
         add(
             "/repos/ada/notes/contents/todo.txt",
             json!({ "content": "dG9kbw==", "new_branch": "draft" }),

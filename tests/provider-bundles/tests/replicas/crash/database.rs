@@ -37,13 +37,12 @@ fn installations() -> Vec<Installation> {
     sample_or_all(vec![WITH_SPICEDB], vec![WITH_SPICEDB, WITH_EMBEDDED_CHECKER])
 }
 
-fn porcupine() -> Option<Porcupine> {
-    if soak_tests() { Porcupine::build() } else { None }
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn a_failover_loses_nothing_and_grants_nothing() {
-    let Some(porcupine) = porcupine() else { return };
+    if !soak_tests() {
+        return;
+    }
+    let Some(porcupine) = Porcupine::build() else { return };
     for Installation { engines, replicas } in installations() {
         let Some(mut world) = World::on(engines) else { return };
         let mut standby = world.add_standby();
@@ -166,7 +165,10 @@ async fn a_grant_that_the_standby_lacks_lets_no_caller_in() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_pooler_can_be_paused_for_a_restart() {
-    let Some(porcupine) = porcupine() else { return };
+    if !soak_tests() {
+        return;
+    }
+    let Some(porcupine) = Porcupine::build() else { return };
     for Installation { engines, replicas } in installations() {
         let Some(mut world) = World::on(engines) else { return };
         let Some(pooler) = world.add_pooler() else { return };
@@ -194,7 +196,10 @@ async fn a_pooler_can_be_paused_for_a_restart() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_restore_keeps_what_preceded_the_dump_and_no_later_grant() {
-    let Some(porcupine) = porcupine() else { return };
+    if !soak_tests() {
+        return;
+    }
+    let Some(porcupine) = Porcupine::build() else { return };
     let Some(world) = World::on(WITH_SPICEDB.engines) else { return };
     let cluster = Arc::new(Cluster::new(world, WITH_SPICEDB.replicas));
     let world = &cluster.world;

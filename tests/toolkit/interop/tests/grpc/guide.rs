@@ -9,7 +9,7 @@ use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::programs::program;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
 
 use crate::projects::folder;
@@ -35,7 +35,7 @@ fn the_code_of_the_pages_works() {
         }
     }
     // The build script compiles the whole generator again, and only one test uses its code.
-    let runs_build_script = sample_or_all(false, true);
+    let runs_build_script = is_soak_run();
     if !runs_build_script {
         files.get_mut("tests/switched.rs").unwrap().clear();
     }

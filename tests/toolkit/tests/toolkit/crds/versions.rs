@@ -7,7 +7,7 @@ use counterpart_build::{
 };
 use counterpart_test_support::cargo::{cargo, nested_cargo};
 use counterpart_test_support::drift::write_if_changed;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
 use serde_json::{Value, json};
 
@@ -62,7 +62,7 @@ fn a_program_can_choose_its_version() {
     let features = features_of_k8s_openapi(&project);
     assert!(features.contains("earliest") && features.matches("v1_").count() == 1, "{features}");
     // A second k8s-openapi takes a minute.
-    if sample_or_all(false, true) {
+    if is_soak_run() {
         run(nested_cargo(&project).args(["check", "--quiet"]));
     }
 }

@@ -27,7 +27,7 @@ jobs:
             ~/.cargo/registry
           key: ${{ runner.os }}-${{ hashFiles('counterpart/.ci/run', 'counterpart/Cargo.lock') }}
       - uses: mamba-org/setup-micromamba@v2
-      - run: counterpart/.ci/run
+      - run: counterpart/.ci/run --all
         env:
           COUNTERPART_CHROMIUM: /usr/bin/google-chrome
 

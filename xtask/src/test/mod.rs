@@ -5,6 +5,7 @@
 mod build;
 mod part;
 mod report;
+mod sample;
 mod schedule;
 mod suite;
 mod watch;
@@ -26,6 +27,10 @@ pub(crate) struct Arguments {
     /// `CI=true`, fail if one of those is missing.
     #[arg(long)]
     pub(crate) all: bool,
+    /// Give the external programs and documents to only every fifth test; five consecutive numbers
+    /// cover all tests. The corpus and the compatibility with releases are still tested in full.
+    #[arg(long, value_name = "NUMBER", requires = "all", conflicts_with = "filter")]
+    pub(crate) sample: Option<usize>,
     /// Only run tests whose name contains this text.
     #[arg(long, value_name = "TEXT")]
     pub(crate) filter: Option<String>,
@@ -57,7 +62,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
 
     let results = schedule::run_all(suites, arguments, &variables)?;
-    report::summarize(&results, begun.elapsed())
+    report::summarize(&results, arguments, begun.elapsed())
 }
 
 fn other_suites(selection: Selection) -> [Suite; 3] {

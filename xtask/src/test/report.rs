@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use super::Arguments;
 use super::suite::SuiteResult;
 use crate::components;
 use crate::workspace::Outcome;
@@ -26,11 +27,15 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
 }
 
 /// Lists skipped tests, prints the output of failed suites, and ends with the totals.
-pub(super) fn summarize(results: &[SuiteResult], elapsed: Duration) -> Outcome {
+pub(super) fn summarize(
+    results: &[SuiteResult],
+    arguments: &Arguments,
+    elapsed: Duration,
+) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
         println!("\nskipped; the files `*.skipped` next to the logs name the tests:");
-        missing(results).iter().for_each(|line| println!("  {line}"));
+        missing(results, arguments).iter().for_each(|line| println!("  {line}"));
     }
 
     let failures: Vec<&SuiteResult> = results.iter().filter(|result| result.failed > 0).collect();
@@ -57,7 +62,8 @@ pub(super) fn summarize(results: &[SuiteResult], elapsed: Duration) -> Outcome {
 }
 
 /// One line for each thing that skipped tests need.
-fn missing(results: &[SuiteResult]) -> Vec<String> {
+fn missing(results: &[SuiteResult], arguments: &Arguments) -> Vec<String> {
+    let flag = if arguments.sample.is_some() { "another `--sample`" } else { "`--all`" };
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for needs in results.iter().flat_map(|result| result.skipped.values()) {
         *counts.entry(needs).or_default() += 1;
@@ -68,7 +74,7 @@ fn missing(results: &[SuiteResult]) -> Vec<String> {
             if count == 1 { "1 test needs".to_owned() } else { format!("{count} tests need") };
         let mut known = components::ALL.iter().chain(components::PEERS);
         match known.find(|component| component.variable == needs) {
-            Some(component) => format!("{tests} `--all` and {} ({needs})", component.name),
+            Some(component) => format!("{tests} {flag} and {} ({needs})", component.name),
             None => format!("{tests} {needs}"),
         }
     };
@@ -98,7 +104,7 @@ mod tests {
         ];
 
         assert_eq!(
-            missing(&results),
+            missing(&results, &Arguments::default()),
             [
                 "2 tests need `--all` and CAMARA documents (COUNTERPART_CAMARA)",
                 "1 test needs a second shard"

@@ -49,7 +49,7 @@ pub(super) fn run_all(
             let logs = &logs;
             scope.spawn(move || {
                 while let Some(suite) = suites.get(started.fetch_add(1, Ordering::Relaxed)) {
-                    let result = suite.run(arguments.filter.as_deref(), variables, logs);
+                    let result = suite.run(arguments, variables, logs);
                     if sender
                         .send(result.map_err(|error| format!("{}: {error}", suite.name)))
                         .is_err()

@@ -7,8 +7,11 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use wait4::ResUse;
+
 use super::build::Selection;
-use super::{Variables, watch};
+use super::sample::{self, Pass};
+use super::{Arguments, Variables, part, watch};
 use crate::components;
 use crate::workspace::{cargo, processors, target};
 
@@ -49,42 +52,44 @@ pub(super) struct SuiteResult {
 impl Suite {
     pub(super) fn run(
         &self,
-        filter: Option<&str>,
+        arguments: &Arguments,
         variables: &Variables,
         logs: &Path,
     ) -> io::Result<SuiteResult> {
         let mut result = SuiteResult { name: self.name.clone(), ..SuiteResult::default() };
-        let mut command = match self.command(filter, variables) {
-            Ok(command) => command,
-            Err(variable) => {
-                result.skipped.insert("all documents".to_owned(), variable.to_owned());
-                return Ok(result);
-            }
-        };
         let log = logs.join(self.name.replace(" --", " ").replace(['/', ' '], "-") + ".log");
         let skipped = log.with_extension("skipped");
         File::create(&skipped)?;
         // A file, not a pipe: a process that a test leaves behind would keep a pipe open.
         let output = File::create(&log)?;
-        command
-            .env("COUNTERPART_SKIPPED", &skipped)
-            .stdin(Stdio::null())
-            .stdout(output.try_clone()?)
-            .stderr(output);
 
         let begun = Instant::now();
-        // A single test of a soak run can take hours.
-        let silence =
-            if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
-        // Tests run cargo in these folders.
-        let builds = ["debug/deps", "generated-crates/debug/deps"].map(|deps| target().join(deps));
-        let wait4::ResUse { status, rusage } =
-            watch::wait_unless_silent(command.spawn()?, &log, &builds, silence)?;
+        let mut failure = None;
+        for pass in self.passes(arguments.sample)? {
+            let mut command = match self.command(arguments.filter.as_deref(), variables) {
+                Ok(command) => command,
+                Err(variable) => {
+                    result.skipped.insert("all documents".to_owned(), variable.to_owned());
+                    return Ok(result);
+                }
+            };
+            pass.restrict(&mut command);
+            command
+                .env("COUNTERPART_SKIPPED", &skipped)
+                .stdin(Stdio::null())
+                .stdout(output.try_clone()?)
+                .stderr(output.try_clone()?);
+            let ResUse { status, rusage } = run_watched(&mut command, variables, &log)?;
+            result.cpu += rusage.utime + rusage.stime;
+            if !status.success() {
+                failure = Some(status);
+            }
+        }
+
         result.duration = begun.elapsed();
-        result.cpu = rusage.utime + rusage.stime;
         result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
         result.count(&fs::read_to_string(&skipped)?);
-        if !status.success() {
+        if let Some(status) = failure {
             // A program that crashes reports no counts.
             result.failed = result.failed.max(1);
             result.output += &format!("\n{status}");
@@ -92,6 +97,16 @@ impl Suite {
             result.passed = 1;
         }
         Ok(result)
+    }
+
+    fn passes(&self, sample: Option<usize>) -> io::Result<Vec<Pass>> {
+        match (&self.kind, sample) {
+            // A break of a released program or of its data must never land.
+            (Kind::Program(program), Some(number)) if !part::is_compatibility(&self.folder) => {
+                Ok(sample::passes(program, number)?.into())
+            }
+            _ => Ok(vec![Pass::default()]),
+        }
     }
 
     /// The error is the variable of a missing component.
@@ -142,6 +157,15 @@ impl Suite {
     }
 }
 
+fn run_watched(command: &mut Command, variables: &Variables, log: &Path) -> io::Result<ResUse> {
+    // A single test of a soak run can take hours.
+    let silence =
+        if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
+    // Tests run cargo in these folders.
+    let builds = ["debug/deps", "generated-crates/debug/deps"].map(|deps| target().join(deps));
+    watch::wait_unless_silent(command.spawn()?, log, &builds, silence)
+}
+
 impl SuiteResult {
     /// Reads the output's lines `test result: ok. 3 passed; 0 failed; …`, and the list that skipped
     /// tests have written.
@@ -185,7 +209,8 @@ mod tests {
             folder: folder.clone(),
             kind: Kind::Program("sh".into()),
         };
-        suite.run(Some(name), &Variables::new(), &folder).unwrap()
+        let arguments = Arguments { filter: Some(name.to_owned()), ..Arguments::default() };
+        suite.run(&arguments, &Variables::new(), &folder).unwrap()
     }
 
     #[test]

@@ -13,7 +13,8 @@ use crate::random::is_soak_run;
 /// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test
 /// is [skipped](skip).
 ///
-/// `cargo xtask test --all` sets these variables for everything that it finds.
+/// `cargo xtask test --all` sets these variables for everything that it finds; with `--sample`,
+/// only for some tests.
 /// `xtask/src/components.rs` lists all components and how to install them.
 #[must_use]
 pub fn component(variable: &str) -> Option<PathBuf> {
@@ -57,7 +58,7 @@ pub fn soak_component(variable: &str) -> Option<PathBuf> {
 ///
 /// # Panics
 ///
-/// If `COUNTERPART_REQUIRED` is set, as it is in CI.
+/// If `COUNTERPART_REQUIRED` is set, as it is in CI for the tests that get the components.
 pub fn skip(needs: &str) {
     assert!(
         std::env::var_os("COUNTERPART_REQUIRED").is_none(),

@@ -27,7 +27,7 @@ enum Check {
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
     Api,
-    /// Rustdoc has no warning for any package. CI checks only the toolkit and generated crates.
+    /// Rustdoc has no warning for any package. `.ci/run --all` checks only some.
     Rustdoc,
     /// Each package compiles alone: with its default features, without them, and with each single
     /// feature.

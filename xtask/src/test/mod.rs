@@ -27,8 +27,8 @@ pub(crate) struct Arguments {
     /// `CI=true`, fail if one of those is missing.
     #[arg(long)]
     pub(crate) all: bool,
-    /// Give the external programs and documents to only every fifth test; five consecutive numbers
-    /// cover all tests. The corpus and the compatibility with releases are still tested in full.
+    /// Run only about a fifth of the tests that need external programs and documents, which this
+    /// number selects. `tests/compatibility` and the tables of the corpus are not affected.
     #[arg(long, value_name = "NUMBER", requires = "all", conflicts_with = "filter")]
     pub(crate) sample: Option<usize>,
     /// Only run tests whose name contains this text.

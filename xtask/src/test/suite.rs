@@ -61,7 +61,8 @@ impl Suite {
         let skipped = log.with_extension("skipped");
         File::create(&skipped)?;
         // A file, not a pipe: a process that a test leaves behind would keep a pipe open.
-        let output = File::create(&log)?;
+        File::create(&log)?;
+        let output = File::options().append(true).open(&log)?;
 
         let begun = Instant::now();
         let mut failure = None;
@@ -101,9 +102,11 @@ impl Suite {
 
     fn passes(&self, sample: Option<usize>) -> io::Result<Vec<Pass>> {
         match (&self.kind, sample) {
-            // A break of a released program or of its data must never land.
+            // Each change must keep the programs and the data of the releases working.
             (Kind::Program(program), Some(number)) if !part::is_compatibility(&self.folder) => {
-                Ok(sample::passes(program, number)?.into())
+                // Without an offset, one sample would have every program that has a single test.
+                let offset = self.name.len();
+                Ok(sample::passes(program, number.wrapping_add(offset))?.into())
             }
             _ => Ok(vec![Pass::default()]),
         }

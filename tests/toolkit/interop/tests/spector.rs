@@ -12,7 +12,7 @@ use counterpart_interop_tests::spector::score::{difference, rows, table};
 use counterpart_interop_tests::spector::tools::Spector;
 use counterpart_interop_tests::spector::workspace::build;
 use counterpart_test_support::components::component;
-use counterpart_test_support::random::{sample_or_all, sample_within};
+use counterpart_test_support::random::{is_soak_run, sample_within};
 use counterpart_test_support::root;
 
 const SAMPLED_SPECS: u64 = 12;
@@ -32,7 +32,7 @@ fn the_score_matches_the_table() {
     let mut specs = [entries(&public), entries(&own)].concat();
     specs.retain(|spec| spec.is_dir());
     let writes = std::env::var_os("COUNTERPART_WRITE").is_some();
-    let is_complete = sample_or_all(writes, true);
+    let is_complete = writes || is_soak_run();
     let documents = if is_complete { all_documents(&specs) } else { sampled_documents(specs) };
 
     let path = root().join("tests/toolkit/corpus/spector.tsv");

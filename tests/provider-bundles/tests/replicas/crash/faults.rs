@@ -4,7 +4,7 @@
 use std::time::{Duration, Instant};
 
 use counterpart_provider_bundles_tests::process::Server;
-use counterpart_test_support::random::{Random, sample_or_all};
+use counterpart_test_support::random::{Random, is_soak_run, sample_or_all};
 use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
@@ -58,7 +58,7 @@ pub(super) fn plan(random: &mut Random) -> Vec<Vec<Fault>> {
         plan.extend(further.into_iter().take(sample_or_all(0, usize::MAX)));
     }
     random.shuffle(&mut plan);
-    if sample_or_all(true, false) {
+    if !is_soak_run() {
         // The leases of killed replicas then run out during the other faults, and not while the
         // test waits for them.
         plan.sort_by_key(|faults| !matches!(faults[0], Fault::Kill(_)));

@@ -8,7 +8,7 @@ use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::programs::program;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::random::is_soak_run;
 use counterpart_test_support::root;
 
 const PROGRAM: &str = "portal-with-served-document";
@@ -42,7 +42,7 @@ pub(crate) fn compile_portal(document: &str) -> PathBuf {
     let selection = ["--operation=userCurrentListRepos", "--operation=createCurrentUserRepo"];
     let whole = generate(&project, &["--output=gitea"]);
     assert!(!whole.contains("skipped"), "{whole}");
-    if sample_or_all(true, false) {
+    if !is_soak_run() {
         generate(&project, &[&["--output=gitea"], &selection[..]].concat());
     }
     generate(&project, &["--output=api"]);

@@ -27,7 +27,8 @@ enum Check {
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
     Api,
-    /// Rustdoc has no warning for any package. `.ci/run --all` checks only some.
+    /// Rustdoc has no warning for any package. `.ci/run --all` checks only `codegen/` and
+    /// `generated/`.
     Rustdoc,
     /// Each package compiles alone: with its default features, without them, and with each single
     /// feature.

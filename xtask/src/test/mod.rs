@@ -27,8 +27,8 @@ pub(crate) struct Arguments {
     /// `CI=true`, fail if one of those is missing.
     #[arg(long)]
     pub(crate) all: bool,
-    /// Run only about a fifth of the tests that need external programs and documents, which this
-    /// number selects. `tests/compatibility` and the tables of the corpus are not affected.
+    /// Skip four fifths of the tests that need external programs or documents, except those of
+    /// `tests/compatibility`, `corpus.tsv` and `camara.tsv`. Five consecutive numbers cover all.
     #[arg(long, value_name = "NUMBER", requires = "all", conflicts_with = "filter")]
     pub(crate) sample: Option<usize>,
     /// Only run tests whose name contains this text.

@@ -62,6 +62,7 @@ impl Suite {
         File::create(&skipped)?;
         // A file, not a pipe: a process that a test leaves behind would keep a pipe open.
         File::create(&log)?;
+        // Append, so that a pass does not write over what `watch` has added after the previous one.
         let output = File::options().append(true).open(&log)?;
 
         let begun = Instant::now();
@@ -104,7 +105,8 @@ impl Suite {
         match (&self.kind, sample) {
             // Each change must keep the programs and the data of the releases working.
             (Kind::Program(program), Some(number)) if !part::is_compatibility(&self.folder) => {
-                // Without an offset, one sample would have every program that has a single test.
+                // Shift each program by an arbitrary, stable amount. Otherwise one sample would
+                // have every program with a single test.
                 let offset = self.name.len();
                 Ok(sample::passes(program, number.wrapping_add(offset))?.into())
             }

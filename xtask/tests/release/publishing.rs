@@ -13,7 +13,21 @@ use crate::registry::{Registry, Reply};
 use crate::{isolated, new_folder, output, write};
 
 const REPOSITORY: &str = "https://git.example/owner/counterpart";
-const ALL: [&str; 4] = ["tiny-base", "tiny-middle", "tiny-app", "tiny-outside"];
+const ALL: [&str; 4] = ["tiny-base", "tiny-middle", "tiny-cli", "tiny-outside"];
+
+const WORKSPACE: &str = "[workspace]
+resolver = '3'
+members = ['base', 'codegen/cli', 'middle', 'private']
+
+[profile.release]
+codegen-units = 1
+
+[profile.release.package]
+tiny-base.opt-level = 's'
+
+[profile.image]
+inherits = 'release'
+";
 
 /// A repository with the crates [`ALL`], of which each depends on the one before it.
 struct Release {
@@ -38,24 +52,23 @@ impl Release {
                  tiny-{name} = {{ path = '{up}/{name}', version = '0.1.0', registry = 'loopback' }}\n"
             )
         };
-        for (name, rest) in [
-            ("app", needs("middle", "..")),
-            ("base", String::new()),
-            ("middle", needs("base", "..")),
-            ("private", "publish = false".to_owned()),
+        for (name, folder, rest) in [
+            ("cli", "codegen/cli", needs("middle", "../..")),
+            ("base", "base", String::new()),
+            ("middle", "middle", needs("base", "..")),
+            ("private", "private", "publish = false".to_owned()),
         ] {
-            write(&source, &format!("{name}/Cargo.toml"), &package(name, &rest));
-            write(&source, &format!("{name}/src/lib.rs"), code);
+            write(&source, &format!("{folder}/Cargo.toml"), &package(name, &rest));
+            write(&source, &format!("{folder}/src/lib.rs"), code);
         }
-        let outside = needs("app", "../../..") + "[lib]\npath = \"../src/lib.rs\"\n[workspace]";
+        let outside = needs("cli", "../..") + "[lib]\npath = \"../src/lib.rs\"\n[workspace]";
         write(
             &source,
             "codegen/runtime-kube/any-version/Cargo.toml",
             &package("outside", &outside),
         );
         write(&source, "codegen/runtime-kube/src/lib.rs", code);
-        let members = "[workspace]\nresolver = '3'\nmembers = ['app', 'base', 'middle', 'private']";
-        write(&source, "Cargo.toml", members);
+        write(&source, "Cargo.toml", WORKSPACE);
 
         // Notes how long it was asked to wait, and returns at once.
         write(&release.folder, "bin/sleep", "#!/bin/sh\necho \"$1\" >>\"$0.log\"\n");
@@ -126,6 +139,24 @@ fn the_next_run_resumes_without_compiling() {
         output(&mut release.publish(action));
         assert_eq!(release.published(), ALL);
     }
+}
+
+#[test]
+fn the_command_is_published_with_the_release_profile() {
+    let Some(release) = Release::new("profile", "", &[]) else { return };
+    for name in &ALL[..3] {
+        output(release.publish("upload").arg(name));
+    }
+
+    // The registry keeps the last upload in this file.
+    let mut tar = release.command("tar");
+    let manifest = output(tar.args(["-xzOf", "../upload.crate", "tiny-cli-0.1.0/Cargo.toml"]));
+    let profiles = &manifest[manifest.find("[profile").unwrap()..];
+    assert_eq!(
+        profiles,
+        "[profile.release]\ncodegen-units = 1\n\n\
+         [profile.release.package.tiny-base]\nopt-level = \"s\"\n"
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Creation, changes and deletion; the limits of the store.
 
 use counterpart_mock::Mock;
-use counterpart_test_support::random::sample_or_all;
+use counterpart_test_support::components::soak_tests;
 use serde_json::{Value, json};
 
 use super::{
@@ -117,12 +117,14 @@ async fn a_full_store_refuses_more_and_starts_again_on_request() {
 
 #[tokio::test]
 async fn the_size_of_all_resources_is_limited() {
+    // Filling the store takes several seconds.
+    if !soak_tests() {
+        return;
+    }
     let mock = todos();
     let todo = json!({ "title": "x".repeat(2_000_000) });
     let request = format!("POST /todos\nContent-Type: application/json\n\n{todo}");
-    // Filling the store takes several seconds.
-    let Some(room) = sample_or_all(None, Some(33)) else { return };
-    for _ in 0..room {
+    for _ in 0..33 {
         assert_eq!(send(&mock, &request).await.status, 201);
     }
 

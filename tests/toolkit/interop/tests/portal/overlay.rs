@@ -11,11 +11,10 @@ use counterpart_conform::http::{
     Calls, Client, Document, Format, Options, Overlay, Plan, Report, Request, Selection,
 };
 use counterpart_test_support::cargo::shared_target;
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::soak_component;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::gitea::Gitea;
-use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 
 /// None of them makes the server contact another address.
@@ -47,9 +46,7 @@ async fn main() {
 fn a_strict_client_has_the_message_of_a_422_as_a_field() {
     // This takes minutes. Other runs have the same round trip with a small server, in the tests of
     // `counterpart-conform`.
-    let Some(program) = sample_or_all(None, Some("COUNTERPART_GITEA")).and_then(component) else {
-        return;
-    };
+    let Some(program) = soak_component("COUNTERPART_GITEA") else { return };
     let folders = [(); 3].map(|()| tempfile::tempdir().unwrap());
     let [document, overlay, rest] =
         ["gitea.json", "observed.yaml", "rest.yaml"].map(|file| folders[0].path().join(file));

@@ -15,7 +15,7 @@ jobs:
       kind: ${{ steps.tag.outputs.kind }}
     steps:
       # The version is compared with that of the last release.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - name: The tag names the version
         id: tag
@@ -39,7 +39,7 @@ jobs:
     defaults:
       run: { shell: bash }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install Rust in the container
         if: runner.os == 'Linux'
         run: |
@@ -50,7 +50,7 @@ jobs:
         run: cargo xtask dist --tag "$GITHUB_REF_NAME" --runtime "${GITHUB_REF_NAME#v}"
       - if: needs.check.outputs.kind != 'toolkit'
         run: cargo xtask dist --tag "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: "${{ matrix.runner }}", path: target/archives }
 
   # A job of its own, so that repeating an upload compiles nothing.
@@ -59,7 +59,7 @@ jobs:
     if: needs.check.outputs.kind == 'toolkit'
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/publish verify crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
 
   # Publishing cannot be undone, so it waits for the archives.
@@ -68,7 +68,7 @@ jobs:
     runs-on: ubuntu-latest
     environment: release
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Publish for at most five hours
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
@@ -81,7 +81,7 @@ jobs:
     runs-on: ubuntu-latest
     environment: release
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
         run: .ci/publish upload crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
@@ -93,7 +93,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: archives, merge-multiple: true }
       - env:
           GH_TOKEN: ${{ github.token }}
@@ -108,7 +108,7 @@ jobs:
     runs-on: ubuntu-latest
     environment: release
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/publish verify crates-io "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" counterpart-plugin-sdk
       - env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
@@ -126,7 +126,7 @@ jobs:
     defaults:
       run: { working-directory: archives }
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: archives, merge-multiple: true }
       - uses: sigstore/cosign-installer@v4.1.2
       - name: List the archives

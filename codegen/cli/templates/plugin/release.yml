@@ -17,13 +17,13 @@ jobs:
     env:
       PLATFORM: ${{ matrix.platform }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo build --release --locked
       - name: Pack
         run: |
           mkdir -p dist
           tar -czf "dist/my-project_${GITHUB_REF_NAME#v}_$PLATFORM.tar.gz" -C target/release my-project
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: "${{ matrix.platform }}", path: dist }
   publish:
     needs: build
@@ -33,7 +33,7 @@ jobs:
       # Cosign signs with the identity of this workflow, so there is no key to keep.
       id-token: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: dist, merge-multiple: true }
       - uses: sigstore/cosign-installer@v4.1.2
       - name: Sign

@@ -7,12 +7,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo fmt --check
       - run: cargo clippy --workspace --all-targets -- --deny warnings
       - run: cargo test --workspace
       # With these files, `cargo install` compiles only after a change of a workflow.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           key: counterpart-${{ runner.os }}-${{ hashFiles('.github/workflows/*') }}
           path: |

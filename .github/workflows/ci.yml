@@ -8,25 +8,37 @@ permissions:
   contents: read
 
 jobs:
-  checks:
+  quick:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - run: .ci/run --quick
+
+  checks:
+    needs: quick
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
         with:
           path: counterpart
-      # Public OpenAPI documents that the tests read. The repository variable TEST_DOCUMENTS names the repository with them.
-      - uses: actions/checkout@v4
+      # The public documents that some tests read, from the repository that the variable TEST_DOCUMENTS names.
+      # Without it, as in a fork, those tests are listed as skipped.
+      - if: vars.TEST_DOCUMENTS != ''
+        uses: actions/checkout@v7
         with:
           repository: ${{ vars.TEST_DOCUMENTS }}
           path: shared
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/counterpart
             ~/.cargo/registry
-          key: ${{ runner.os }}-${{ hashFiles('counterpart/.ci/run', 'counterpart/Cargo.lock') }}
-      - uses: mamba-org/setup-micromamba@v2
+          key: ${{ runner.os }}-${{ hashFiles('counterpart/.ci/programs', 'counterpart/Cargo.lock') }}
+      - uses: mamba-org/setup-micromamba@v3
+      # Some tests mount a small disk or an image's folders in a user namespace, which Ubuntu restricts.
+      - run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: counterpart/.ci/run --all
         env:
           COUNTERPART_CHROMIUM: /usr/bin/google-chrome
@@ -42,7 +54,7 @@ jobs:
     defaults:
       run: { shell: bash }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo xtask demo
       - run: cargo install --locked --path codegen/cli
       - name: The five minutes of the README

@@ -25,7 +25,7 @@ pub(crate) const ALL: &[Component] = &[
         name: "CAMARA documents",
         variable: "COUNTERPART_CAMARA",
         program: None,
-        needs: "a folder of documents with TRIPLES.tsv",
+        needs: "a folder with a folder of documents for each repository",
     },
     Component {
         name: "public CustomResourceDefinitions",

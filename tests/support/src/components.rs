@@ -58,10 +58,13 @@ pub fn soak_component(variable: &str) -> Option<PathBuf> {
 ///
 /// # Panics
 ///
-/// If `COUNTERPART_REQUIRED` is set, as it is in CI for the tests that get the components.
+/// If `COUNTERPART_REQUIRED` is set, as it is in CI for the tests that get the components, and
+/// `needs` is not among the words of `COUNTERPART_OPTIONAL`.
 pub fn skip(needs: &str) {
+    let optional = std::env::var("COUNTERPART_OPTIONAL").unwrap_or_default();
+    let is_optional = optional.split_whitespace().any(|name| name == needs);
     assert!(
-        std::env::var_os("COUNTERPART_REQUIRED").is_none(),
+        is_optional || std::env::var_os("COUNTERPART_REQUIRED").is_none(),
         "no test may be skipped, and this one needs {needs}"
     );
     list_as_skipped(needs);

@@ -18,13 +18,13 @@ use std::time::Instant;
 use self::build::Selection;
 pub(crate) use self::part::Part;
 use self::suite::{Kind, Suite};
-use crate::components;
+use crate::components::{self, Component};
 use crate::workspace::{Outcome, PROGRAMS, root, target};
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Arguments {
     /// Also run the slow tests, and those that need external programs and documents; with
-    /// `CI=true`, fail if one of those is missing.
+    /// `CI=true`, fail if one of those is missing, unless `COUNTERPART_OPTIONAL` lists its variable.
     #[arg(long)]
     pub(crate) all: bool,
     /// Skip four fifths of the tests that need external programs or documents, except those of
@@ -107,29 +107,60 @@ fn variables(arguments: &Arguments, selection: &Selection) -> Outcome<Variables>
     }
 
     variables.insert("COUNTERPART_SLOW_TESTS", "1".into());
-    let mut missing = String::new();
+    let mut missing = Vec::new();
     let peers = if variables.contains_key("COUNTERPART_SOAK") { components::PEERS } else { &[] };
     for component in components::ALL.iter().chain(peers) {
         // Each program runs in the folder of its package, where a relative path would name
         // something else.
         match component.find().and_then(|path| std::path::absolute(path).ok()) {
             Some(path) => _ = variables.insert(component.variable, path.into()),
-            None => {
-                missing += &format!(
-                    "\n  {} ({}): {}",
-                    component.name, component.variable, component.needs
-                );
-            }
+            None => missing.push(component),
         }
     }
-    let is_ci = std::env::var("CI").is_ok_and(|value| value == "true");
-    match (is_ci, missing.is_empty()) {
-        (true, true) => _ = variables.insert("COUNTERPART_REQUIRED", "1".into()),
-        (true, false) => return Err(format!("these components are missing:{missing}")),
-        (false, true) => {}
-        (false, false) => {
-            println!("the tests that need these missing components will be skipped:{missing}");
-        }
+
+    if std::env::var("CI").is_ok_and(|value| value == "true") {
+        require_all_but(&std::env::var("COUNTERPART_OPTIONAL").unwrap_or_default(), &missing)?;
+        variables.insert("COUNTERPART_REQUIRED", "1".into());
+    }
+    if !missing.is_empty() {
+        println!("the tests that need these missing components will be skipped:{}", list(&missing));
     }
     Ok(variables)
+}
+
+/// Fails if a component is missing whose variable is not among the words of `optional`.
+fn require_all_but(optional: &str, missing: &[&Component]) -> Outcome {
+    let mut required = missing.to_vec();
+    required
+        .retain(|component| !optional.split_whitespace().any(|name| name == component.variable));
+    if required.is_empty() {
+        Ok(())
+    } else {
+        Err(format!("these components are missing:{}", list(&required)))
+    }
+}
+
+/// A line for each component, with how to get it.
+fn list(components: &[&Component]) -> String {
+    let lines = components
+        .iter()
+        .map(|Component { name, variable, needs, .. }| format!("\n  {name} ({variable}): {needs}"));
+    lines.collect::<Vec<_>>().concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_optional_components_may_be_missing() {
+        let component = |variable| Component { name: "it", variable, program: None, needs: "more" };
+        let missing = [&component("SPECTOR"), &component("SPECTOR_TOOLS")];
+
+        assert_eq!(require_all_but("SPECTOR_TOOLS SPECTOR", &missing), Ok(()));
+        assert_eq!(
+            require_all_but("SPECTOR_TOOLS", &missing).unwrap_err(),
+            "these components are missing:\n  it (SPECTOR): more"
+        );
+    }
 }

@@ -63,7 +63,11 @@ pub(super) fn summarize(
 
 /// One line for each thing that skipped tests need.
 fn missing(results: &[SuiteResult], arguments: &Arguments) -> Vec<String> {
-    let flag = if arguments.sample.is_some() { "another `--sample`" } else { "`--all`" };
+    let flag = match (arguments.all, arguments.sample) {
+        (false, _) => "`--all` and ",
+        (true, Some(_)) => "another `--sample` and ",
+        (true, None) => "",
+    };
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for needs in results.iter().flat_map(|result| result.skipped.values()) {
         *counts.entry(needs).or_default() += 1;
@@ -74,7 +78,7 @@ fn missing(results: &[SuiteResult], arguments: &Arguments) -> Vec<String> {
             if count == 1 { "1 test needs".to_owned() } else { format!("{count} tests need") };
         let mut known = components::ALL.iter().chain(components::PEERS);
         match known.find(|component| component.variable == needs) {
-            Some(component) => format!("{tests} {flag} and {} ({needs})", component.name),
+            Some(component) => format!("{tests} {flag}{} ({needs})", component.name),
             None => format!("{tests} {needs}"),
         }
     };
@@ -109,6 +113,10 @@ mod tests {
                 "2 tests need `--all` and CAMARA documents (COUNTERPART_CAMARA)",
                 "1 test needs a second shard"
             ]
+        );
+        assert_eq!(
+            missing(&results[1..], &Arguments { all: true, ..Arguments::default() }),
+            ["1 test needs CAMARA documents (COUNTERPART_CAMARA)"]
         );
     }
 }

@@ -1,8 +1,9 @@
-//! Runs what only a release or a container engine would run, on tiny projects.
+//! Runs what only CI, a release or a container engine would run, on tiny projects.
 
 #![cfg(target_os = "linux")]
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod ci;
 mod images;
 mod publishing;
 mod registry;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use counterpart_build::{DocumentInput, Interface, LoadedDocument};
 use counterpart_document::load::Disk;
 use counterpart_model::{Contract, ErrorKind};
-use counterpart_test_support::components::component;
+use counterpart_test_support::components::{component, skip};
 
 /// The operation, status and code of every problem.
 fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
@@ -26,7 +26,9 @@ fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
 #[test]
 fn all_codes_are_found() {
     let Some(folder) = component("COUNTERPART_CAMARA") else { return };
-    let list = std::fs::read_to_string(folder.join("TRIPLES.tsv")).expect("the list of triples");
+    let Ok(list) = std::fs::read_to_string(folder.join("TRIPLES.tsv")) else {
+        return skip("TRIPLES.tsv");
+    };
     let rows: Vec<Vec<&str>> =
         list.lines().skip(1).map(|line| line.split('\t').collect()).collect();
     let documents: BTreeSet<&str> = rows.iter().filter_map(|row| row.first().copied()).collect();

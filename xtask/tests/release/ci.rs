@@ -105,6 +105,10 @@ fn all_material_is_optional_unless_its_folder_is_named() {
 
     let named = machine.ci().env("COUNTERPART_MATERIAL", "absent").output().unwrap();
     assert_eq!(named.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&named.stderr).contains("absent/corpus/INDEX.tsv"));
+    // The quick checks come before anything is required or installed.
+    let printed = String::from_utf8_lossy(&named.stdout);
+    assert!(printed.contains("\ncargo test ") && !printed.contains("installing"), "{printed}");
 }
 
 #[test]

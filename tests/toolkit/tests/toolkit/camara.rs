@@ -26,9 +26,11 @@ fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
 #[test]
 fn all_codes_are_found() {
     let Some(folder) = component("COUNTERPART_CAMARA") else { return };
-    let Ok(list) = std::fs::read_to_string(folder.join("TRIPLES.tsv")) else {
+    let triples = folder.join("TRIPLES.tsv");
+    if !triples.exists() {
         return skip("TRIPLES.tsv");
-    };
+    }
+    let list = std::fs::read_to_string(triples).expect("the list of triples");
     let rows: Vec<Vec<&str>> =
         list.lines().skip(1).map(|line| line.split('\t').collect()).collect();
     let documents: BTreeSet<&str> = rows.iter().filter_map(|row| row.first().copied()).collect();

@@ -21,6 +21,9 @@ mod release_29a69570 {
 mod release_6d36906d {
     include!("fixtures/6d36906d/programs/build.rs");
 }
+mod release_b3994ddc {
+    include!("fixtures/b3994ddc/programs/build.rs");
+}
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_58d03e5::main();
@@ -28,6 +31,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     release_50d1d47::main();
     release_29a69570::main();
     release_6d36906d::main();
+    release_b3994ddc::main();
 
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     let project = projects("fixtures/58d03e5/data/contracts".as_ref())?.remove(0);
@@ -46,7 +50,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         )?;
     }
 
-    for release in ["50d1d47", "29a69570", "6d36906d"] {
+    for release in ["50d1d47", "29a69570", "6d36906d", "b3994ddc"] {
         let crates = format!("fixtures/{release}/crates");
         println!("cargo::rerun-if-changed={crates}");
         crates_as_modules(crates.as_ref(), &format!("crates_{release}"), &out)?;

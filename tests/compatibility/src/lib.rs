@@ -103,3 +103,15 @@ pub mod release_6d36906d {
 pub mod crates_6d36906d {
     include!(concat!(env!("OUT_DIR"), "/crates_6d36906d.rs"));
 }
+
+/// The code that the present generator writes for the build script of `b3994ddc`.
+#[allow(rustdoc::all)]
+pub mod release_b3994ddc {
+    generated!(bookings, "b3994ddc/bookings");
+}
+
+/// The crate that `b3994ddc` generated.
+#[allow(rustdoc::all)]
+pub mod crates_b3994ddc {
+    include!(concat!(env!("OUT_DIR"), "/crates_b3994ddc.rs"));
+}

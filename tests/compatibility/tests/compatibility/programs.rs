@@ -4,8 +4,8 @@ use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
-    crates_6d36906d, crates_29a69570, crates_50d1d47, release_6d36906d, release_29a69570,
-    release_50d1d47, release_58d03e5, release_f3c8d93,
+    crates_6d36906d, crates_29a69570, crates_50d1d47, crates_b3994ddc, release_6d36906d,
+    release_29a69570, release_50d1d47, release_58d03e5, release_b3994ddc, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -134,6 +134,13 @@ frozen_tests!(workspace_on_released_crates, "29a69570/programs/workspace.rs", cr
 
 frozen_tests!(tracker, "6d36906d/programs/tracker.rs", release_6d36906d::tracker);
 frozen_tests!(tracker_on_released_crate, "6d36906d/programs/tracker.rs", crates_6d36906d::tracker);
+
+frozen_tests!(bookings, "b3994ddc/programs/bookings.rs", release_b3994ddc::bookings);
+frozen_tests!(
+    bookings_on_released_crate,
+    "b3994ddc/programs/bookings.rs",
+    crates_b3994ddc::bookings
+);
 
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");

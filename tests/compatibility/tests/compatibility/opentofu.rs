@@ -5,6 +5,7 @@
 //! with a large one, and keeps the disk.
 
 mod absolute_paths;
+mod checkout_layout;
 mod table;
 
 use counterpart_test_support::tofu::offline;

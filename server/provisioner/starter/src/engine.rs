@@ -195,6 +195,7 @@ impl Engine {
         };
         let results = job.set.changes.iter().zip(std::mem::take(&mut job.results));
         let outcome = summarize(
+            job.step,
             results.map(|(change, result)| result.unwrap_or_else(|| missing(change))).collect(),
         );
         let Some(id) = job.operation else { return job.respond(Answer::Done(outcome)) };

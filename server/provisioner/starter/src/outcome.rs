@@ -6,7 +6,7 @@ use provisioner::types::{
     ResourceState, ResultSchema, Results, WorkOutcome,
 };
 
-use crate::resource_type::Success;
+use crate::resource_type::{Step, Success};
 use crate::text::{self, explain, shorten_name};
 
 pub(crate) fn describe(text: &str) -> Description {
@@ -30,7 +30,11 @@ pub(crate) fn change_result(change: &Change, done: Result<Success, Failure>) -> 
 }
 
 /// The outcome of a change set. It has failed if one of its changes has.
-pub(crate) fn summarize(results: Vec<ResultSchema>) -> Outcome {
+pub(crate) fn summarize(step: Step, results: Vec<ResultSchema>) -> Outcome {
+    let (success, failure) = match step {
+        Step::Plan => ("were planned", "cannot be made"),
+        Step::Apply => ("succeeded", "failed"),
+    };
     let count = results.len();
     let mut failed = results.iter().filter(|result| result.outcome == WorkOutcome::Failed);
     let (outcome, description) = match (failed.next(), results.as_slice()) {
@@ -38,12 +42,13 @@ pub(crate) fn summarize(results: Vec<ResultSchema>) -> Outcome {
             failed.map_or(WorkOutcome::Succeeded, |_| WorkOutcome::Failed),
             only.description.clone(),
         ),
-        (None, _) => (WorkOutcome::Succeeded, describe(&format!("all {count} changes succeeded"))),
+        (None, _) => (WorkOutcome::Succeeded, describe(&format!("all {count} changes {success}"))),
         (Some(first), _) => {
             let id = shorten_name(first.id.as_str());
             let reason = &first.description;
             let failed = failed.count() + 1;
-            let text = format!("{failed} of {count} changes failed; the first is {id}: {reason}");
+            let text =
+                format!("{failed} of {count} changes {failure}; the first is {id}: {reason}");
             (WorkOutcome::Failed, describe(&text))
         }
     };

@@ -90,6 +90,21 @@ async fn a_failure_does_not_stop_other_changes() {
 }
 
 #[tokio::test]
+async fn a_plan_does_not_read_as_if_changes_were_made() {
+    let client = client(&Memory::default()).await;
+    for (settings, expected) in [
+        (json!({ "size": 1 }), "all 2 changes were planned"),
+        (
+            json!({ "size": 1, "sise": 2 }),
+            "1 of 2 changes cannot be made; the first is b: unknown settings: `sise`",
+        ),
+    ] {
+        let set = change_set(&[change("a", json!({ "size": 1 })), change("b", settings)]);
+        assert_eq!(plan(&client, &set).await["description"], expected);
+    }
+}
+
+#[tokio::test]
 async fn texts_are_shortened() {
     let client = client(&Memory::default()).await;
     let outcome = apply(

@@ -320,9 +320,9 @@ impl<'c> Run<'c> {
             Value::Object(settings) => change.resolved = settings,
             _ => return Err("its settings are not an object".to_owned()),
         }
-        // The provisioner has planned with placeholders, and may only see now that it has to
-        // replace the resource.
-        change.needs_second_plan = !change.unresolved.is_empty()
+        // The provisioner has planned with placeholders, or before other changes were made, and may
+        // only see now that it has to replace the resource.
+        change.needs_second_plan = !(change.unresolved.is_empty() && change.after.is_empty())
             && change.presence.may_have_data()
             && change.effect != Effect::MayDeleteData;
         change.unresolved.clear();

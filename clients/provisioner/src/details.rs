@@ -8,7 +8,7 @@ use crate::control_plane::ControlPlane;
 use crate::plan::PlannedChange;
 use crate::reference::{references, visit_texts};
 use crate::remote::Provisioner;
-use crate::resource::ResourceKey;
+use crate::resource::{ResourceKey, Settings};
 
 const DETAILS: &str = "x-details";
 
@@ -31,6 +31,9 @@ pub struct Details {
     /// and has the settings in which it has found one.
     #[serde(skip_serializing)]
     secret_addresses: Option<Vec<String>>,
+    /// The outputs that the change leaves as they are, with their values.
+    #[serde(skip_serializing)]
+    pub(crate) unchanged_outputs: Settings,
 }
 
 impl Details {

@@ -38,6 +38,7 @@ mod saved_plan;
 mod secrets;
 mod sensitive;
 mod state;
+mod unchanged_outputs;
 mod versions;
 
 pub use self::adoption::Replacement;

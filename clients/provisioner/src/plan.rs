@@ -166,20 +166,32 @@ pub struct Difference {
 }
 
 /// Compares resources, which are in the order of their references, with what is known about them.
-pub(crate) fn compare(resources: &[&Resource], knowledge: &Knowledge<'_>) -> Vec<PlannedChange> {
+///
+/// An output of a resource with a change is only known if `unchanged` has its recorded value.
+pub(crate) fn compare(
+    resources: &[&Resource],
+    knowledge: &Knowledge<'_>,
+    unchanged: &BTreeMap<ResourceKey, Settings>,
+) -> Vec<PlannedChange> {
     let Knowledge { records, inspections, .. } = *knowledge;
     let mut changes: BTreeMap<ResourceKey, PlannedChange> = BTreeMap::new();
     let mut order = Vec::new();
+    // What the users of a resource wait for: its change, or else what it would wait for itself.
+    let mut awaited: BTreeMap<&ResourceKey, BTreeSet<ResourceKey>> = BTreeMap::new();
     for resource in resources {
         let mut change = begin(resource, &|reference| {
-            let output = output(&resource.uses, records, reference)?;
-            (!changes.contains_key(output.0)).then(|| output.1.clone())
+            let (key, value) = output(&resource.uses, records, reference)?;
+            let stated = unchanged.get(key).and_then(|outputs| outputs.get(reference.output));
+            (!changes.contains_key(key) || stated == Some(value)).then(|| value.clone())
         });
+        change.after =
+            resource.uses.iter().filter_map(|key| awaited.get(key)).flatten().cloned().collect();
         if complete(&mut change, knowledge) {
-            change.after =
-                resource.uses.iter().filter(|key| changes.contains_key(key)).cloned().collect();
+            awaited.insert(&resource.key, BTreeSet::from([resource.key.clone()]));
             order.push(resource.key.clone());
             changes.insert(resource.key.clone(), change);
+        } else {
+            awaited.insert(&resource.key, change.after);
         }
     }
     let wanted: BTreeSet<&ResourceKey> = resources.iter().map(|resource| &resource.key).collect();

@@ -14,6 +14,7 @@ use crate::state::Amendment;
 
 /// The part of an application that a command concerns. The default is all of it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "they are the properties of a saved plan")]
 pub struct Scope {
     pub(crate) environment: Option<String>,
     pub(crate) refresh: bool,
@@ -25,6 +26,10 @@ pub struct Scope {
     /// proposed again by the rules of that release.
     #[serde(default = "is_absent")]
     pub(crate) is_legacy: bool,
+    /// Set if a release up to 0.1.5 has saved the plan, to which all outputs of a resource with a
+    /// change were unknown.
+    #[serde(default = "is_absent")]
+    pub(crate) ignores_unchanged_outputs: bool,
     /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
     #[serde(skip)]
     pub(crate) flags: RiskFlags,
@@ -207,7 +212,7 @@ impl Proposal {
     }
 }
 
-/// Only the plans of earlier releases lack `is_legacy`.
+/// Only the plans of earlier releases lack the properties with this default.
 fn is_absent() -> bool {
     true
 }

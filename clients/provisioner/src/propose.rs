@@ -11,7 +11,7 @@ use crate::control_plane::{ControlPlane, Plan, next};
 use crate::error::ControlError;
 use crate::inspect::{Inspection, Subject};
 use crate::moves::{self, Move};
-use crate::plan::{Knowledge, PlannedChange, Presence, compare};
+use crate::plan::{Knowledge, PlannedChange, Presence};
 use crate::proposal::{Proposal, ProtectionChange, Rename, Scope};
 use crate::protection::Protection;
 use crate::resource::{Pair, Resource, ResourceKey};
@@ -64,7 +64,7 @@ impl ControlPlane {
             seal: &seal,
             is_refresh: scope.refresh,
         };
-        let mut changes = self.consult(compare(&resources, &knowledge)).await;
+        let mut changes = self.find_changes(&resources, &knowledge, scope).await;
         for change in &mut changes {
             self.warn_of_secret_addresses(change);
             self.lifecycle.guard(change, &knowledge, scope);
@@ -245,7 +245,7 @@ impl ControlPlane {
     }
 
     /// Has the provisioners check and describe the changes.
-    async fn consult(&self, changes: Vec<PlannedChange>) -> Vec<PlannedChange> {
+    pub(crate) async fn consult(&self, changes: Vec<PlannedChange>) -> Vec<PlannedChange> {
         let order: Vec<ResourceKey> = changes.iter().map(|change| change.key.clone()).collect();
         // Removals get their own requests, so that a text about their losses does not seem to
         // concern the updates.

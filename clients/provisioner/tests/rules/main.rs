@@ -16,3 +16,4 @@ mod removals;
 mod requests;
 mod resuming;
 mod scene;
+mod unchanged_outputs;

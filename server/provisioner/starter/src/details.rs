@@ -5,6 +5,7 @@
 
 use counterpart_process::Failure;
 use serde::Serialize;
+use serde_json::{Map, Value};
 
 use crate::resource_type::Success;
 
@@ -36,6 +37,10 @@ pub struct Details {
     /// a sensitive output, and warns.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_addresses: Option<Vec<String>>,
+    /// The outputs that an update is certain to leave as they are, with the values that it will
+    /// return. The resources that refer only to these need no change.
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    pub unchanged_outputs: Map<String, Value>,
 }
 
 impl Details {

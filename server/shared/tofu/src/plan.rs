@@ -134,6 +134,14 @@ impl Plan {
         changed.map(|(name, _)| name.as_str()).collect()
     }
 
+    /// The outputs that keep their values. One that is only known after the apply is not among
+    /// them.
+    pub fn unchanged_outputs(&self) -> Outputs {
+        let mut outputs = self.outputs.clone();
+        outputs.retain(|name, _| self.shown["output_changes"][name]["actions"][0] == "no-op");
+        outputs
+    }
+
     /// SHA-256 of the changes with their values, except sensitive ones, in hexadecimal. Equal plans
     /// have equal digests.
     pub fn digest(&self) -> &str {

@@ -6,6 +6,7 @@ mod reviews;
 mod saved_plans;
 mod scene;
 mod transfer;
+mod unchanged_outputs;
 mod versions;
 
 use counterpart_provisioner_tests::Report;

@@ -1,7 +1,8 @@
 //! What a reviewer sees of a plan besides its description.
 
-use counterpart_provisioner_starter::{Details, Failure};
+use counterpart_provisioner_starter::{Details, Failure, Target};
 use counterpart_tofu::{Plan, SecretSettings, Variables, Workspace, local_states};
+use serde_json::{Map, Value};
 
 use super::Module;
 use super::instance::Instance;
@@ -24,6 +25,19 @@ pub(super) async fn of_plan(
 }
 
 impl Module {
+    /// The outputs that a plan leaves as they are, with the values that an apply would publish.
+    pub(super) fn unchanged_outputs(&self, target: &Target, plan: &Plan) -> Map<String, Value> {
+        let published = plan.unchanged_outputs().into_iter().map(|(name, output)| {
+            let value = if output.sensitive {
+                self.secrets.url(&self.secret_name(target, &name)).as_str().into()
+            } else {
+                output.value
+            };
+            (name, value)
+        });
+        published.collect()
+    }
+
     /// Warns of inputs that do not reach the module as their author has probably meant them.
     pub(super) async fn warn_of_inputs(
         &self,

@@ -74,6 +74,7 @@ impl DynamicResource for Module {
         let review = Review::new(&plan, action, &instance);
         let mut details = details::of_plan(&mut workspace, &plan, &variables).await?;
         review.name_parts(&mut details);
+        details.unchanged_outputs = self.unchanged_outputs(target, &plan);
         self.warn_of_inputs(&mut details, &mut workspace, &instance, &variables).await?;
         target.report_details(details);
 

@@ -180,6 +180,25 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     })
 }
 
+/// A request for [`AS_APPLIED`], which plans a stored plan again with other settings.
+pub(crate) fn request_as_applied(
+    stored: &StoredPlan,
+    settings: &Json,
+    application: Option<Application>,
+) -> PlanRequest {
+    PlanRequest {
+        context: Some(call_context(Uuid::now_v7())),
+        envelope: stored.envelope.clone(),
+        target: Some(target_block(settings)),
+        application,
+        runtime: stored.runtime.clone(),
+        // The stack exists, and must remain possible to destroy.
+        allow_unsupported: true,
+        allow_expired_preview: true,
+        prior_state: stored.state.clone(),
+    }
+}
+
 /// The applied settings. Returns nothing if the file no longer has a value for one of their
 /// references.
 fn with_present_values(origin: &Origin, present: &Json) -> Option<Json> {
@@ -223,17 +242,7 @@ async fn plan_again(
     settings: &Json,
     application: Option<Application>,
 ) -> Result<StoredPlan, Failure> {
-    let request = PlanRequest {
-        context: Some(call_context(Uuid::now_v7())),
-        envelope: stored.envelope.clone(),
-        target: Some(target_block(settings)),
-        application,
-        runtime: stored.runtime.clone(),
-        // The stack exists, and must remain possible to destroy.
-        allow_unsupported: true,
-        allow_expired_preview: true,
-        prior_state: stored.state.clone(),
-    };
+    let request = request_as_applied(stored, settings, application);
     let client = session.client_for(&[AS_APPLIED], None);
     let response = session.read(|| client.plan(request.clone())).await?;
     let mut plan = checked_plan(response.plan, &request, &stored.provider_id)?;

@@ -11,6 +11,13 @@ pub const YES: &str = "1";
 /// may be new, so files that the settings name must be taken from `prior_state`, or not at all.
 pub const AS_APPLIED: &str = "x-as-applied";
 
+/// A capability, and on `Plan` together with [`AS_APPLIED`]: warn of edits that could decide a
+/// removal, and that `Destroy` would not use since they were never applied.
+///
+/// The block is the present one, in which values of `!env` and `!file` can be empty. The host
+/// prints the warnings for `preview` and `destroy`, and discards the plan.
+pub const UNAPPLIED_EDITS: &str = "x-unapplied-edits";
+
 /// A capability, and on `ValidateConfig`: the block is no configuration, but a JSON object with the
 /// present values of `!env` and `!file`, by their JSON pointers in the settings.
 ///

@@ -3,7 +3,7 @@
 use counterpart_grpc::Call;
 pub use counterpart_plugin_protocol::extensions::{
     AS_APPLIED, NATIVE_STATE, NO_REFRESH, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES,
-    UPGRADE_MODULES,
+    UNAPPLIED_EDITS, UPGRADE_MODULES,
 };
 
 /// Whether the host has sent this key, such as [`NO_REFRESH`].

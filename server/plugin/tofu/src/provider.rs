@@ -7,7 +7,7 @@ use counterpart_plugin_sdk::events::{
 };
 use counterpart_plugin_sdk::extensions::{
     AS_APPLIED, NATIVE_STATE, NO_REFRESH, SHARED_STATE, SLOW_READS, SUPPLIED_VALUES,
-    UPGRADE_MODULES, is_requested,
+    UNAPPLIED_EDITS, UPGRADE_MODULES, is_requested,
 };
 use counterpart_plugin_sdk::operations::{
     ApplyError, BackupError, DescribeError, DestroyError, ExecError, LogsError, OutputsError,
@@ -49,6 +49,7 @@ pub(crate) const PROFILE: Profile = Profile {
         SLOW_READS,
         SUPPLIED_VALUES,
         TEARDOWN_NEEDS_DESTROY,
+        UNAPPLIED_EDITS,
         UPGRADE_MODULES,
     ],
     unsupported: &[&method::REFRESH_CREDENTIALS],
@@ -93,10 +94,14 @@ impl Provider for TofuProvider {
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, PlanError> {
         let state = Box::pin(planning::state(&call, &request, &self.supplied)).await?;
-        let warnings = planning::ignored(&request).into_iter().collect();
+        let warning = if is_requested(&call, UNAPPLIED_EDITS) {
+            state.settings.unapplied_edits(&state.module)
+        } else {
+            planning::ignored(&request)
+        };
         Ok(types::PlanResponse {
             plan: Some(PROFILE.plan(request, &state)?),
-            warnings,
+            warnings: warning.into_iter().collect(),
             ..types::PlanResponse::default()
         })
     }

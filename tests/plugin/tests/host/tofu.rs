@@ -6,6 +6,7 @@ mod missing;
 mod model;
 mod reviews;
 mod saved_plans;
+mod unapplied_edits;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;

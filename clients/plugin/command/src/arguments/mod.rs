@@ -207,7 +207,7 @@ pub(crate) struct Preview {
     /// Exit with 3 if the stack differs from the configuration
     ///
     /// The exit code is 0 for an edit of an OpenTofu module that changes no resource, such as
-    /// `prevent_destroy`, although only `apply` takes it in.
+    /// `prevent_destroy`, although only `apply` takes it in. A warning names such an edit.
     #[arg(long)]
     pub(crate) exit_code: bool,
     /// Take the newest modules and providers that an OpenTofu module allows, not the applied ones

@@ -8,7 +8,7 @@ use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};
 
 use super::preview::Preview;
-use super::{client, consent, renames, report};
+use super::{client, consent, renames, report, unapplied_edits};
 use crate::arguments::Destroy;
 use crate::call_failure::CallFailure;
 use crate::host::Project;
@@ -30,6 +30,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
         let record = project.renew_everywhere(session, &record).await?;
         project.offer_settings(session, &name).await;
         show_losses(session, &client, &record, arguments).await?;
+        unapplied_edits::warn(project, session, &record).await;
         consent::require_agreement(
             session,
             arguments.yes,

@@ -17,6 +17,7 @@ mod renames;
 mod review;
 mod state;
 mod teardown;
+mod unapplied_edits;
 mod views;
 mod words;
 

@@ -14,7 +14,7 @@ use uuid::Uuid;
 use super::consent::Subject;
 use super::review::{Purpose, Review, is_complete, preview_metadata};
 use super::words::Words;
-use super::{Exit, client, renames};
+use super::{Exit, client, renames, unapplied_edits};
 use crate::arguments::{Plan, Preview, Stack};
 use crate::config::Environment;
 use crate::event::{Event, action, label};
@@ -202,6 +202,9 @@ pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<()
         });
         let changes =
             Box::pin(changes).await.map_err(|failure| session.reporter.failed(&failure))?;
+        if let Some(present) = &draft.present {
+            unapplied_edits::warn(project, session, present).await;
+        }
         let report = words.counts("preview of `apply`", changes.counts);
         session.reporter.done(&with_changes(session, report, &changes, &words))?;
         Ok(changes)

@@ -76,6 +76,12 @@ impl Block {
         Some(Self { values: OnceLock::from(values?), ..self.clone() }.to_json())
     }
 
+    /// Like [`Self::peek`], with an empty text for each value that is not available.
+    pub(crate) fn peek_available(&self, folder: &Path) -> Json {
+        let values = self.references.iter().map(|found| Ok(found.peek(folder).unwrap_or_default()));
+        Self { values: OnceLock::from(values.collect::<Vec<_>>()), ..self.clone() }.to_json()
+    }
+
     /// The JSON pointers of the references.
     pub(crate) fn reference_paths(&self) -> Vec<String> {
         self.paths_below(&self.node, "").into_iter().map(|(path, _)| path).collect()

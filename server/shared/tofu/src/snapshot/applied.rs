@@ -10,10 +10,10 @@ use std::path::{Component, Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::copy::{self, COPY, Manifest};
-use super::listing::{Links, Listing, code_lines, is_configuration, normalize};
+use super::listing::{Links, Listing, is_configuration, normalize};
+use super::removal::decides_removal;
 use super::{ROOT, place};
 use crate::error::{AtPath, Error};
-use crate::fingerprint::byproducts::{is_byproduct, is_report_name};
 use crate::folder::{Folder, remove_folder};
 use crate::pins::Pins;
 use crate::plan::Plan;
@@ -118,19 +118,7 @@ impl Record {
             return Edit::None;
         }
 
-        let mut texts = listing.modules.iter().flat_map(|module| listing.configuration(module));
-        let has_command = texts.any(|(_, text)| {
-            code_lines(&text).any(|line| line.contains("when") && line.contains("destroy"))
-        });
-        let decides_removal = |name: &PathBuf| {
-            let is_on_top = name.parent().is_some_and(|folder| listing.modules.contains(folder));
-            let path = normalize(&original.join(name));
-            let file_name = name.file_name().unwrap_or_default().to_string_lossy();
-            let is_incidental = is_byproduct(&path)
-                || is_on_top && is_report_name(&file_name)
-                || own_files.iter().any(|own| path.starts_with(own));
-            is_on_top && is_configuration(name) || has_command && !is_incidental
-        };
+        let decides_removal = decides_removal(&listing, original, own_files);
         let names = files.keys().chain(self.files.keys());
         let mut edited =
             names.filter(|name| files.get(*name) != self.files.get(*name) || has_other_mode(name));

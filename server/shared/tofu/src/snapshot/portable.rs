@@ -1,6 +1,6 @@
 //! A snapshot as a value.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::fs::{self, DirBuilder, Permissions};
 use std::io::{self, Read};
@@ -11,7 +11,8 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 
-use super::listing::{Links, Listing, normalize};
+use super::listing::{Links, Listing, is_configuration, normalize};
+use super::removal::decides_removal;
 use super::{ROOT, outside, place};
 use crate::error::{AtPath, Error};
 use crate::folder::read_if_present;
@@ -59,6 +60,24 @@ impl Snapshot {
     /// [`read`](Self::read) has not taken. OpenTofu will not find them.
     pub fn left_out(&self) -> &[PathBuf] {
         &self.left_out
+    }
+
+    /// The files that differ in `module` and could decide a removal, by the rule of
+    /// [`Workspace::is_removal_edited`]. Of a mode, only the permission to execute counts, since
+    /// the rest differs between checkouts.
+    pub fn removal_edits(&self, module: &Path) -> Result<BTreeSet<PathBuf>, Error> {
+        let present = Self::read(module)?;
+        let listing = Listing::new(module, Links::Follow)?.with_called_modules()?;
+        let is_edited = |name: &&PathBuf| match (self.files.get(*name), present.files.get(*name)) {
+            (Some(applied), Some(present)) => {
+                applied.base64 != present.base64
+                    || applied.is_executable != present.is_executable && !is_configuration(name)
+            }
+            _ => true,
+        };
+
+        let edited = self.files.keys().chain(present.files.keys()).filter(is_edited).cloned();
+        Ok(edited.filter(decides_removal(&listing, module, &[])).collect())
     }
 
     fn read_files(module: &Path) -> Result<Self, Error> {

@@ -55,6 +55,10 @@ paths:
           application/json:
             schema: { anyOf: [{ $ref: '#/components/schemas/Meta' }, { type: object, additionalProperties: true }] }
       responses: *responses
+    delete:
+      operationId: Clear
+      parameters: [{ name: filter, in: query, required: true, schema: { $ref: '#/components/schemas/Meta' } }]
+      responses: *responses
   /reports/{name}.{format}:
     get:
       operationId: Report

@@ -127,9 +127,8 @@ impl Decoding<'_> {
             return;
         }
 
-        let fields_of = |headers: &HeaderMap| {
-            Fields::read(self.spec.fields, &Sources { path: &[], query: "", headers })
-        };
+        let fields_of =
+            |headers: &HeaderMap| Fields::read(self.spec.fields, &Sources::of_headers(headers));
         let mut headers = self.head.headers.clone();
         let remove: fn(&mut HeaderMap, &HeaderName) = |headers, name| drop(headers.remove(name));
         for repair in [rewrite, remove] {

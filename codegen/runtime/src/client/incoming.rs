@@ -308,8 +308,7 @@ pub(crate) fn message(
     media: usize,
     received: Received,
 ) -> Message {
-    let sources = Sources { path: &[], query: "", headers: &head.headers };
-    let fields = Fields::read(candidate.spec.fields, &sources);
+    let fields = Fields::read(candidate.spec.fields, &Sources::of_headers(&head.headers));
     Message { status: head.status.as_u16(), variant: candidate.variant, fields, media, received }
 }
 

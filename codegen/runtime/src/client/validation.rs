@@ -27,10 +27,10 @@ pub(super) fn violations(
     };
     let mut headers = draft.headers.clone();
     headers.extend(draft.cookies.parse().ok().map(|cookies| (COOKIE, cookies)));
-    let fields = Fields::read(
-        spec.fields,
-        &Sources { path: &draft.path, query: &draft.query, headers: &headers },
-    );
+    let path = |name: &str| draft.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
+    let sources =
+        Sources { method: spec.method, path: &path, query: &draft.query, headers: &headers };
+    let fields = Fields::read(spec.fields, &sources);
     Message { status: 0, variant: 0, fields, media, received }
         .visit(&mut check)
         .sentences(spec.fields)

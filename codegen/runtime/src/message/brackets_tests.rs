@@ -19,7 +19,7 @@ fn outcome(fields: Fields) -> Outcome {
 
 fn query(parameters: &'static [Parameter], query: &str) -> Outcome {
     let headers = &http::HeaderMap::new();
-    outcome(Fields::read(parameters, &Sources { path: &[], query, headers }))
+    outcome(Fields::read(parameters, &Sources { query, ..Sources::of_headers(headers) }))
 }
 
 fn form(fields: &'static [Parameter], text: &str) -> Outcome {

@@ -3,7 +3,7 @@
 
 use super::pairs::{of_cookies, of_query};
 use super::plain::{self, ShortQuery};
-use super::read_style::{Found, push_pairs, push_text};
+use super::read_style::{Found, push_pairs, push_query, push_text};
 use super::{Parameter, Place};
 use crate::json::tape::Scanned;
 use crate::json::{Invalid, ViolationKind, error_text};
@@ -86,10 +86,18 @@ pub(crate) struct Fields {
 
 /// The parts of a request that parameters are read from.
 pub(crate) struct Sources<'s> {
-    /// Path parameters by name, still percent-encoded.
-    pub(crate) path: &'s [(&'static str, String)],
+    pub(crate) method: &'s str,
+    /// Returns a path parameter by its name, still percent-encoded.
+    pub(crate) path: &'s dyn Fn(&str) -> Option<&'s str>,
     pub(crate) query: &'s str,
     pub(crate) headers: &'s HeaderMap,
+}
+
+impl<'s> Sources<'s> {
+    /// The sources of a response.
+    pub(crate) fn of_headers(headers: &'s HeaderMap) -> Self {
+        Self { method: "", path: &|_| None, query: "", headers }
+    }
 }
 
 /// The fields of a message, and facts about them that a server works out once for all requests.
@@ -149,18 +157,12 @@ impl Fields {
         if !has_parameters(parameters) {
             return Self::none();
         }
-        let path =
-            |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
-        Self::read_with(&Layout::without_names(parameters), &path, sources.query, sources.headers)
+        Self::read_with(&Layout::without_names(parameters), sources)
     }
 
-    /// Like [`read`](Self::read), with a function that returns path parameters by name.
-    pub(crate) fn read_with<'s>(
-        layout: &Layout,
-        captured: &dyn Fn(&str) -> Option<&'s str>,
-        query: &str,
-        headers: &HeaderMap,
-    ) -> Self {
+    /// Like [`read`](Self::read), with a layout that was worked out before.
+    pub(crate) fn read_with(layout: &Layout, sources: &Sources<'_>) -> Self {
+        let Sources { method, path: captured, query, headers } = *sources;
         let parameters = layout.parameters;
         if !layout.has_parameters {
             return Self::none();
@@ -181,12 +183,8 @@ impl Fields {
                     _ => header(out, parameter, &headers.get_all(parameter.name)),
                 },
                 Place::Query => short_query.push(out, parameter).unwrap_or_else(|| {
-                    push_pairs(
-                        out,
-                        parameter,
-                        pairs.get_or_insert_with(|| of_query(query)),
-                        parameters,
-                    )
+                    let pairs = pairs.get_or_insert_with(|| of_query(query));
+                    push_query(out, parameter, pairs, parameters, method)
                 }),
                 Place::Body | Place::Status => Ok(false),
                 _ => push_pairs(out, parameter, &cookies, parameters),

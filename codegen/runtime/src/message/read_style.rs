@@ -4,8 +4,8 @@ use super::kind::{is_json, push_quoted};
 use super::pairs::{Pair, grouped};
 use super::percent::{Plus, decode};
 use super::{Kind, Parameter, Place, Style, brackets};
-use crate::json::error_text;
 use crate::json::error_text::parameter as parameter_text;
+use crate::json::{Tape, Value, error_text};
 use std::borrow::Cow;
 
 /// Whether the parameter was present, or the reason why its text is malformed.
@@ -220,19 +220,46 @@ pub(crate) fn push_pairs(
     match (has_members, is_named) {
         (true, true) => Err(parameter_text::MIXED),
         (false, true) => push_named(out, parameter, pairs),
-        // This style writes the empty object as nothing.
-        (false, false)
-            if parameter.required
-                && matches!(
-                    (parameter.place, parameter.kind),
-                    (Place::Query, Kind::Object(..))
-                ) =>
-        {
-            out.push_str("{}");
-            Ok(true)
-        }
         (_, false) => Ok(has_members),
     }
+}
+
+/// Like [`push_pairs`], for a parameter in the query of a request with this method.
+///
+/// The default style writes the empty object as nothing, so a required object may be empty or
+/// missing if none of its properties is sent. It is only taken for empty if the method is safe,
+/// since a `DELETE` with an empty filter may delete everything.
+pub(crate) fn push_query(
+    out: &mut String,
+    parameter: &Parameter,
+    pairs: &[Pair<'_>],
+    others: &[Parameter],
+    method: &str,
+) -> Found {
+    let start = out.len();
+    let is_sent = push_pairs(out, parameter, pairs, others)?;
+    let is_object =
+        matches!(parameter.kind, Kind::Object(..)) && parameter.exploded_properties().is_some();
+    if !is_object || !parameter.required {
+        return Ok(is_sent);
+    }
+
+    if !matches!(method, "GET" | "HEAD" | "OPTIONS" | "QUERY") {
+        return Ok(is_sent && !is_read_as_empty(parameter, out.split_at(start).1));
+    }
+    if !is_sent {
+        out.push_str("{}");
+    }
+    Ok(true)
+}
+
+/// Whether the JSON is an object without any property that the parameter takes, as it is for the
+/// misspelt `filter[stauts]=done`.
+fn is_read_as_empty(parameter: &Parameter, json: &str) -> bool {
+    let Ok(tape) = Tape::new(json.as_bytes()) else { return false };
+    let root = Value::root(&tape);
+    let is_taken = |key| parameter.takes_as_property(&tape.str(key), &[]);
+    root.byte() == b'{' && !tape.keys(root.node).any(is_taken)
 }
 
 /// Writes the values that use the name of the parameter.

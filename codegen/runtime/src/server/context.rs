@@ -11,7 +11,7 @@ use crate::json::decoding::meter::Room;
 use crate::json::{Mode, Tape, Value};
 use crate::message::Place;
 use crate::message::body::watch::Watch;
-use crate::message::fields::Fields;
+use crate::message::fields::{Fields, Sources};
 use crate::message::percent::{Plus, decode};
 use axum::extract::OriginalUri;
 use std::borrow::Cow;
@@ -151,8 +151,13 @@ impl Context {
 
     /// Converts the parameters to JSON.
     pub(super) fn parameters(&self) -> Fields {
-        let query = self.parts.uri.query().unwrap_or_default();
-        Fields::read_with(&self.plan.layout, &|name| self.capture(name), query, &self.parts.headers)
+        let sources = Sources {
+            method: self.parts.method.as_str(),
+            path: &|name| self.capture(name),
+            query: self.parts.uri.query().unwrap_or_default(),
+            headers: &self.parts.headers,
+        };
+        Fields::read_with(&self.plan.layout, &sources)
     }
 
     fn capture(&self, name: &str) -> Option<&str> {

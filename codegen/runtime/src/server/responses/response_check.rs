@@ -90,7 +90,6 @@ pub(crate) fn as_message(
         _ => Received::Absent,
     };
 
-    let fields =
-        Fields::read(spec.fields, &Sources { path: &[], query: "", headers: &draft.headers });
+    let fields = Fields::read(spec.fields, &Sources::of_headers(&draft.headers));
     Ok(Message { status: draft.status, variant, fields, media, received })
 }

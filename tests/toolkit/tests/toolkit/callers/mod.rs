@@ -15,8 +15,8 @@ use counterpart_build::Interface;
 use counterpart_mock::{DocumentInput, Mock};
 use counterpart_test_support::root;
 use generated::operations::{
-    ChangeRequest, ChangeResult, FindRequest, FindResult, ReportRequest, ReportResult,
-    SubmitRequest, SubmitResult, UploadRequest, UploadResult,
+    ChangeRequest, ChangeResult, ClearRequest, ClearResult, FindRequest, FindResult, ReportRequest,
+    ReportResult, SubmitRequest, SubmitResult, UploadRequest, UploadResult,
 };
 use generated::server::{Callers, Router};
 use serde_json::{Value, json};
@@ -66,6 +66,10 @@ impl Callers for Echo {
             ("mode", Json::of(&body.mode)),
             ("files", Json::of(&files)),
         ]))
+    }
+
+    async fn clear(&self, _: Call, request: ClearRequest) -> ClearResult {
+        Ok(Json::of(&request.filter))
     }
 
     async fn report(&self, _: Call, request: ReportRequest) -> ReportResult {
@@ -146,6 +150,24 @@ async fn queries() {
         ("rate=0.1234567889", json!("must be at least 0.123456789")),
     ];
     check(query, &cases).await;
+}
+
+#[tokio::test]
+async fn an_unsafe_method_needs_a_property_of_its_required_object() {
+    let missing = json!("`filter` is required");
+    let cases = [
+        ("owner=a", json!({ "owner": "a" })),
+        ("filter[count]=1&filter[other]=2", json!({ "count": 1 })),
+        ("", missing.clone()),
+        ("onwer=a", missing.clone()),
+        ("filter=", missing.clone()),
+        ("filter=%7B%7D", missing.clone()),
+        ("filter[onwer]=a", missing),
+        ("filter=a", json!("must be an object")),
+    ];
+    let request =
+        |text: &str| Request::delete(format!("/tasks?{text}")).body(Body::empty()).unwrap();
+    check(request, &cases).await;
 }
 
 #[tokio::test]

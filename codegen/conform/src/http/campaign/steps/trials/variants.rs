@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, Kind, ParameterStyle, PathPart, Place, Status};
+use counterpart_model::{Content, Kind, Method, ParameterStyle, PathPart, Place, Status};
 use counterpart_values::Validator;
 use counterpart_values::json::scalar;
 use counterpart_values::resources::{Address, is_reading, item_paths};
@@ -128,7 +128,9 @@ impl<'c> Tester<'_, 'c> {
             .into_iter()
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
-        if !is_empty_when_omitted(&self.session.known.validator, input) {
+        let is_safe =
+            matches!(base.layout.operation.method, Method::Get | Method::Head | Method::Options);
+        if !(is_safe && is_empty_when_omitted(&self.session.known.validator, input)) {
             trials.extend(omission(base, index, input));
         }
         self.relax_for_protos(input, &mut trials);

@@ -13,6 +13,7 @@ paths:
         - { name: either, in: query, schema: { oneOf: [{ type: boolean }, { type: integer }] } }
         - { name: filter, in: query, content: { application/json: { schema: { $ref: '#/components/schemas/Meta' } } } }
         - { name: share, in: query, schema: { type: number, maximum: 1 } }
+        - { name: pay, in: query, style: deepObject, explode: true, schema: { $ref: '#/components/schemas/Payment' } }
         - { name: Dry-Run, in: header, schema: { type: boolean } }
       responses: &responses
         '200': { description: The input., content: { application/json: { schema: {} } } }
@@ -38,7 +39,10 @@ paths:
           application/x-www-form-urlencoded:
             schema:
               type: object
-              properties: { urgent: { type: boolean }, meta: { $ref: '#/components/schemas/Meta' } }
+              properties:
+                urgent: { type: boolean }
+                meta: { $ref: '#/components/schemas/Meta' }
+                pay: { $ref: '#/components/schemas/Payment' }
       responses: *responses
     put:
       operationId: Upload
@@ -52,6 +56,7 @@ paths:
               properties:
                 urgent: { type: boolean }
                 meta: { $ref: '#/components/schemas/Meta' }
+                pay: { $ref: '#/components/schemas/Payment' }
                 file: { type: string, format: binary }
       responses: *responses
   /archive:
@@ -100,6 +105,11 @@ components:
         labels: { type: object, additionalProperties: { type: string } }
         value: { oneOf: [{ type: string }, { type: string, format: date }, { type: integer }] }
         step: { $ref: '#/components/schemas/Step' }
+        pay: { $ref: '#/components/schemas/Payment' }
+        order:
+          oneOf:
+            - { type: object, properties: { pay: { $ref: '#/components/schemas/Payment' }, to: { type: object, properties: { city: { type: string } } } } }
+            - { type: object, required: [to], properties: { to: { type: object, properties: { zip: { type: string } } } } }
         shape:
           oneOf: [{ $ref: '#/components/schemas/Disc' }, { $ref: '#/components/schemas/Bar' }]
           discriminator: { propertyName: kind }
@@ -117,6 +127,11 @@ components:
           additionalProperties: false
           required: [wait]
           properties: { wait: { type: integer }, env: { type: [string, 'null'] }, next: { $ref: '#/components/schemas/Step' } }
+    Payment:
+      oneOf:
+        - { type: object, required: [card], properties: { card: { type: string }, note: { type: string } } }
+        - { type: object, required: [iban], properties: { iban: { type: string }, memo: { type: string } } }
+        - { type: object, required: [card, pin], properties: { card: { type: string }, pin: { type: string }, hint: { type: string } } }
     Disc:
       type: object
       required: [radius]

@@ -127,7 +127,8 @@ impl Service {
     /// - `True`, `TRUE` and `1`, or `False`, `FALSE` and `0`, for a boolean outside JSON.
     /// - `null` for an optional property that cannot be null, which is then absent. That does not
     ///   apply to a `PATCH` or a merge patch, where the caller means "erase".
-    /// - A value that matches several variants of a `oneOf`, which becomes the best match.
+    /// - A value that matches several variants of a `oneOf`, which becomes the best match. That
+    ///   variant has to keep each property that another match would keep.
     /// - A body without `Content-Type`, if the operation takes only bytes, and has one media type
     ///   that is no range such as `image/*`, or lists `application/octet-stream`.
     ///

@@ -33,6 +33,9 @@ mod generated {
     include!(concat!(env!("OUT_DIR"), "/tolerant/mod.rs"));
 }
 
+/// A part of the refusal of a value that matches several variants.
+const SEVERAL: &str = "exactly one";
+
 struct Echo;
 
 /// An array with those of the inputs that were sent.
@@ -53,6 +56,7 @@ impl Tolerant for Echo {
             Json::of(&request.either),
             Json::of(&request.filter),
             Json::of(&request.share),
+            Json::of(&request.pay),
             Json::of(&request.dry_run),
         ]))
     }
@@ -67,12 +71,13 @@ impl Tolerant for Echo {
     }
 
     async fn submit(&self, _: Call, request: SubmitRequest) -> SubmitResult {
-        Ok(echo(&[Json::of(&request.body.urgent), Json::of(&request.body.meta)]))
+        let body = request.body;
+        Ok(echo(&[Json::of(&body.urgent), Json::of(&body.meta), Json::of(&body.pay)]))
     }
 
     async fn upload(&self, _: Call, UploadRequest { body, .. }: UploadRequest) -> UploadResult {
         assert_eq!(text(body.file).await, "bytes");
-        Ok(echo(&[Json::of(&body.urgent), Json::of(&body.meta)]))
+        Ok(echo(&[Json::of(&body.urgent), Json::of(&body.meta), Json::of(&body.pay)]))
     }
 
     async fn store(&self, _: Call, request: StoreRequest) -> StoreResult {
@@ -142,7 +147,7 @@ async fn check(request: impl Fn(&str) -> Request<Body>, cases: &[(&str, Value)])
 }
 
 #[tokio::test]
-async fn booleans_in_parameters() {
+async fn parameters() {
     let cases = [
         ("all=True&sure=1&share=1", json!([true, true, 1])),
         ("all=0&flags=1&flags=FALSE", json!([false, [true, false]])),
@@ -155,6 +160,8 @@ async fn booleans_in_parameters() {
         ("sure=False", json!("sure")),
         ("share=True", json!("must be a number")),
         ("flags=true&flags=1", json!("flags")),
+        ("pay[card]=1&pay[pin]=2", json!([{ "card": "1", "pin": "2" }])),
+        ("pay[card]=1&pay[iban]=2", json!(SEVERAL)),
     ];
     check(query, &cases).await;
 
@@ -168,6 +175,8 @@ async fn forms_and_multipart_bodies() {
         ("urgent=True&meta[open]=0", json!([true, { "open": false }])),
         (r#"urgent=1&meta={"owner":null,"open":true}"#, json!([true, { "open": true }])),
         (r#"meta={"open":1}"#, json!("must be true or false")),
+        ("pay[card]=1&pay[pin]=2", json!([{ "card": "1", "pin": "2" }])),
+        ("urgent=True&pay[card]=1&pay[iban]=2", json!(SEVERAL)),
     ];
     let form = |text: &str| {
         request("POST /forms", Some("application/x-www-form-urlencoded"), text.to_owned())
@@ -213,6 +222,34 @@ async fn nulls_and_overlapping_variants() {
         (r#"{"owner":null}"#, json!("must have at least")),
     ];
     check(lines, &cases).await;
+}
+
+#[tokio::test]
+async fn the_best_of_several_matches_loses_nothing_that_another_keeps() {
+    let task = |text: &str| format!(r#"{{"title":"a",{text}}}"#);
+    let pay = json!({ "card": "1", "pin": "2" });
+    let paid = json!({ "title": "a", "pay": pay });
+    let cases = [
+        (r#""pay":{"card":"1","pin":"2"}"#, paid.clone()),
+        (r#""pay":{"card":"1","pin":"2","unknown":3}"#, paid.clone()),
+        (r#""pay":{"card":"1","iban":"2"}"#, json!(SEVERAL)),
+        (r#""pay":{"card":"1","pin":"2","note":"3"}"#, json!(SEVERAL)),
+        (r#""order":{"to":{"city":"1","zip":"2"}}"#, json!(SEVERAL)),
+        (r#""order":{"pay":{"card":"1","iban":"2"}}"#, json!("/order")),
+        (
+            r#""order":{"pay":{"card":"1","pin":"2"}}"#,
+            json!({ "title": "a", "order": { "pay": pay } }),
+        ),
+    ];
+    for line in ["POST /tasks", "PATCH /tasks"] {
+        check(|text| request(line, Some("application/json"), task(text)), &cases).await;
+    }
+
+    let with_nulls = [
+        (r#""pay":{"card":"1","pin":"2","note":null,"hint":null}"#, paid),
+        (r#""pay":{"card":"1","iban":"2","note":null,"memo":null}"#, json!("/pay")),
+    ];
+    check(|text| create(&task(text)), &with_nulls).await;
 }
 
 #[tokio::test]

@@ -82,7 +82,7 @@ pub(crate) enum Mode {
     /// Exactly, as in requests.
     Strict,
     /// A request to a tolerant server, after its [repair](marking). It differs from `Strict` only
-    /// in that a `oneOf` takes the best of several matches.
+    /// in that a `oneOf` takes the best of several matches, if that keeps all that the others keep.
     Lenient,
     /// Like `Lenient`, for a request in which `null` means "erase", and is not repaired.
     LenientPatch,

@@ -114,8 +114,12 @@ impl<'t> Value<'t> {
     #[inline]
     fn search(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
         let rule = search.outline.rule;
-        if rule == Rule::OneOf && self.tape.mode.get() == Mode::Strict {
+        let mode = self.tape.mode.get();
+        if rule == Rule::OneOf && mode == Mode::Strict {
             return self.only_match(search);
+        }
+        if rule == Rule::OneOf && mode.is_for_requests() {
+            return self.lossless_match(search);
         }
 
         // A variant that matches exactly, and with listed values, wins over one that needs
@@ -178,6 +182,51 @@ impl<'t> Value<'t> {
             only = Some(found);
         }
         only.map(|first| self.choice_of(first)).ok_or(Mismatch::NoVariant)
+    }
+
+    /// The rule of `oneOf` in a tolerant server: the best of several matches is taken, unless it
+    /// drops a property that another one keeps.
+    #[inline(never)]
+    fn lossless_match(self, search: &Search<'_, 't>) -> Result<Choice, Mismatch> {
+        let spent = self.spent_memory();
+        let mode = self.tape.mode.replace(Mode::Strict);
+        let strict = self.only_match(search);
+        self.tape.mode.set(mode);
+        let Err(mismatch) = strict else { return strict };
+        self.reset_memory(spent);
+
+        let best = || self.best_match(search);
+        let has_exact_matches = matches!(mismatch, Mismatch::TwoVariants { .. });
+        let chosen = if has_exact_matches { self.exact_first(best) } else { best() };
+        let chosen = chosen.ok_or(mismatch)?;
+        if chosen.first.undeclared.lost == 0 {
+            return Ok(chosen);
+        }
+
+        let variant = chosen.first.variant;
+        self.reset_memory(spent + chosen.memory());
+        match self.tracking_for(Rule::Several, || self.match_that_adds_to(variant, search)) {
+            None => Ok(chosen),
+            Some(_) if has_exact_matches => Err(mismatch),
+            Some(other) => {
+                Err(Mismatch::TwoVariants { first: variant.min(other), second: variant.max(other) })
+            }
+        }
+    }
+
+    /// A matching variant that keeps a property which the chosen one drops. Dropped properties have
+    /// to be tracked.
+    fn match_that_adds_to(self, chosen: usize, search: &Search<'_, 't>) -> Option<usize> {
+        let spent = self.spent_memory();
+        let dropped_by = |variant| {
+            let found = self.try_variant(search.union, variant);
+            self.reset_memory(spent);
+            found.map(|found| found.dropped)
+        };
+        let dropped = dropped_by(chosen)?;
+        let keeps_some = |other: Dropped| dropped.common(&other, self).nodes() < dropped.nodes();
+        (0..search.outline.variants)
+            .find(|variant| *variant != chosen && dropped_by(*variant).is_some_and(keeps_some))
     }
 
     /// The first of the matching variants that declare most of the value. In a request, one that

@@ -1,13 +1,14 @@
 //! The properties that a variant drops. A value needs a further variant if that keeps some of them.
 
 use super::slots::Rule;
-use crate::json::Value;
 use crate::json::decoding::notes::Undeclared;
+use crate::json::{Mode, Value};
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Records the properties that are dropped inside of a union with a variant for several others.
+/// Records the properties that are dropped inside of a union with a variant for several others, or
+/// of a `oneOf` whose matches a tolerant server compares.
 #[derive(Default)]
 pub(crate) struct Tracker {
     is_on: Cell<bool>,
@@ -112,6 +113,11 @@ impl Value<'_> {
 
     #[inline(never)]
     fn record_property(self, range: Range<u32>) {
+        // Another variant may only match by dropping this `null` too. The pass after the repair
+        // decides whether it is a loss.
+        if self.tape.mode.get() == Mode::Marking && self.at(range.start + 1).is_null() {
+            return;
+        }
         let bytes = self.tape.raw_len(range.start) + self.tape.raw_len(range.start + 1);
         let region = Region { nodes: range.end - range.start, range, bytes, parts: Vec::new() };
         self.tape.tracker.regions.borrow_mut().push(Rc::new(region));

@@ -31,6 +31,7 @@ fn openapi() {
     construct("gateway", "gateway").compile();
     construct("habits", "habits").sides(Sides::Client).tolerant().compile();
     construct("kennel", "kennel").compile();
+    construct("keys", "keys").sides(Sides::Server).compile();
     construct("oauth", "invoices").compile();
     paging("paging").accept("CP1123").compile();
     construct("plain", "plain").accept("CP2905").compile();

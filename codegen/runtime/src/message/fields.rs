@@ -104,6 +104,8 @@ impl<'s> Sources<'s> {
 #[derive(Debug)]
 pub(crate) struct Layout {
     parameters: &'static [Parameter],
+    /// The parameters and the credentials. A map takes no pair that belongs to one of them.
+    declared: Cow<'static, [Parameter]>,
     /// True if a field is neither the body nor the status.
     has_parameters: bool,
     has_query: bool,
@@ -114,10 +116,11 @@ pub(crate) struct Layout {
 
 impl Layout {
     #[cfg(feature = "server")]
-    pub(crate) fn new(parameters: &'static [Parameter]) -> Self {
+    pub(crate) fn new(parameters: &'static [Parameter], credentials: &[Parameter]) -> Self {
         let name =
             |own: &Parameter| (own.place == Place::Header).then(|| own.name.parse().ok()).flatten();
         Self {
+            declared: [parameters, credentials].concat().into(),
             header_names: parameters.iter().map(name).collect(),
             ..Self::without_names(parameters)
         }
@@ -127,6 +130,7 @@ impl Layout {
         let has = |place| parameters.iter().any(|parameter| parameter.place == place);
         Self {
             parameters,
+            declared: parameters.into(),
             has_parameters: has_parameters(parameters),
             has_query: has(Place::Query),
             has_cookies: has(Place::Cookie),
@@ -184,10 +188,10 @@ impl Fields {
                 },
                 Place::Query => short_query.push(out, parameter).unwrap_or_else(|| {
                     let pairs = pairs.get_or_insert_with(|| of_query(query));
-                    push_query(out, parameter, pairs, parameters, method)
+                    push_query(out, parameter, pairs, &layout.declared, method)
                 }),
                 Place::Body | Place::Status => Ok(false),
-                _ => push_pairs(out, parameter, &cookies, parameters),
+                _ => push_pairs(out, parameter, &cookies, &layout.declared),
             });
         }
         fields.close();

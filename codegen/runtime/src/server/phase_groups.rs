@@ -103,7 +103,8 @@ impl Plan {
             let Some((next, others)) = others.split_at_checked(1) else {
                 let is_pass_through = operation.is_pass_through();
                 let postpones_parameters = can_postpone_parameters(operation, &groups);
-                let layout = Layout::new(operation.request.fields);
+                let layout =
+                    Layout::new(operation.request.fields, &access.keys_among_pairs(surface));
                 return Self {
                     operation,
                     access,

@@ -1,6 +1,7 @@
 //! Security schemes, and the credentials that requests contain for them.
 
 use super::caller::Caller;
+use crate::message::Parameter;
 use crate::message::fields::cookie;
 use crate::message::percent::{Plus, decode};
 use crate::message::show::HeaderNames;
@@ -181,6 +182,20 @@ pub(crate) struct Access {
     /// Each of them is enough.
     pub(crate) alternatives: Vec<ScopedAlternative>,
     pub(crate) need: Need,
+}
+
+impl Access {
+    /// The API keys in the query and in cookies, where a free-form parameter would take them for its
+    /// entries. No parameter takes a header field other than its own.
+    pub(crate) fn keys_among_pairs(&self, surface: &Surface) -> Vec<Parameter> {
+        let schemes = self.alternatives.iter().flat_map(|alternative| alternative.schemes);
+        let key = |(index, _): &(usize, _)| match surface.schemes.get(*index)?.kind {
+            SchemeKind::ApiKey(ApiKeyPlace::Query, name) => Some(Parameter::query(name)),
+            SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => Some(Parameter::cookie(name)),
+            _ => None,
+        };
+        schemes.filter_map(key).collect()
+    }
 }
 
 /// The response to a request without valid credentials.

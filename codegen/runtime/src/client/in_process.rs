@@ -5,7 +5,8 @@ use crate::message::body::Body;
 use crate::server::Service;
 
 impl Transport for Service {
-    fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
+    fn send(&self, mut request: http::Request<Body>) -> TransportFuture<'_> {
+        self.add_base_path(&mut request);
         let response = self.handle(request.map(axum::body::Body::new));
         Box::pin(async {
             let Ok(response) = response.await;

@@ -158,6 +158,9 @@ impl Service {
     /// A base path is literal text, and has no parameters. If a request is below several, the
     /// longest one with an operation for it applies. Handlers and layers see the path as it was
     /// sent. A further call replaces the list, and an empty list is the root alone.
+    ///
+    /// A client that has the service as its transport needs no base URL: a path gets the longest
+    /// base path in front, unless it has an operation as it is sent.
     #[must_use]
     pub fn with_base_paths(self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         self.change(|inner| inner.base_paths = BasePaths::new(paths))
@@ -324,6 +327,15 @@ impl Service {
         match self.inner.routes.find(method.as_str(), path, uri.query().unwrap_or_default()) {
             Found::Operation(index, _) => self.inner.surface.operations.get(index),
             Found::OtherMethods(_) | Found::Nothing => None,
+        }
+    }
+
+    /// Puts a base path in front of the path of a client's request, as a base URL would.
+    #[cfg(feature = "client")]
+    pub(crate) fn add_base_path<B>(&self, request: &mut Request<B>) {
+        let Inner { base_paths, routes, .. } = &*self.inner;
+        if let Some(uri) = base_paths.prefixed(routes, request.method(), request.uri()) {
+            *request.uri_mut() = uri;
         }
     }
 

@@ -53,13 +53,34 @@ impl BasePaths {
         let Some(second) = rests.next() else { return Some(first) };
 
         let query = uri.query().unwrap_or_default();
-        [first, second].into_iter().chain(rests).min_by_key(|rest| {
-            match routes.find(method.as_str(), rest, query) {
-                Found::Operation(..) => 0,
-                Found::OtherMethods(_) => 1,
-                Found::Nothing => 2,
-            }
-        })
+        let rank = |rest: &&str| rank(&routes.find(method.as_str(), rest, query));
+        [first, second].into_iter().chain(rests).min_by_key(rank)
+    }
+
+    /// The target with a base path in front, if it then comes closer to an operation. The longest
+    /// one is taken, since the search would prefer it to any other.
+    #[cfg(feature = "client")]
+    pub(crate) fn prefixed(&self, routes: &Routes, method: &Method, uri: &Uri) -> Option<Uri> {
+        let base = self.0.first()?;
+        let query = uri.query().unwrap_or_default();
+        let find = |path| routes.find(method.as_str(), path, query);
+        let as_sent = self.strip(routes, method, uri).map_or(Found::Nothing, find);
+        if rank(&as_sent) <= rank(&find(uri.path())) {
+            return None;
+        }
+
+        let mut parts = uri.clone().into_parts();
+        parts.path_and_query = Some(format!("{base}{}", uri.path_and_query()?).parse().ok()?);
+        Uri::from_parts(parts).ok()
+    }
+}
+
+/// Of two results of a search, the one with the lower rank is better.
+fn rank(found: &Found) -> u8 {
+    match found {
+        Found::Operation(..) => 0,
+        Found::OtherMethods(_) => 1,
+        Found::Nothing => 2,
     }
 }
 

@@ -3,6 +3,7 @@
 use super::serving::Running;
 use axum::Router;
 use axum::body::{Body, to_bytes};
+use counterpart::client::Transport;
 use counterpart::server::{
     Call, Exchange, Failure, Handler, HandlerFuture, Operation, Service, Surface,
 };
@@ -129,5 +130,28 @@ async fn an_operation_replaces_only_a_health_page_with_its_whole_path() {
     for (path, body) in [("/healthz", "ok"), ("/v1/healthz", "\"health\"")] {
         let server = Running::with(service(&["/v1"]), |server| server.with_health(path)).await;
         assert!(server.get(path).await.ends_with(body), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn as_a_transport_a_service_adds_a_base_path_where_one_is_missing() {
+    for (base_paths, line, expected) in [
+        (&["/api/v1"][..], "GET /pets/a%20b?c=d", "\"pet a b\""),
+        (&["/api/v1"], "GET /", "\"root\""),
+        (&["/api/v1"], "GET http://localhost/pets/7", "\"pet 7\""),
+        (&["/api/v1"], "GET /api/v1/pets/7", "\"pet 7\""),
+        (&["/api/v1"], "PUT /pets/7", "\"Method Not Allowed\""),
+        (&["/api/v1"], "PUT /api/v1/pets/7", "\"Method Not Allowed\""),
+        (&["/api/v1"], "GET /toys", "\"Not Found\""),
+        (&["/v1"], "GET /v1/versions", "\"versions\""),
+        (&["/v1", "/v1/files"], "GET /files/pets/7", "\"file pets/7\""),
+        (&["/files"], "GET /files/pets/7", "\"pet 7\""),
+    ] {
+        let (method, target) = line.split_once(' ').unwrap();
+        let request = http::Request::builder().method(method).uri(target);
+        let request = request.body(counterpart::Body::empty()).unwrap();
+        let response = service(base_paths).send(request).await.unwrap();
+        let body = response.into_body().bytes(1_000).await.unwrap();
+        assert!(String::from_utf8_lossy(&body).contains(expected), "{line}: {body:?}");
     }
 }

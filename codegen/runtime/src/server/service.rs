@@ -19,7 +19,7 @@ use super::responses::response::{HandlerResponse, ProblemCode, header};
 use super::responses::response_stream::prepare_stream;
 use super::routing::base_paths::BasePaths;
 use super::routing::captures::Captures;
-use super::routing::layers::{self, Entered, Layers};
+use super::routing::layers::{self, Entered, LayeredFuture, Layers};
 use super::routing::route::{Found, Routes};
 use super::routing::router::SkippedRouter;
 use super::surface::{Operation, ServiceError, Surface};
@@ -37,7 +37,6 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 use std::task::{Poll, ready};
 use std::time::Instant;
-use tower_service::Service as _;
 
 #[derive(Clone)]
 pub(super) struct Inner {
@@ -209,7 +208,9 @@ impl Service {
     /// Adds tower layers to the selected operations, around those that they already have. To add a
     /// layer to all requests, wrap the service itself.
     ///
-    /// `wrap` is called once for each operation, so each has its own instance of a limit.
+    /// `wrap` is called once for each operation, so each has its own instance of a limit. A
+    /// response that a layer sends by itself gets the id of the request, and counts for its
+    /// operation in logs and metrics.
     ///
     /// ```
     /// # use counterpart::server::Service;
@@ -366,15 +367,25 @@ impl Service {
         let entered = parts.extensions.remove::<Entered>();
         let rejection = match inner.find(entrance, &parts) {
             Ok(Target { plan, layers: Some(layers), .. })
-                if !entered.is_some_and(|own| {
+                if !entered.as_ref().is_some_and(|own| {
                     self.is_same(&own.service) && own.operation == plan.operation.id
                 }) =>
             {
-                parts
-                    .extensions
-                    .insert(Entered { service: self.clone(), operation: plan.operation.id });
-                let response = layers.clone().call(Request::from_parts(parts, body));
-                return ResponseFuture(State::Layered(Box::pin(response)));
+                let operation = plan.operation;
+                let request_id = entered.map(|outer| outer.request_id).unwrap_or_default();
+                let entered =
+                    Entered { service: self.clone(), operation: operation.id, request_id };
+                let request = Request::from_parts(parts, body);
+                return ResponseFuture(State::Layered(layers::pass(
+                    layers, operation, entered, request,
+                )));
+            }
+            Ok(target) if entered.is_some() => {
+                let response = self.start(target, parts, body, None);
+                if let (Some(entered), State::Running(running)) = (entered, &response.0) {
+                    entered.request_id.get_or_init(|| running.context.request_id.clone());
+                }
+                return response;
             }
             Ok(target) => return self.start(target, parts, body, None),
             Err(rejection) => rejection,
@@ -537,7 +548,7 @@ enum State {
     /// The response does not depend on any operation.
     Ready(Option<Box<Response<Body>>>),
     /// The request passes through the layers of its operation.
-    Layered(Pin<Box<<axum::Router as tower_service::Service<Request<Body>>>::Future>>),
+    Layered(LayeredFuture),
     Running(Running),
 }
 
@@ -558,7 +569,7 @@ impl Future for ResponseFuture {
     fn poll(mut self: Pin<&mut Self>, context: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         match &mut self.0 {
             State::Ready(response) => Poll::Ready(Ok(*response.take().unwrap_or_default())),
-            State::Layered(response) => response.as_mut().poll(context),
+            State::Layered(response) => response.as_mut().poll(context).map(Ok),
             State::Running(running) => running.poll(context).map(Ok),
         }
     }

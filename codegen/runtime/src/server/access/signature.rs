@@ -96,7 +96,7 @@ async fn check_operation(
     request: Request,
     next: Next,
 ) -> Response {
-    let Some(Entered { service, operation }) = request.extensions().get().cloned() else {
+    let Some(Entered { service, operation, .. }) = request.extensions().get().cloned() else {
         return crate::server::routing::layers::without_extensions();
     };
     let operation = service.surface().operations.iter().find(|own| own.id == operation);

@@ -4,8 +4,9 @@ use super::harness::run;
 use super::shop::Shop;
 use super::wire::exchange;
 use axum::Router;
-use axum::middleware::map_response;
-use http::{HeaderValue, Request, Response};
+use axum::middleware::{Next, from_fn, map_response};
+use counterpart::server::{REQUEST_ID, log_response};
+use http::{HeaderValue, Request, Response, StatusCode};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use tower_service::Service as _;
@@ -92,4 +93,28 @@ async fn layers_of_operations_are_built_once() {
     assert_eq!(status(&router, "GET", "/ping").await, 204);
     assert_eq!(built.load(Ordering::Relaxed), before);
     assert_ne!(before, 0);
+}
+
+#[tokio::test]
+async fn the_response_of_a_layer_has_the_id_and_the_operation_of_its_request() {
+    let limit = from_fn(async |_: axum::extract::Request, _: Next| StatusCode::TOO_MANY_REQUESTS);
+    // It replaces the response of the operation, and tells the id that this had.
+    let replace = from_fn(async |request: axum::extract::Request, next: Next| {
+        let id = next.run(request).await.headers()[REQUEST_ID].clone();
+        (StatusCode::TOO_MANY_REQUESTS, [("x-inner-id", id)])
+    });
+    let limited = ping().with_layers(|_| true, |router| router.layer(limit.clone()));
+    let replaced = ping().with_layers(|_| true, |router| router.layer(replace.clone()));
+
+    let respond = async |service: &counterpart::server::Service, id: &str| {
+        let request = Request::get("/ping").header(REQUEST_ID, id);
+        let Ok(response) = service.handle(request.body(axum::body::Body::empty()).unwrap()).await;
+        let logged = log_response(&http::Method::GET, &response, std::time::Duration::ZERO);
+        assert_eq!((logged.operation, logged.status), (service.surface().operations[0].id, 429));
+        response.into_parts().0.headers
+    };
+    assert_eq!(respond(&limited, "mine").await[REQUEST_ID], "mine");
+    assert_eq!(respond(&limited, "not valid").await[REQUEST_ID].len(), 32);
+    let headers = respond(&replaced, "not valid").await;
+    assert_eq!(headers[REQUEST_ID], headers["x-inner-id"]);
 }

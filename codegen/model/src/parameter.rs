@@ -54,7 +54,7 @@ pub enum Kind {
     Object(Vec<(String, Kind)>, Option<Box<Kind>>),
     Boolean,
     Number,
-    /// One of these strings.
+    /// One of these strings. Without any, a string whose format has no commas.
     Words(Vec<String>),
     /// Alternatives: first scalars in the order in which they are tried, then arrays, then at most
     /// one object.

@@ -11,6 +11,8 @@ paths:
         - { name: filter, in: query, style: deepObject, explode: true, schema: { $ref: '#/components/schemas/Page' } }
         - { name: states, in: query, explode: false, schema: { type: array, items: { enum: [open, done] } } }
         - { name: tags, in: query, explode: false, schema: { type: array, items: { type: string } } }
+        - { name: keys, in: query, explode: false, schema: { $ref: '#/components/schemas/Keys' } }
+        - { name: days, in: query, explode: false, schema: { type: array, items: { anyOf: [{ type: string, format: date }, { const: today }] } } }
         - { name: share, in: query, schema: { type: number, format: float, minimum: 0.1, maximum: 0.9 } }
         - { name: rate, in: query, schema: { type: number, format: float, minimum: 0.123456789 } }
       responses: &responses
@@ -30,6 +32,9 @@ paths:
                 meta: { $ref: '#/components/schemas/Meta' }
                 meta[note]: { type: string }
                 crew: { type: array, items: { $ref: '#/components/schemas/Meta' } }
+                mode: { anyOf: [{ type: string }, { $ref: '#/components/schemas/Meta' }] }
+                keys: { $ref: '#/components/schemas/Keys' }
+            encoding: { keys: { explode: false } }
       responses: *responses
     put:
       operationId: Upload
@@ -68,6 +73,7 @@ paths:
       responses: *responses
 components:
   schemas:
+    Keys: { type: array, items: { type: string, format: uuid } }
     Page:
       type: object
       properties: { size: { type: integer }, sort: { type: array, items: { type: string } } }

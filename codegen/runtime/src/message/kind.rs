@@ -23,7 +23,7 @@ pub enum Kind {
     Boolean,
     /// A number, as an alternative in [`Either`](Self::Either).
     Number,
-    /// One of these strings.
+    /// One of these strings. Without any, a string whose format has no commas.
     Words(&'static [&'static str]),
     /// Alternatives: plain values, arrays, and at most one object.
     ///
@@ -105,6 +105,27 @@ impl Kind {
             Self::Words(words) => words.contains(&text),
             Self::Array(_) | Self::Object(..) => false,
             Self::Either(kinds) => kinds.iter().any(|kind| kind.takes(text)),
+        }
+    }
+
+    /// Whether a text in the place of JSON is meant as a plain value, as `auto` is for a string or
+    /// an object.
+    pub(super) fn takes_instead_of_json(&self, text: &str) -> bool {
+        let begins_as_json = text.trim_ascii_start().starts_with(['{', '[', '"']);
+        let is_meant_as_json = match self {
+            Self::Guess => begins_as_json || is_json(text),
+            _ => text == "null" || begins_as_json && is_json(text),
+        };
+        !text.is_empty() && !is_meant_as_json && self.takes(text)
+    }
+
+    /// Whether no value of this kind has a comma.
+    pub(super) fn excludes_commas(&self) -> bool {
+        match self {
+            Self::Whole | Self::Bare | Self::Boolean | Self::Number => true,
+            Self::Words(words) => !words.iter().any(|word| word.contains(',')),
+            Self::Either(kinds) => kinds.iter().all(Self::excludes_commas),
+            _ => false,
         }
     }
 

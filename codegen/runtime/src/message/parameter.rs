@@ -88,7 +88,7 @@ pub struct Parameter {
     pub(crate) name: &'static str,
     pub(crate) kind: Kind,
     /// For [`Style::Json`]: the kind of the value that the text contains.
-    json_kind: &'static Kind,
+    pub(super) json_kind: &'static Kind,
     pub(crate) style: Style,
     pub(crate) explode: bool,
     pub(crate) reserved: bool,

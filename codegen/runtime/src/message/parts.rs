@@ -304,13 +304,8 @@ fn text_of<'r>(raw: &'r Raw, encoding: Option<&'static Encoding>) -> Result<Cow<
 fn format_of(rule: &PartRule, raw: &Raw, text: &str) -> Format {
     let kind = *rule.json_kind;
     let is_text = || {
-        let begins_as_json = text.trim_ascii_start().starts_with(['{', '[', '"']);
-        let is_meant_as_json = match kind {
-            Kind::Guess => begins_as_json || is_json(text),
-            _ => text == "null" || begins_as_json && is_json(text),
-        };
         let has_json_type = raw.media_type.as_deref().map(essence).is_some_and(media::is_json);
-        !text.is_empty() && !has_json_type && !is_meant_as_json && kind.takes(text)
+        !has_json_type && kind.takes_instead_of_json(text)
     };
     match rule.format {
         Format::Json if is_text() => Format::Text(kind),

@@ -16,6 +16,15 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
     let kind = parameter.kind;
     if parameter.style == Style::Json {
         let text = text_of(parameter, raw)?;
+        let inner = parameter.json_kind;
+        // A form sends the string of a field that may also be an object without quotes.
+        if parameter.place == Place::Field
+            && !inner.is_scalar()
+            && inner.takes_instead_of_json(&text)
+        {
+            inner.push(out, &text);
+            return Ok(true);
+        }
         out.push_str(&text);
         return if is_json(&text) { Ok(true) } else { Err(parameter_text::JSON) };
     }
@@ -42,11 +51,10 @@ pub(crate) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> F
 }
 
 /// Whether percent-encoded commas separate items, as some browsers send them. That is unambiguous
-/// only for numbers, enumerations and objects.
+/// only for objects, and for items that cannot have a comma.
 fn is_apart_where_encoded(kind: Kind, raw: &str) -> bool {
     match kind {
-        Kind::Array(Kind::Whole | Kind::Bare) => true,
-        Kind::Array(Kind::Words(words)) => !words.iter().any(|word| word.contains(',')),
+        Kind::Array(items) => items.excludes_commas(),
         Kind::Object(..) => !raw.contains(','),
         _ => false,
     }

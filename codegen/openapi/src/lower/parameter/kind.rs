@@ -4,7 +4,7 @@
 use super::super::schema::Schemas;
 use super::either::{Alternatives, either};
 use counterpart_model::{
-    Additional, Kind, Literal, Object, ParameterStyle, Shape, Type, UnionVariant,
+    Additional, Format, Kind, Literal, Object, ParameterStyle, Shape, Type, UnionVariant,
 };
 
 /// Maximum depth of nested types.
@@ -32,11 +32,11 @@ struct Left {
 /// how it is written. Of several plain variants the first one is used that accepts the text. Lists
 /// and objects are combined, and validation decides between them as it does for JSON.
 pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
-    of(schemas, ty, &mut Left { depth: DEPTH, size: SIZE })
+    of(schemas, ty, &mut Left::new())
 }
 
-/// Adds the values of an enumeration to the kind of a list with commas. They tell a server whether
-/// an encoded comma can be part of an item.
+/// Adds what an enumeration or a format allows to the kind of a list with commas. That tells a
+/// server whether an encoded comma can be part of an item.
 pub(in super::super) fn with_words(
     schemas: &Schemas<'_>,
     style: &ParameterStyle,
@@ -45,17 +45,49 @@ pub(in super::super) fn with_words(
 ) -> Kind {
     match (style, schemas.target(ty)) {
         (ParameterStyle::Form { explode: false }, Type::Array(array)) => {
-            words(schemas, &array.items).map_or(kind, |words| Kind::Array(Box::new(words)))
+            let is_formatted = || has_no_commas(schemas, &array.items, &mut Left::new());
+            let of_format = || {
+                (kind == Kind::Array(Box::new(Kind::Text)) && is_formatted())
+                    .then(|| Kind::Words(Vec::new()))
+            };
+            let items = words(schemas, &array.items).or_else(of_format);
+            items.map_or(kind, |items| Kind::Array(Box::new(items)))
         }
         (_, Type::Nullable(inner)) => with_words(schemas, style, inner, kind),
         _ => kind,
     }
 }
 
+/// Whether the type only allows strings that cannot have a comma, such as UUIDs.
+fn has_no_commas(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> bool {
+    use Format::{Base64, Date, DateTime, Duration, Hostname, Ipv4, Ipv6, Time, Uuid};
+
+    let is_word = |value: &Literal| matches!(value, Literal::String(text) if !text.contains(','));
+    let judge = |left: &mut Left| match ty {
+        Type::Null => true,
+        Type::Literal(value) => is_word(value),
+        Type::Text(text) => matches!(
+            text.format,
+            Some(Uuid | Date | DateTime | Time | Duration | Ipv4 | Ipv6 | Hostname | Base64)
+        ),
+        Type::Nullable(inner) => has_no_commas(schemas, inner, left),
+        Type::Named(id) | Type::Boxed(id) => match &schemas.get(*id).shape {
+            Shape::Newtype(inner) | Shape::Alias(inner) => has_no_commas(schemas, inner, left),
+            Shape::Enum(values) => values.variants.iter().all(|variant| is_word(&variant.value)),
+            Shape::Untagged(union) => {
+                union.variants.iter().all(|variant| has_no_commas(schemas, &variant.ty, left))
+            }
+            Shape::Object(_) | Shape::Tagged(_) => false,
+        },
+        _ => false,
+    };
+    left.within(|left| Ok(judge(left))) == Ok(true)
+}
+
 /// The values of a type that only allows listed strings.
 pub(super) fn words(schemas: &Schemas<'_>, ty: &Type) -> Option<Kind> {
     let mut alternatives = Alternatives::default();
-    gather(schemas, ty, &mut Left { depth: DEPTH, size: SIZE }, &mut alternatives).ok()?;
+    gather(schemas, ty, &mut Left::new(), &mut alternatives).ok()?;
     alternatives.only_words()
 }
 
@@ -75,6 +107,10 @@ pub(in super::super) fn is_scalar(kind: &Kind) -> bool {
 }
 
 impl Left {
+    fn new() -> Self {
+        Self { depth: DEPTH, size: SIZE }
+    }
+
     fn within<T>(&mut self, go: impl FnOnce(&mut Self) -> Result<T, Why>) -> Result<T, Why> {
         self.size = self.size.checked_sub(1).ok_or(TOO_LARGE)?;
         self.depth = self.depth.checked_sub(1).ok_or(ENDLESS)?;

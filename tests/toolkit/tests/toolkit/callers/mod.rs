@@ -50,6 +50,8 @@ impl Callers for Echo {
             ("filter", Json::of(&request.filter)),
             ("states", Json::of(&request.states)),
             ("tags", Json::of(&request.tags)),
+            ("keys", Json::of(&request.keys)),
+            ("days", Json::of(&request.days)),
         ]))
     }
 
@@ -145,12 +147,22 @@ async fn queries() {
         ("ids[1]=1", json!("must number its items from 0 without a gap")),
         ("page=size", json!("must be an object")),
         ("states=open%2Cdone&tags=a%2Cb", json!({ "states": ["open", "done"], "tags": ["a,b"] })),
+        ("days=2030-01-02%2Ctoday", json!({ "days": ["2030-01-02", "today"] })),
         ("share=0.1&rate=0.123456789", json!({})),
         ("share=0.9", json!({})),
         ("share=0.900000001", json!("must be at most 0.9")),
         ("rate=0.1234567889", json!("must be at least 0.123456789")),
     ];
     check(query, &cases).await;
+}
+
+#[tokio::test]
+async fn an_encoded_comma_separates_uuids() {
+    let key = "123e4567-e89b-12d3-a456-426614174000";
+    let text = format!("keys={key}%2C{key},{key}");
+    let cases = [(text.as_str(), json!({ "keys": [key, key, key] }))];
+    check(query, &cases).await;
+    check(form, &cases).await;
 }
 
 #[tokio::test]
@@ -197,6 +209,12 @@ async fn forms_and_multipart_bodies() {
         ),
         ("labels[a]=b", json!("must number its items from 0 without a gap")),
         ("meta={}&meta[owner]=me", json!("is given in several ways at once")),
+        ("mode=auto", json!({ "mode": "auto" })),
+        ("mode=1", json!({ "mode": "1" })),
+        (r#"mode="auto""#, json!({ "mode": "auto" })),
+        (r#"mode={"count":1}"#, json!({ "mode": { "count": 1 } })),
+        ("mode[count]=1", json!({ "mode": { "count": 1 } })),
+        ("meta={", json!("is not valid JSON")),
     ];
     check(form, &cases).await;
     check(parts, &cases).await;
@@ -217,12 +235,6 @@ async fn multipart_bodies() {
     let cases = [
         ("files[2]=b&files[1]=&files[0]=a", json!({ "files": ["a", "b"] })),
         ("files[a]=b", json!("must number its items from 0 without a gap")),
-        ("mode=auto", json!({ "mode": "auto" })),
-        ("mode=1", json!({ "mode": "1" })),
-        (r#"mode="auto""#, json!({ "mode": "auto" })),
-        (r#"mode={"count":1}"#, json!({ "mode": { "count": 1 } })),
-        ("mode[count]=1", json!({ "mode": { "count": 1 } })),
-        ("meta={", json!("is not valid JSON")),
         ("other=1", json!("/other is not a property of this object")),
     ];
     check(parts, &cases).await;

@@ -62,6 +62,9 @@ pub enum Kind {
     /// The serialization decides between the three groups. Of several arrays, whose items are
     /// scalars, the first one is used whose items fit.
     Either(Vec<Kind>),
+    /// The kind of an enclosing array or object, where a type recurs: 0 is the innermost. It only
+    /// occurs in the `json_kind` of a value, and never as an alternative.
+    Enclosing(usize),
 }
 
 impl Kind {
@@ -105,6 +108,8 @@ pub struct Parameter {
     pub place: Place,
     pub style: ParameterStyle,
     pub kind: Kind,
+    /// For JSON in the query: the kind of its value, which callers may also send with brackets.
+    pub json_kind: Option<Kind>,
     pub ty: Type,
     /// Always `Required` for path parameters.
     pub presence: Presence,

@@ -13,6 +13,7 @@ paths:
         - { name: tags, in: query, explode: false, schema: { type: array, items: { type: string } } }
         - { name: keys, in: query, explode: false, schema: { $ref: '#/components/schemas/Keys' } }
         - { name: days, in: query, explode: false, schema: { type: array, items: { anyOf: [{ type: string, format: date }, { const: today }] } } }
+        - { name: category, in: query, content: { application/json: { schema: { $ref: '#/components/schemas/Category' } } } }
         - { name: share, in: query, schema: { type: number, format: float, minimum: 0.1, maximum: 0.9 } }
         - { name: rate, in: query, schema: { type: number, format: float, minimum: 0.123456789 } }
       responses: &responses
@@ -33,6 +34,7 @@ paths:
                 meta[note]: { type: string }
                 crew: { type: array, items: { $ref: '#/components/schemas/Meta' } }
                 mode: { anyOf: [{ type: string }, { $ref: '#/components/schemas/Meta' }] }
+                category: { $ref: '#/components/schemas/Category' }
                 keys: { $ref: '#/components/schemas/Keys' }
             encoding: { keys: { explode: false } }
       responses: *responses
@@ -50,6 +52,7 @@ paths:
                 meta: { $ref: '#/components/schemas/Meta' }
                 crew: { type: array, items: { $ref: '#/components/schemas/Meta' } }
                 mode: { anyOf: [{ type: string }, { $ref: '#/components/schemas/Meta' }] }
+                category: { $ref: '#/components/schemas/Category' }
                 files: { type: array, items: { type: string, format: binary } }
       responses: *responses
     patch:
@@ -74,6 +77,15 @@ paths:
 components:
   schemas:
     Keys: { type: array, items: { type: string, format: uuid } }
+    Category:
+      type: object
+      properties:
+        code: { type: string }
+        rank: { type: integer }
+        parent: { $ref: '#/components/schemas/Category' }
+        children: { type: array, items: { $ref: '#/components/schemas/Category' } }
+        link: { anyOf: [{ type: string }, { $ref: '#/components/schemas/Category' }] }
+        pair: { const: [1, 2] }
     Page:
       type: object
       properties: { size: { type: integer }, sort: { type: array, items: { type: string } } }

@@ -231,6 +231,7 @@ pub(crate) fn parameter(
         kind,
         ty,
         presence,
+        json_kind: None,
         allow_reserved: false,
         segments: None,
         allow_empty: false,

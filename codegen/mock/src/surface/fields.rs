@@ -25,6 +25,7 @@ pub(super) fn parameter(operation: &model::Operation, parameter: &model::Paramet
     let plain =
         parameter.segments.as_deref().map_or(plain, |pattern| plain.segments(text(pattern)));
     let styled = styled(plain, &parameter.style, &parameter.kind);
+    let styled = parameter.json_kind.as_ref().map_or(styled, |of| styled.json_kind(one(kind(of))));
     options.into_iter().filter(|(_, applies)| *applies).fold(styled, |field, (set, _)| set(field))
 }
 
@@ -150,6 +151,7 @@ fn kind(of: &model::Kind) -> Kind {
         model::Kind::Guess => Kind::Guess,
         model::Kind::Boolean => Kind::Boolean,
         model::Kind::Number => Kind::Number,
+        model::Kind::Enclosing(level) => Kind::Enclosing(*level),
         model::Kind::Words(words) => Kind::Words(texts(words)),
         model::Kind::Array(items) => Kind::Array(one(kind(items))),
         model::Kind::Either(kinds) => Kind::Either(list(kinds.iter().map(kind))),

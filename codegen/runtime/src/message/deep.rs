@@ -33,7 +33,32 @@ pub(super) fn member(kind: Kind, name: &str) -> Kind {
 /// The kind of the property that the brackets after a name lead to. Items of lists count as
 /// undeclared properties.
 pub(super) fn kind_at(kind: Kind, brackets: &str) -> Option<Kind> {
-    Some(steps(brackets).ok()?.into_iter().fold(kind, member))
+    Some(Level::root(kind).kind_at(&steps(brackets).ok()?))
+}
+
+/// The kind of a value, with those of the values that enclose it.
+#[derive(Clone, Copy)]
+struct Level<'l> {
+    kind: Kind,
+    outer: Option<&'l Level<'l>>,
+}
+
+impl Level<'_> {
+    fn root(kind: Kind) -> Self {
+        Self { kind: shaped(kind), outer: None }
+    }
+
+    /// The level of an item or a property with this kind.
+    fn inner(&self, kind: Kind) -> Level<'_> {
+        let mut enclosing = std::iter::successors(Some(self), |level| level.outer);
+        let recurring = if let Kind::Enclosing(at) = kind { enclosing.nth(at) } else { None };
+        recurring.copied().unwrap_or(Level { kind: shaped(kind), outer: Some(self) })
+    }
+
+    fn kind_at(&self, steps: &[&str]) -> Kind {
+        let Some((name, rest)) = steps.split_first() else { return self.kind };
+        self.inner(member(self.kind, name)).kind_at(rest)
+    }
 }
 
 /// Everything that was sent under one name.
@@ -70,7 +95,7 @@ impl Branch {
         if self.texts.is_empty() && self.members.is_empty() && self.appended.is_empty() {
             return Ok(false);
         }
-        self.push(out, kind)
+        self.push(out, Level::root(kind))
     }
 
     fn at(&mut self, name: &str) -> &mut Self {
@@ -111,23 +136,23 @@ impl Branch {
         }
     }
 
-    fn push(&self, out: &mut String, kind: Kind) -> Found {
-        let kind = shaped(kind);
+    fn push(&self, out: &mut String, level: Level<'_>) -> Found {
         match (&*self.texts, &*self.members, &*self.appended) {
-            ([], [], items) => push_items(out, kind, items.iter().collect()),
-            (texts, [], []) => push_texts(out, kind, texts),
-            ([], members, []) => Self::push_members(out, kind, members),
+            ([], [], items) => push_items(out, level, items.iter().collect()),
+            (texts, [], []) => push_texts(out, level, texts),
+            ([], members, []) => Self::push_members(out, level, members),
             _ => Err(parameter_text::MIXED),
         }
     }
 
-    fn push_members(out: &mut String, kind: Kind, members: &[(String, Self)]) -> Found {
+    fn push_members(out: &mut String, level: Level<'_>, members: &[(String, Self)]) -> Found {
+        let kind = level.kind;
         let named = members.iter().map(|(name, branch)| (name.into(), branch));
         match (kind.items().map(|_| numbered(named)), kind.object()) {
-            (Some(Some(branches)), _) => push_items(out, kind, branches),
+            (Some(Some(branches)), _) => push_items(out, level, branches),
             (Some(None), None) => Err(parameter_text::NUMBERING),
             (None, None) => Err(parameter_text::NO_PROPERTIES),
-            _ => push_object(out, kind, members),
+            _ => push_object(out, level, members),
         }
     }
 }
@@ -145,9 +170,9 @@ pub(super) fn numbered<'n, T>(
     values.into_iter().collect()
 }
 
-fn push_items(out: &mut String, kind: Kind, branches: Vec<&Branch>) -> Found {
+fn push_items(out: &mut String, level: Level<'_>, branches: Vec<&Branch>) -> Found {
     let texts = branches.iter().flat_map(|branch| branch.texts.iter().map(String::as_str));
-    let item = *kind.items_of(&texts).ok_or(parameter_text::NO_LIST)?;
+    let item = level.inner(*level.kind.items_of(&texts).ok_or(parameter_text::NO_LIST)?);
     out.push('[');
     for (index, branch) in branches.into_iter().enumerate() {
         out.push_str(if index > 0 { "," } else { "" });
@@ -157,25 +182,27 @@ fn push_items(out: &mut String, kind: Kind, branches: Vec<&Branch>) -> Found {
     Ok(true)
 }
 
-fn push_object(out: &mut String, kind: Kind, members: &[(String, Branch)]) -> Found {
+fn push_object(out: &mut String, level: Level<'_>, members: &[(String, Branch)]) -> Found {
     out.push('{');
     for (index, (name, branch)) in members.iter().enumerate() {
         out.push_str(if index > 0 { "," } else { "" });
         push_quoted(out, name);
         out.push(':');
-        branch.push(out, member(kind, name))?;
+        branch.push(out, level.inner(member(level.kind, name)))?;
     }
     out.push('}');
     Ok(true)
 }
 
 /// Writes values without brackets: a plain value, or the items of a list.
-fn push_texts(out: &mut String, kind: Kind, texts: &[String]) -> Found {
+fn push_texts(out: &mut String, level: Level<'_>, texts: &[String]) -> Found {
+    let kind = level.kind;
     match (texts, kind.items_of(&texts.iter().map(String::as_str))) {
         ([text], _) if kind.is_scalar() || kind.takes(text) => kind.push(out, text),
         ([text], Some(_)) if text.is_empty() => out.push_str("[]"),
         ([text], None) if text.is_empty() => out.push_str("{}"),
         (texts, Some(item)) => {
+            let item = level.inner(*item).kind;
             out.push('[');
             for (index, text) in texts.iter().enumerate() {
                 out.push_str(if index > 0 { "," } else { "" });

@@ -33,6 +33,9 @@ pub enum Kind {
     /// there is an array, the text is its only item. An array of one item that looks like a plain
     /// value is therefore read as that value, unless it was sent with brackets.
     Either(&'static [Kind]),
+    /// The kind of an enclosing array or object, where a type recurs: 0 is the innermost. Only
+    /// names with brackets lead to it.
+    Enclosing(usize),
 }
 
 /// The declared properties of an object, and the kind of the others.
@@ -54,7 +57,7 @@ impl Kind {
     /// Whether it is always sent as a single text.
     pub(crate) fn is_scalar(&self) -> bool {
         match self {
-            Self::Array(_) | Self::Object(..) => false,
+            Self::Array(_) | Self::Object(..) | Self::Enclosing(_) => false,
             Self::Either(kinds) => kinds.iter().all(Self::is_scalar),
             _ => true,
         }
@@ -103,7 +106,7 @@ impl Kind {
             Self::Boolean => is_boolean(text),
             Self::Number => is_number(text),
             Self::Words(words) => words.contains(&text),
-            Self::Array(_) | Self::Object(..) => false,
+            Self::Array(_) | Self::Object(..) | Self::Enclosing(_) => false,
             Self::Either(kinds) => kinds.iter().any(|kind| kind.takes(text)),
         }
     }
@@ -142,7 +145,7 @@ impl Kind {
             Self::Bare => is_bare(text),
             Self::Guess => is_bare(text) || text == "null",
             // no style defines nested arrays, so only JSON is accepted
-            Self::Array(_) | Self::Object(..) => is_json(text),
+            Self::Array(_) | Self::Object(..) | Self::Enclosing(_) => is_json(text),
             Self::Boolean => is_boolean(text),
             Self::Number => is_number(text),
             Self::Text | Self::Words(_) => false,

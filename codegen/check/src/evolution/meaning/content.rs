@@ -30,6 +30,7 @@ impl<'c> Builder<'c, '_> {
             origin,
             deprecated,
             kind: _,
+            json_kind: _,
             // They are compared as a part of the path.
             segments: _,
             docs: _,

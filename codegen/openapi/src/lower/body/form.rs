@@ -2,7 +2,7 @@
 
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family};
-use super::super::parameter::kind::{Why, is_scalar, kind, with_words};
+use super::super::parameter::kind::{Why, is_scalar, json_kind, kind, with_words};
 use super::super::parameter::style;
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
@@ -97,7 +97,7 @@ fn field<'a>(
     let unstyled = named.is_none() && explode.is_none();
     let content = encoding.and_then(|node| node.get("contentType"));
     match content.and_then(Node::as_str).and_then(essence).map(|essence| family(&essence)) {
-        Some(Family::Json) if unstyled => return Ok(json_field(name, ty, kind.ok())),
+        Some(Family::Json) if unstyled => return Ok(json_field(lowering, name, ty, kind.ok())),
         // Plain values are sent as text in any case.
         Some(Family::Text) if unstyled && kind.as_ref().is_ok_and(is_scalar) => {}
         _ => {
@@ -111,7 +111,7 @@ fn field<'a>(
             let style = ParameterStyle::Form { explode: true };
             Ok(Field { wire: name.to_owned(), style, kind, json_kind: None })
         }
-        kind if unstyled => Ok(json_field(name, ty, kind.ok())),
+        kind if unstyled => Ok(json_field(lowering, name, ty, kind.ok())),
         Ok(kind) => match style::style(Place::Query, named, explode) {
             Some(style) => match style::objection(&style, &kind, name) {
                 None => {
@@ -126,7 +126,7 @@ fn field<'a>(
     }
 }
 
-fn json_field(name: &str, ty: &Type, json_kind: Option<Kind>) -> Field {
+fn json_field(lowering: &Lowering<'_>, name: &str, ty: &Type, kind: Option<Kind>) -> Field {
     let media = Media {
         media_type: "application/json".to_owned(),
         rust: "Json".to_owned(),
@@ -138,7 +138,7 @@ fn json_field(name: &str, ty: &Type, json_kind: Option<Kind>) -> Field {
         wire: name.to_owned(),
         style: ParameterStyle::Content(Box::new(media)),
         kind: Kind::Text,
-        json_kind,
+        json_kind: kind.or_else(|| Some(json_kind(&lowering.schemas, ty))),
     }
 }
 

@@ -4,7 +4,7 @@ use super::super::conjuncts::Property;
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family};
 use super::super::names::fields;
-use super::super::parameter::kind::{is_scalar, kind};
+use super::super::parameter::kind::{is_scalar, json_kind, kind};
 use super::form::{encodings, unused_members};
 use super::media::Medium;
 use super::{files, header};
@@ -181,7 +181,7 @@ fn part<'a>(
         files::report_alternative(lowering, &format!("part `{}`", property.name), schema);
     }
     let json_kind = match &content {
-        Content::Json(ty) => kind(&lowering.schemas, ty).ok(),
+        Content::Json(ty) => Some(json_kind(&lowering.schemas, ty)),
         _ => None,
     };
     Ok(Part {

@@ -29,6 +29,13 @@ struct Members {
 
 /// The kind that accepts the text of each of these kinds.
 pub(super) fn either(kinds: impl IntoIterator<Item = Kind>) -> Result<Kind, Why> {
+    let kinds = Vec::from_iter(kinds);
+    if let Some(first @ Kind::Enclosing(_)) = kinds.first()
+        && kinds.iter().all(|kind| kind == first)
+    {
+        return Ok(first.clone());
+    }
+
     let mut alternatives = Alternatives::default();
     kinds.into_iter().try_for_each(|kind| alternatives.add(kind))?;
     Ok(alternatives.kind())
@@ -50,6 +57,7 @@ impl Alternatives {
                 });
             }
             Kind::Either(kinds) => kinds.into_iter().try_for_each(|kind| self.add(kind))?,
+            Kind::Enclosing(_) => return Err(CONFLICT),
         }
         Ok(())
     }
@@ -185,7 +193,7 @@ impl Reads {
                 };
                 Self { text: words.iter().any(bare), ..none }
             }
-            Kind::Array(_) | Kind::Object(..) => none,
+            Kind::Array(_) | Kind::Object(..) | Kind::Enclosing(_) => none,
             Kind::Either(kinds) => kinds.iter().map(Self::of).fold(none, |left, right| Self {
                 number: left.number || right.number,
                 boolean: left.boolean || right.boolean,

@@ -3,6 +3,7 @@
 
 use super::super::schema::Schemas;
 use super::either::{Alternatives, either};
+use super::style::BRACKETS;
 use counterpart_model::{
     Additional, Format, Kind, Literal, Object, ParameterStyle, Shape, Type, UnionVariant,
 };
@@ -12,6 +13,10 @@ const DEPTH: usize = 48;
 
 /// Maximum number of types in one kind.
 const SIZE: usize = 10_000;
+
+/// Maximum number of types in the kind of a JSON value that has none as a parameter. Types that
+/// refer to each other have exponentially many paths, and each becomes generated code.
+const PARTIAL_SIZE: usize = 1_000;
 
 /// The reason why a type cannot be used for a parameter, for messages.
 pub(in super::super) type Why = &'static str;
@@ -24,6 +29,16 @@ pub(super) const PINNED: Why = "its type has a constant array or object";
 struct Left {
     depth: usize,
     size: usize,
+    /// Set for [`json_kind`].
+    nesting: Option<Nesting>,
+}
+
+/// The values that enclose the current one.
+struct Nesting {
+    /// The outermost comes first.
+    types: Vec<Type>,
+    /// The number of levels below which values are guessed.
+    levels: usize,
 }
 
 /// The kind of a type.
@@ -33,6 +48,19 @@ struct Left {
 /// and objects are combined, and validation decides between them as it does for JSON.
 pub(in super::super) fn kind(schemas: &Schemas<'_>, ty: &Type) -> Result<Kind, Why> {
     of(schemas, ty, &mut Left::new())
+}
+
+/// The kind of a value that is described as JSON, for callers that send it with brackets.
+///
+/// Every type has one. Where it recurs, the kind refers to an enclosing one. Only those values are
+/// guessed that have no kind of their own, and the deepest ones of a very large type.
+pub(in super::super) fn json_kind(schemas: &Schemas<'_>, ty: &Type) -> Kind {
+    let down_to = |levels| {
+        let nesting = Some(Nesting { types: Vec::new(), levels });
+        of_nested(schemas, ty, &mut Left { size: PARTIAL_SIZE, nesting, ..Left::new() }).ok()
+    };
+    let partial = || (1..=BRACKETS).rev().find_map(down_to);
+    kind(schemas, ty).ok().or_else(partial).unwrap_or(Kind::Guess)
 }
 
 /// Adds what an enumeration or a format allows to the kind of a list with commas. That tells a
@@ -102,13 +130,13 @@ pub(in super::super) fn is_scalar(kind: &Kind) -> bool {
         | Kind::Number
         | Kind::Words(_) => true,
         Kind::Either(kinds) => kinds.iter().all(is_scalar),
-        Kind::Array(_) | Kind::Object(..) => false,
+        Kind::Array(_) | Kind::Object(..) | Kind::Enclosing(_) => false,
     }
 }
 
 impl Left {
     fn new() -> Self {
-        Self { depth: DEPTH, size: SIZE }
+        Self { depth: DEPTH, size: SIZE, nesting: None }
     }
 
     fn within<T>(&mut self, go: impl FnOnce(&mut Self) -> Result<T, Why>) -> Result<T, Why> {
@@ -124,6 +152,24 @@ fn of(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {
     left.within(|left| of_type(schemas, ty, left))
 }
 
+/// The kind of an item or a property.
+fn of_nested(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {
+    let Some(Nesting { types, levels }) = &mut left.nesting else { return of(schemas, ty, left) };
+    if let Some(level) = types.iter().rev().position(|enclosing| enclosing == ty) {
+        return Ok(Kind::Enclosing(level));
+    }
+    if types.len() > *levels {
+        return Ok(Kind::Guess);
+    }
+
+    types.push(ty.clone());
+    let found = of(schemas, ty, left);
+    if let Some(nesting) = &mut left.nesting {
+        nesting.types.pop();
+    }
+    found.or_else(|why| if why == TOO_LARGE { Err(why) } else { Ok(Kind::Guess) })
+}
+
 fn of_type(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {
     Ok(match ty {
         Type::Json => Kind::Guess,
@@ -131,12 +177,15 @@ fn of_type(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Wh
         Type::Integer(_) => Kind::Whole,
         Type::Text(_) | Type::Cursor(_) => Kind::Text,
         Type::Literal(literal) => of_literal(literal).ok_or(PINNED)?,
-        Type::Array(array) => Kind::Array(Box::new(of(schemas, &array.items, left)?)),
+        Type::Array(array) => Kind::Array(Box::new(of_nested(schemas, &array.items, left)?)),
         Type::Tuple(tuple) => {
-            let items = tuple.prefix.iter().chain(&tuple.rest).map(|item| of(schemas, item, left));
+            let items =
+                tuple.prefix.iter().chain(&tuple.rest).map(|item| of_nested(schemas, item, left));
             Kind::Array(Box::new(joined(items)?))
         }
-        Type::Map(map) => Kind::Object(Vec::new(), Some(Box::new(of(schemas, &map.values, left)?))),
+        Type::Map(map) => {
+            Kind::Object(Vec::new(), Some(Box::new(of_nested(schemas, &map.values, left)?)))
+        }
         Type::Named(id) | Type::Boxed(id) => of_shape(schemas, &schemas.get(*id).shape, left)?,
         Type::Nullable(inner) => match of(schemas, inner, left)? {
             Kind::Bare | Kind::Whole => Kind::Guess,
@@ -173,10 +222,10 @@ fn of_object(schemas: &Schemas<'_>, object: &Object, left: &mut Left) -> Result<
         named.push((pin.wire.clone(), of_literal(&pin.value).ok_or(PINNED)?));
     }
     for member in &object.members {
-        named.push((member.name.wire.clone(), of(schemas, &member.ty, left)?));
+        named.push((member.name.wire.clone(), of_nested(schemas, &member.ty, left)?));
     }
     let others = match &object.additional {
-        Additional::Kept { values, .. } => Some(Box::new(of(schemas, values, left)?)),
+        Additional::Kept { values, .. } => Some(Box::new(of_nested(schemas, values, left)?)),
         Additional::Closed | Additional::Ignored => None,
     };
     Ok(Kind::Object(named, others))

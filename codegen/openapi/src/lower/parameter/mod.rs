@@ -18,7 +18,8 @@ use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{
-    Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text, Type,
+    Content, Direction, Docs, Kind, Name, Origin, Parameter, ParameterStyle, Place, Presence, Text,
+    Type,
 };
 
 const PARAMETER: &[&str] = &[
@@ -215,6 +216,9 @@ fn parameter<'a>(
         None if required => Presence::Required,
         None => Presence::Optional,
     };
+    let is_json = matches!(&style, ParameterStyle::Content(media) if matches!(media.content, Content::Json(_)));
+    let json_kind =
+        (is_json && place == Place::Query).then(|| kind::json_kind(&lowering.schemas, &ty));
     Ok(Parameter {
         name: Name::new(name, ""),
         docs: written.docs.clone(),
@@ -222,6 +226,7 @@ fn parameter<'a>(
         place,
         style,
         kind,
+        json_kind,
         ty,
         presence,
         allow_reserved: node.get("content").is_none()
@@ -419,6 +424,7 @@ fn undeclared<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, parameters: &mut
             place: Place::Path,
             style: ParameterStyle::Simple { explode: false },
             kind: Kind::Text,
+            json_kind: None,
             ty: Type::Text(Text::default()),
             presence: Presence::Required,
             allow_reserved: false,

@@ -4,7 +4,7 @@ use super::kind::{Why, is_scalar};
 use counterpart_model::{Kind, ParameterStyle, Place};
 
 /// Maximum number of brackets in the name of a `deepObject` parameter.
-const BRACKETS: usize = 16;
+pub(super) const BRACKETS: usize = 16;
 
 const NESTED: Why = "its style does not support nested values";
 const DELIMITED: Why = "its style only supports lists of simple values";

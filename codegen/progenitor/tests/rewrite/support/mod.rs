@@ -119,6 +119,7 @@ pub(crate) fn parameter(place: Place, wire: &str, ty: Type) -> Parameter {
         kind: Kind::Text,
         ty,
         presence: if place == Place::Path { Presence::Required } else { Presence::Optional },
+        json_kind: None,
         allow_reserved: false,
         segments: None,
         allow_empty: false,

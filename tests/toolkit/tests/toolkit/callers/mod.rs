@@ -52,6 +52,7 @@ impl Callers for Echo {
             ("tags", Json::of(&request.tags)),
             ("keys", Json::of(&request.keys)),
             ("days", Json::of(&request.days)),
+            ("category", Json::of(&request.category)),
         ]))
     }
 
@@ -67,6 +68,7 @@ impl Callers for Echo {
             ("meta", Json::of(&body.meta)),
             ("crew", Json::of(&body.crew)),
             ("mode", Json::of(&body.mode)),
+            ("category", Json::of(&body.category)),
             ("files", Json::of(&files)),
         ]))
     }
@@ -163,6 +165,24 @@ async fn an_encoded_comma_separates_uuids() {
     let cases = [(text.as_str(), json!({ "keys": [key, key, key] }))];
     check(query, &cases).await;
     check(form, &cases).await;
+}
+
+#[tokio::test]
+async fn values_in_brackets_have_their_declared_types_at_any_depth() {
+    let category = |value: Value| json!({ "category": value });
+    let deep = format!("category{}[code]=1", "[parent][children][0]".repeat(5));
+    let nested = |inner, _| json!({ "parent": { "children": [inner] } });
+    let cases = [
+        ("category[code]=123&category[rank]=4", category(json!({ "code": "123", "rank": 4 }))),
+        ("category[code]=null", category(json!({ "code": "null" }))),
+        ("category[parent][code]=true", category(json!({ "parent": { "code": "true" } }))),
+        ("category[link][link][link]=1", category(json!({ "link": { "link": { "link": "1" } } }))),
+        (deep.as_str(), category((0..5).fold(json!({ "code": "1" }), nested))),
+        ("category[parent][parent][rank]=a", json!("must be a number")),
+    ];
+    for request in [query, form, parts] {
+        check(request, &cases).await;
+    }
 }
 
 #[tokio::test]

@@ -3,10 +3,12 @@
 use std::sync::mpsc::channel;
 use std::time::Duration;
 
-use counterpart_conform::http::{Client, Options, Plan, Request};
+use counterpart_conform::http::{Client, Options, Outcome, Plan, Request};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, complaints, listen, run};
+use crate::support::{
+    Received, Reply, all, complaints, document, has_succeeded, listen, object, operation, run,
+};
 
 /// The requests of a run, and its complaints.
 pub(crate) struct Recording {
@@ -523,4 +525,29 @@ fn a_creation_has_a_password_and_the_booleans_of_the_user() {
     let requests = record(&document, options, accept).requests;
     let first = requests.iter().find(|request| request.method == "POST").unwrap().json();
     assert!(first["active"] == true && first["password"].is_string(), "{first}");
+}
+
+#[test]
+fn only_a_safe_method_may_take_a_missing_query_object_for_empty() {
+    let schema = object(&json!({ "status": { "type": "string" } }), &[]);
+    let mut filtered = operation(200);
+    filtered["parameters"] =
+        json!([{ "name": "filter", "in": "query", "required": true, "schema": schema }]);
+
+    for (method, needs_filter, failures) in
+        [("get", false, 0), ("post", true, 0), ("post", false, 1)]
+    {
+        let url = listen(move |request| {
+            let is_refused = needs_filter && !request.target.contains("status=");
+            match (request.target.starts_with("/tasks"), request.method.to_lowercase() == method) {
+                (true, true) => Reply::json(if is_refused { 400 } else { 200 }, &json!({})),
+                (true, false) => Reply::empty(405),
+                (false, _) => Reply::empty(404),
+            }
+        });
+        let paths = json!({ "/tasks": { method: filtered } });
+        let report = run(&url, &document(&paths), &[], Plan::new(all()));
+        assert_eq!(report.count(Outcome::Fail), failures, "{method}: {}", complaints(&report));
+        assert!(has_succeeded(&report, &format!("{} /tasks", method.to_uppercase())));
+    }
 }

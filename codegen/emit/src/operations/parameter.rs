@@ -27,6 +27,7 @@ pub(super) fn parameter(
     let mut source = format!("{place}({})", string(&parameter.name.wire));
     source.push_str(&kind(&parameter.kind, scope));
     source.push_str(&style(&parameter.style, parameter.place, &parameter.kind));
+    source.push_str(&json_kind(parameter.json_kind.as_ref(), scope));
     source
         .extend(parameter.segments.iter().map(|pattern| format!(".segments({})", string(pattern))));
     let rest = operation.policy.pass_through.as_ref().map(|passing| &passing.rest);
@@ -127,7 +128,8 @@ pub(super) fn form_field(
     Some(format!("{name}::field({}){kind}{style}{json}{empty}", string(&field.wire)))
 }
 
-/// The builder call that tells a server the kind of the value in a field or part with JSON.
+/// The builder call that tells a server the kind of the value in a parameter, field or part with
+/// JSON.
 pub(super) fn json_kind(kind: Option<&Kind>, scope: &mut Scope<'_>) -> String {
     match kind {
         Some(kind) if scope.sides.server() && *kind != Kind::Guess => {
@@ -148,7 +150,7 @@ pub(super) fn other_form_fields(kind: &Kind, scope: &mut Scope<'_>) -> Option<St
 
 fn is_compound(kind: &Kind) -> bool {
     match kind {
-        Kind::Array(_) | Kind::Object(..) | Kind::Guess => true,
+        Kind::Array(_) | Kind::Object(..) | Kind::Guess | Kind::Enclosing(_) => true,
         Kind::Either(kinds) => kinds.iter().any(is_compound),
         Kind::Text | Kind::Bare | Kind::Whole | Kind::Boolean | Kind::Number | Kind::Words(_) => {
             false
@@ -169,7 +171,7 @@ fn kind(kind: &Kind, scope: &mut Scope<'_>) -> String {
             format!(".object({members}, {rest})")
         }
         Kind::Either(kinds) => format!(".either(&[{}])", kind_values(kinds, scope)),
-        Kind::Boolean | Kind::Number | Kind::Words(_) => {
+        Kind::Boolean | Kind::Number | Kind::Words(_) | Kind::Enclosing(_) => {
             format!(".kind({})", kind_value(kind, scope))
         }
     }
@@ -193,6 +195,7 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
         }
         Kind::Boolean => format!("{name}::Boolean"),
         Kind::Number => format!("{name}::Number"),
+        Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {
             format!("{name}::Words({})", list(words.iter().map(|word| string(word))))
         }

@@ -54,7 +54,7 @@ pub enum Kind {
     Object(Vec<(String, Kind)>, Option<Box<Kind>>),
     Boolean,
     Number,
-    /// One of these strings. Without any, a string whose format has no commas.
+    /// One of these strings.
     Words(Vec<String>),
     /// Alternatives: first scalars in the order in which they are tried, then arrays, then at most
     /// one object.
@@ -65,6 +65,8 @@ pub enum Kind {
     /// The kind of an enclosing array or object, where a type recurs: 0 is the innermost. It only
     /// occurs in the `json_kind` of a value, and never as an alternative.
     Enclosing(usize),
+    /// A string whose format has no commas, such as a UUID, as the item of a list with commas.
+    Commaless,
 }
 
 impl Kind {

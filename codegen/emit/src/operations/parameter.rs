@@ -152,9 +152,13 @@ fn is_compound(kind: &Kind) -> bool {
     match kind {
         Kind::Array(_) | Kind::Object(..) | Kind::Guess | Kind::Enclosing(_) => true,
         Kind::Either(kinds) => kinds.iter().any(is_compound),
-        Kind::Text | Kind::Bare | Kind::Whole | Kind::Boolean | Kind::Number | Kind::Words(_) => {
-            false
-        }
+        Kind::Text
+        | Kind::Commaless
+        | Kind::Bare
+        | Kind::Whole
+        | Kind::Boolean
+        | Kind::Number
+        | Kind::Words(_) => false,
     }
 }
 
@@ -171,7 +175,7 @@ fn kind(kind: &Kind, scope: &mut Scope<'_>) -> String {
             format!(".object({members}, {rest})")
         }
         Kind::Either(kinds) => format!(".either(&[{}])", kind_values(kinds, scope)),
-        Kind::Boolean | Kind::Number | Kind::Words(_) | Kind::Enclosing(_) => {
+        Kind::Boolean | Kind::Number | Kind::Words(_) | Kind::Commaless | Kind::Enclosing(_) => {
             format!(".kind({})", kind_value(kind, scope))
         }
     }
@@ -195,6 +199,7 @@ pub(super) fn kind_value(kind: &Kind, scope: &mut Scope<'_>) -> String {
         }
         Kind::Boolean => format!("{name}::Boolean"),
         Kind::Number => format!("{name}::Number"),
+        Kind::Commaless => format!("{name}::Commaless"),
         Kind::Enclosing(level) => format!("{name}::Enclosing({level})"),
         Kind::Words(words) => {
             format!("{name}::Words({})", list(words.iter().map(|word| string(word))))

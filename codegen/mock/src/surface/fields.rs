@@ -151,6 +151,7 @@ fn kind(of: &model::Kind) -> Kind {
         model::Kind::Guess => Kind::Guess,
         model::Kind::Boolean => Kind::Boolean,
         model::Kind::Number => Kind::Number,
+        model::Kind::Commaless => Kind::Commaless,
         model::Kind::Enclosing(level) => Kind::Enclosing(*level),
         model::Kind::Words(words) => Kind::Words(texts(words)),
         model::Kind::Array(items) => Kind::Array(one(kind(items))),

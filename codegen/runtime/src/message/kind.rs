@@ -23,7 +23,7 @@ pub enum Kind {
     Boolean,
     /// A number, as an alternative in [`Either`](Self::Either).
     Number,
-    /// One of these strings. Without any, a string whose format has no commas.
+    /// One of these strings.
     Words(&'static [&'static str]),
     /// Alternatives: plain values, arrays, and at most one object.
     ///
@@ -36,6 +36,8 @@ pub enum Kind {
     /// The kind of an enclosing array or object, where a type recurs: 0 is the innermost. Only
     /// names with brackets lead to it.
     Enclosing(usize),
+    /// A string whose format has no commas, such as a UUID, as the item of a list with commas.
+    Commaless,
 }
 
 /// The declared properties of an object, and the kind of the others.
@@ -100,7 +102,7 @@ impl Kind {
     /// Whether the text is a plain value of this kind, rather than a list with one item.
     pub(crate) fn takes(&self, text: &str) -> bool {
         match self {
-            Self::Text | Self::Guess => true,
+            Self::Text | Self::Commaless | Self::Guess => true,
             Self::Whole => is_whole(text),
             Self::Bare => is_bare(text),
             Self::Boolean => is_boolean(text),
@@ -125,7 +127,7 @@ impl Kind {
     /// Whether no value of this kind has a comma.
     pub(super) fn excludes_commas(&self) -> bool {
         match self {
-            Self::Whole | Self::Bare | Self::Boolean | Self::Number => true,
+            Self::Whole | Self::Bare | Self::Boolean | Self::Number | Self::Commaless => true,
             Self::Words(words) => !words.iter().any(|word| word.contains(',')),
             Self::Either(kinds) => kinds.iter().all(Self::excludes_commas),
             _ => false,
@@ -148,7 +150,7 @@ impl Kind {
             Self::Array(_) | Self::Object(..) | Self::Enclosing(_) => is_json(text),
             Self::Boolean => is_boolean(text),
             Self::Number => is_number(text),
-            Self::Text | Self::Words(_) => false,
+            Self::Text | Self::Commaless | Self::Words(_) => false,
             Self::Either(kinds) => match kinds.iter().find(|kind| kind.takes(text)) {
                 Some(kind) => kind.is_unquoted(text),
                 None => !self.is_scalar() && is_json(text),

@@ -47,6 +47,7 @@ impl Alternatives {
             Kind::Text | Kind::Whole | Kind::Number | Kind::Boolean | Kind::Bare | Kind::Guess => {
                 self.plain.push(kind);
             }
+            Kind::Commaless => self.plain.push(Kind::Text),
             Kind::Words(words) => self.words.extend(words),
             Kind::Array(items) => self.add_items(*items)?,
             Kind::Object(named, others) => {
@@ -181,7 +182,7 @@ impl Reads {
     fn of(kind: &Kind) -> Self {
         let none = Self::default();
         match kind {
-            Kind::Text => Self { text: true, ..none },
+            Kind::Text | Kind::Commaless => Self { text: true, ..none },
             Kind::Whole | Kind::Number => Self { number: true, ..none },
             Kind::Boolean => Self { boolean: true, ..none },
             Kind::Bare => Self { number: true, boolean: true, ..none },

@@ -73,13 +73,14 @@ pub(in super::super) fn with_words(
 ) -> Kind {
     match (style, schemas.target(ty)) {
         (ParameterStyle::Form { explode: false }, Type::Array(array)) => {
-            let is_formatted = || has_no_commas(schemas, &array.items, &mut Left::new());
-            let of_format = || {
-                (kind == Kind::Array(Box::new(Kind::Text)) && is_formatted())
-                    .then(|| Kind::Words(Vec::new()))
-            };
-            let items = words(schemas, &array.items).or_else(of_format);
-            items.map_or(kind, |items| Kind::Array(Box::new(items)))
+            let has_texts = kind == Kind::Array(Box::new(Kind::Text));
+            if let Some(words) = words(schemas, &array.items) {
+                Kind::Array(Box::new(words))
+            } else if has_texts && has_no_commas(schemas, &array.items, &mut Left::new()) {
+                Kind::Array(Box::new(Kind::Commaless))
+            } else {
+                kind
+            }
         }
         (_, Type::Nullable(inner)) => with_words(schemas, style, inner, kind),
         _ => kind,
@@ -128,6 +129,7 @@ pub(in super::super) fn is_scalar(kind: &Kind) -> bool {
         | Kind::Guess
         | Kind::Boolean
         | Kind::Number
+        | Kind::Commaless
         | Kind::Words(_) => true,
         Kind::Either(kinds) => kinds.iter().all(is_scalar),
         Kind::Array(_) | Kind::Object(..) | Kind::Enclosing(_) => false,
@@ -155,19 +157,29 @@ fn of(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {
 /// The kind of an item or a property.
 fn of_nested(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {
     let Some(Nesting { types, levels }) = &mut left.nesting else { return of(schemas, ty, left) };
-    if let Some(level) = types.iter().rev().position(|enclosing| enclosing == ty) {
+    let identity = identity(schemas, ty);
+    if let Some(level) = types.iter().rev().position(|enclosing| *enclosing == identity) {
         return Ok(Kind::Enclosing(level));
     }
     if types.len() > *levels {
         return Ok(Kind::Guess);
     }
 
-    types.push(ty.clone());
+    types.push(identity);
     let found = of(schemas, ty, left);
     if let Some(nesting) = &mut left.nesting {
         nesting.types.pop();
     }
     found.or_else(|why| if why == TOO_LARGE { Err(why) } else { Ok(Kind::Guess) })
+}
+
+/// The type behind aliases, boxes and `null`, by which one that recurs is recognised.
+fn identity(schemas: &Schemas<'_>, ty: &Type) -> Type {
+    let present = match schemas.target(ty) {
+        Type::Nullable(inner) => schemas.target(inner),
+        other => other,
+    };
+    if let Type::Boxed(id) = present { Type::Named(*id) } else { present.clone() }
 }
 
 fn of_type(schemas: &Schemas<'_>, ty: &Type, left: &mut Left) -> Result<Kind, Why> {

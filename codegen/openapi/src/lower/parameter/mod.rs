@@ -216,7 +216,10 @@ fn parameter<'a>(
         None if required => Presence::Required,
         None => Presence::Optional,
     };
-    let is_json = matches!(&style, ParameterStyle::Content(media) if matches!(media.content, Content::Json(_)));
+    let is_json = match &style {
+        ParameterStyle::Content(media) => matches!(media.content, Content::Json(_)),
+        _ => false,
+    };
     let json_kind =
         (is_json && place == Place::Query).then(|| kind::json_kind(&lowering.schemas, &ty));
     Ok(Parameter {

@@ -185,8 +185,8 @@ pub(crate) struct Access {
 }
 
 impl Access {
-    /// The API keys in the query and in cookies, where a free-form parameter would take them for its
-    /// entries. No parameter takes a header field other than its own.
+    /// The API keys in the query and in cookies, where a free-form parameter would take them for
+    /// its entries. No parameter takes a header field other than its own.
     pub(crate) fn keys_among_pairs(&self, surface: &Surface) -> Vec<Parameter> {
         let schemes = self.alternatives.iter().flat_map(|alternative| alternative.schemes);
         let key = |(index, _): &(usize, _)| match surface.schemes.get(*index)?.kind {

@@ -128,9 +128,8 @@ impl<'c> Tester<'_, 'c> {
             .into_iter()
             .filter_map(|change| self.classify(base, index, input, change))
             .collect();
-        let is_safe =
-            matches!(base.layout.operation.method, Method::Get | Method::Head | Method::Options);
-        if !(is_safe && is_empty_when_omitted(&self.session.known.validator, input)) {
+        let method = base.layout.operation.method;
+        if !is_empty_when_omitted(&self.session.known.validator, method, input) {
             trials.extend(omission(base, index, input));
         }
         self.relax_for_protos(input, &mut trials);
@@ -257,10 +256,11 @@ fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
 }
 
 /// Returns true if a required input is an object in the query that is valid without properties. The
-/// default style writes that value as nothing.
-fn is_empty_when_omitted(validator: &Validator<'_>, input: &Input<'_>) -> bool {
+/// default style writes that value as nothing, which a server only accepts with a safe method.
+fn is_empty_when_omitted(validator: &Validator<'_>, method: Method, input: &Input<'_>) -> bool {
     let Carrier::Parameter(parameter) = input.carrier else { return false };
     input.is_required
+        && matches!(method, Method::Get | Method::Head | Method::Options)
         && input.is_in(Place::Query)
         && parameter.style == (ParameterStyle::Form { explode: true })
         && matches!(parameter.kind, Kind::Object(..))

@@ -86,6 +86,34 @@ crate::code::codes! {
     ///
     /// Set `interface = "v4"` in `counterpart.toml`, or remove `type: object` with an overlay.
     TOLERANCE_LIMIT = "CP2906" "a tolerant client loses a value";
+    /// A schema is a secret or contains one, and has a type of yours. Generated structs and enums
+    /// hide such a value in their `Debug` output. But the schema itself becomes a type alias, so a
+    /// value that you print by itself shows whatever your type shows.
+    ///
+    /// ```yaml
+    /// Pin: { type: string, x-counterpart: { secret: true } }
+    /// ```
+    ///
+    /// With `Pin = "String"` in `[schemas]`, `format!("{pin:?}")` has the secret.
+    ///
+    /// Remove that entry, so that the generated type hides the value. Or choose a type whose
+    /// `Debug` hides it. The generator cannot see that, so then add this code to `accept` in
+    /// `counterpart.toml`.
+    SECRET_IN_ALIAS = "CP2907" "a type alias cannot hide a secret";
+    /// Several problems would have the same name in Rust, so a number tells them apart. The numbers
+    /// follow the alphabet of the codes. A further code can therefore take the name of another one.
+    /// Handlers and callers then still compile, but send and match the wrong code.
+    ///
+    /// ```yaml
+    /// code: { enum: [/problems/coupon/expired, /problems/order/expired] }
+    /// ```
+    ///
+    /// These are `Expired` and `Expired2`. With `/problems/card/expired`, `Expired` is the card.
+    ///
+    /// Run `counterpart publish`: the names of a published version stay, and cause no warning. Or
+    /// let the codes differ in their last part, as `/problems/order-expired` does. If one code has
+    /// several bodies or sets of header fields with one status, let its responses agree.
+    NUMBERED_PROBLEM = "CP2908" "the name of a problem has a number";
     /// An example of a schema, a parameter or a JSON body is not a value that its schema allows.
     /// Readers who copy it get an error, and `counterpart mock` replaces it. Generated code is not
     /// affected, so only `counterpart check` reports this.

@@ -594,8 +594,8 @@ crate::code::codes! {
     /// finds the number on a running server.
     FIRST_POSITION = "CP1570" "uncertain first page or offset";
     /// A rule in `[[pages]]` has no `items`, so the pager reads the only array at the top of the
-    /// response. But an object in the response has another array. If the server fills that one, the
-    /// pager delivers an empty list without an error.
+    /// response. But an object in the response has another array, or a map could hold the items. If
+    /// the server fills that one, the pager delivers an empty list without an error.
     ///
     /// ```yaml
     /// properties:
@@ -612,5 +612,7 @@ crate::code::codes! {
     /// If the operations of the rule have different arrays, put a rule with `items` and
     /// `operation` before it. `counterpart conform URL --pages counterpart.toml` finds the array on
     /// a running server.
+    ///
+    /// A pager cannot read a map. If the items are there, name the operation in `except`.
     UNCERTAIN_ITEMS = "CP1571" "uncertain array of items";
 }

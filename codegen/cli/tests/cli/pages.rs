@@ -381,6 +381,40 @@ fn nothing_is_suggested_that_would_guess_among_arrays() {
 }
 
 #[test]
+fn a_map_that_could_hold_the_items_prevents_a_suggestion_and_causes_a_warning() {
+    let cursor = "name: cursor, schema: { type: string }";
+    let rule = "[[pages]]\nstyle = 'cursor'\nparameter = 'cursor'\nnext = '/next_cursor'";
+    let nut = "{ properties: { id: { type: string } } }";
+    let of_nuts = format!("{{ type: object, additionalProperties: {nut} }}");
+    let of_texts = "{ type: object, additionalProperties: { type: string } }";
+    for (array, other, is_doubtful) in [
+        ("unreachable", format!("nuts: {of_nuts}"), true),
+        ("data", format!("nuts: {of_nuts}"), true),
+        ("data", "zones: { type: object, additionalProperties: { type: array } }".to_owned(), true),
+        ("data", format!("result: {{ properties: {{ nuts: {of_nuts} }} }}"), true),
+        ("data", format!("nuts: {{ patternProperties: {{ '^n': {nut} }} }}"), true),
+        ("unreachable", format!("nuts: {of_texts}"), true),
+        ("unreachable", "nuts: { type: object }".to_owned(), true),
+        ("unreachable", "meta: { type: object }".to_owned(), false),
+        ("data", format!("labels: {of_texts}"), false),
+        ("data", format!("links: {of_nuts}"), false),
+    ] {
+        let other = format!("next_cursor: {{ type: string }}, {other}");
+        let renamed = format!(" {array}:");
+        let printed = suggested("pages-maps", &[(cursor, &other)], &[(" data:", &renamed)]);
+        assert_eq!(printed.contains("[[pages]]"), !is_doubtful, "{other}: {printed}");
+
+        let folder = lists("pages-maps-rule", rule, &[(cursor, &other)]);
+        let document = fs::read_to_string(folder.join("openapi.yaml")).unwrap();
+        fs::write(folder.join("openapi.yaml"), document.replace(" data:", &renamed)).unwrap();
+        let printed = run(&folder, &["generate"], 0);
+        assert_eq!(printed.contains("CP1571"), is_doubtful, "{other}: {printed}");
+        assert_eq!(printed.contains("in this map"), is_doubtful, "{other}: {printed}");
+        assert_eq!(pagers(&folder), ["list0"]);
+    }
+}
+
+#[test]
 fn a_property_of_a_deep_object_is_suggested_with_its_first_number() {
     let page = "name: page, style: deepObject, \
                 schema: { type: object, properties: { number: { type: integer, default: 1 } } }";

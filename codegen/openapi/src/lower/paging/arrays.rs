@@ -1,11 +1,12 @@
-//! The arrays of a response that could have the items, other than the one that a rule reads.
+//! The arrays and maps of a response that could have the items, other than the array that a rule
+//! reads.
 
-use super::conventions::folded;
+use super::conventions::{ENVELOPES, ITEMS, folded};
 use super::extensions::property;
 use super::fit::is_array;
 use super::rule::PageRule;
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_model::{Member, Operation, Type, Types};
+use counterpart_model::{Additional, Member, Operation, Shape, Type, Types};
 use std::collections::{HashSet, VecDeque};
 
 /// Arrays that accompany the content of a response.
@@ -16,23 +17,32 @@ pub fn is_remark(name: &str) -> bool {
     REMARKS.contains(&folded(name).as_str())
 }
 
-/// The pointer and the property of the outermost array that is not at `items`. Arrays within items
-/// do not count.
-pub(super) fn other_array<'t>(
+/// The pointer and the property of the outermost array or map that could have the items, and is not
+/// at `items`. Those within items do not count.
+pub(super) fn other_list<'t>(
     items: &[String],
     operation: &'t Operation,
     types: &'t Types,
 ) -> Option<(String, &'t Member)> {
+    let body = operation.page_body()?.ty;
+    // Next to a plausible list, a map of plain values has labels or the like.
+    let is_plausible = items.last().is_some_and(|name| ITEMS.contains(&folded(name).as_str()))
+        || types.item_at(body, items).is_some_and(|item| is_compound(types, item));
+    let could_be_item = |value: &Type| !is_plausible || is_compound(types, value);
+
     let mut visited = HashSet::new();
-    let mut waiting: VecDeque<(Vec<String>, &Type)> =
-        [(Vec::new(), operation.page_body()?.ty)].into();
+    let mut waiting: VecDeque<(Vec<String>, &Type)> = [(Vec::new(), body)].into();
     while let Some((outer, object)) = waiting.pop_front() {
         for member in types.properties_of(object) {
             let path = [outer.as_slice(), std::slice::from_ref(&member.name.wire)].concat();
             if path == items || is_remark(&member.name.wire) {
                 continue;
             }
-            if is_array(types, &member.ty) {
+            let is_about_page = path.iter().any(|name| ENVELOPES.contains(&folded(name).as_str()));
+            let is_other_map = !is_about_page
+                && !items.starts_with(&path)
+                && map_values(types, &member.ty).any(could_be_item);
+            if is_other_map || is_array(types, &member.ty) {
                 return Some((pointer(&path), member));
             }
             // The objects on the way to the items can occur in another place too.
@@ -44,7 +54,8 @@ pub(super) fn other_array<'t>(
     None
 }
 
-/// Warns if a rule leaves the array open, although one of its operations has several.
+/// Warns if a rule leaves the array open, although one of its operations has another array or a
+/// map.
 pub(super) fn warning(
     rule: &PageRule,
     number: usize,
@@ -53,21 +64,55 @@ pub(super) fn warning(
 ) -> Option<Diagnostic> {
     let mut doubtful = covered.iter().filter(|_| rule.items.is_none()).filter_map(|operation| {
         let items = &operation.policy.paging.as_ref()?.items;
-        Some((&operation.names.wire, pointer(items), other_array(items, operation, types)?))
+        Some((&operation.names.wire, pointer(items), other_list(items, operation, types)?))
     });
     let (name, read, (other, member)) = doubtful.next()?;
 
     let message = format!(
         "rule {number} for pages has no `items`, so `{name}` is assumed to have them at `{read}`"
     );
+    let (kind, alternative) = if is_array(types, &member.ty) {
+        ("array", format!("`items = \"{other}\"`"))
+    } else {
+        ("map", format!("`except = \"{name}\"`"))
+    };
     let warning = Diagnostic::warning(codes::operation::UNCERTAIN_ITEMS, message)
-        .at(member.origin.span, "if they are in this array, the pager loses them")
-        .help(format!("set `items = \"{read}\"` or `items = \"{other}\"` in a rule for `{name}`"));
+        .at(member.origin.span, format!("if they are in this {kind}, the pager loses them"))
+        .help(format!("set `items = \"{read}\"` or {alternative} in a rule for `{name}`"));
     let others: Vec<String> = doubtful.map(|(name, ..)| format!("`{name}`")).collect();
     if others.is_empty() {
         return Some(warning);
     }
     Some(warning.note(format!("the same holds for {}", others.join(", "))))
+}
+
+/// The types of the values that a map has, or an object next to its named properties.
+fn map_values<'t>(types: &'t Types, ty: &'t Type) -> impl Iterator<Item = &'t Type> {
+    types.values_at(ty, &[]).into_iter().flat_map(|value| {
+        match (value, types.definition_of(value).map(|definition| &definition.shape)) {
+            (Type::Map(map), _) => vec![&map.values],
+            (_, Some(Shape::Object(object))) => {
+                let mut values: Vec<&Type> =
+                    object.patterns.iter().map(|one| &one.values).collect();
+                // `additionalProperties: true` only leaves room for extensions.
+                if let Additional::Kept { values: others, .. } = &object.additional
+                    && *others != Type::Json
+                {
+                    values.push(others);
+                }
+                values
+            }
+            _ => Vec::new(),
+        }
+    })
+}
+
+/// Returns true if the schema says that a value can be an object or an array.
+fn is_compound(types: &Types, ty: &Type) -> bool {
+    types.values_at(ty, &[]).into_iter().any(|value| {
+        let shape = types.definition_of(value).map(|definition| &definition.shape);
+        matches!(value, Type::Array(_) | Type::Map(_)) || matches!(shape, Some(Shape::Object(_)))
+    })
 }
 
 fn pointer(path: &[String]) -> String {

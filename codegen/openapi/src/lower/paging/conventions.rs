@@ -10,7 +10,7 @@ use super::rule::PageRule;
 use counterpart_model::{Docs, Member, Operation, Place, Type, Types};
 
 /// Objects around the properties that describe a page.
-const ENVELOPES: &[&str] = &[
+pub(super) const ENVELOPES: &[&str] = &[
     "meta",
     "metadata",
     "responsemetadata",
@@ -83,7 +83,8 @@ const OFFSET_CURSORS: &[&str] = &["nextpageoffset", "nextoffset", "offset"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
 pub(super) const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
-const ITEMS: &[&str] = &["data", "items", "entries", "results", "value", "resources"];
+/// The usual names of the array with the items.
+pub(super) const ITEMS: &[&str] = &["data", "items", "entries", "results", "value", "resources"];
 
 /// A parameter or a property.
 struct Named<'t> {

@@ -1,7 +1,7 @@
 //! Finds a few rules that cover most of the paged operations that have none.
 
 use super::agreement::types_agree;
-use super::arrays::other_array;
+use super::arrays::other_list;
 use super::conventions::candidates;
 use super::extensions::extension;
 use super::first;
@@ -111,10 +111,10 @@ fn is_suitable(rule: &PageRule, unpaged: &Unpaged<'_, '_>, types: &Types) -> boo
     let operation = unpaged.operation;
     let Some(paging) = paging(rule, operation, types) else { return false };
 
-    // Among several arrays, only an extension can tell which one has the items.
+    // Among several arrays or maps, only an extension can tell which one has the items.
     let stated = extension(unpaged.node).and_then(|found| found.rule?.items);
     let has_certain_items = stated.is_some() && stated == rule.items
-        || other_array(&paging.items, operation, types).is_none();
+        || other_list(&paging.items, operation, types).is_none();
     has_certain_items
         && types_agree(&paging, operation, types)
         && !is_look_alike(&paging, operation, types)

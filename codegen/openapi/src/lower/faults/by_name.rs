@@ -135,6 +135,17 @@ fn text(wire: &str, text: &Text, status: u16, presence: &Presence) -> Option<Lit
         }
         _ => return None,
     };
+    if_valid(wire, text, value)
+}
+
+/// The `type` of a problem document, if its schema allows that. A word such as `conflict` would be
+/// a relative URI there.
+pub(super) fn blank_type(ty: &Type) -> Option<Literal> {
+    let Type::Text(text) = ty else { return None };
+    if_valid("type", text, "about:blank".to_owned())
+}
+
+fn if_valid(wire: &str, text: &Text, value: String) -> Option<Literal> {
     let is_uri = matches!(text.format, Some(Format::Uri | Format::UriReference)) && wire == "type";
     let is_valid = text.patterns.is_empty()
         && (text.format.is_none() || is_uri)

@@ -52,6 +52,7 @@ impl<'s> Source<'s> {
 /// The response for a problem code.
 pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Filled {
     let mut fill = Fill::new(source, None);
+    fill.is_problem_document = is_problem_document(&problem.media_type);
     let mut members = Vec::new();
     let fields = problem.members.iter().filter_map(|member| match &member.source {
         MemberSource::Field(field) if field.presence == Presence::Required => Some(&**field),
@@ -117,6 +118,7 @@ pub(super) fn codeless(
     });
     let mut fill = Fill::new(source, Some(status));
     let (media_type, members) = if let Some((media, object)) = object {
+        fill.is_problem_document = is_problem_document(&media.media_type);
         (media.media_type.as_str(), fill.object(object))
     } else {
         fill.is_last_resort = true;
@@ -181,6 +183,10 @@ pub(super) fn standard_problem(status: u16) -> Members {
     members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
+fn is_problem_document(media_type: &str) -> bool {
+    essence(media_type).is_some_and(|essence| essence == PROBLEM_JSON)
+}
+
 /// Returns true if a status says nothing about the reason.
 pub(super) fn is_general(status: u16) -> bool {
     matches!(status, 400 | 422)
@@ -200,6 +206,8 @@ pub(super) struct Fill<'s> {
     path: String,
     /// True within an optional object, which is omitted rather than filled as a last resort.
     is_optional: bool,
+    /// True if RFC 9457 defines the properties, which it does not in nested objects.
+    is_problem_document: bool,
     unfilled: Vec<String>,
     takes_violations: bool,
     is_doubtful: bool,
@@ -214,6 +222,7 @@ impl<'s> Fill<'s> {
             depth: 0,
             path: String::new(),
             is_optional: false,
+            is_problem_document: false,
             unfilled: Vec::new(),
             takes_violations: false,
             is_doubtful: false,
@@ -303,7 +312,13 @@ impl<'s> Fill<'s> {
         if value.is_none() {
             self.unfilled.push(format!("property `{}{wire}`", self.path));
         }
-        value
+        match value {
+            Some(FaultSource::Literal(value)) if self.is_problem_document && wire == "type" => {
+                let blank = by_name::blank_type(types.behind(&member.ty));
+                Some(FaultSource::Literal(blank.unwrap_or(value)))
+            }
+            value => value,
+        }
     }
 
     fn wanted(&self, form: &ViolationForm) -> bool {

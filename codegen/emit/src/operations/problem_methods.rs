@@ -6,7 +6,6 @@
 
 use counterpart_model::{FaultSource, Member, Presence, Problem, Type};
 
-use super::parameter::field_type;
 use super::problem::{explanation, fields_of, is_pinned};
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
@@ -16,7 +15,7 @@ use crate::print::literal::joined;
 use crate::scope::Scope;
 use crate::types::building::{Settable, setters};
 use crate::types::named_arguments::{Kind, fields_struct};
-use crate::types::typed_value;
+use crate::types::{code, typed_value};
 
 /// Prints the constructor `because`. It takes the explanation, and then the required fields that
 /// the server cannot fill, sorted by name. There is none if two of those could be swapped.
@@ -32,12 +31,14 @@ pub(super) fn print_because(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
 
     let mut fields = Vec::new();
     let mut given = Vec::new();
+    let mut filled = Vec::new();
     for (name, ty, presence, known) in members.chain(headers) {
         let field = &name.rust;
         fields.push(match known {
             _ if *field == sentence.name.rust => format!("{field}: {text}"),
             _ if *presence != Presence::Required => format!("{field}: None"),
             Some(FaultSource::Literal(value)) => {
+                filled.push(format!("{} with {}", code(&name.wire), code(&value.to_json())));
                 let (ty, value) = typed_value(value, ty, scope);
                 format!("{field}: {value}{}", if ty == "&str" { ".to_owned()" } else { "" })
             }
@@ -55,15 +56,20 @@ pub(super) fn print_because(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
 
     given.sort_by_key(|(field, _)| field.trim_start_matches("r#"));
     let first = format!("{}: impl Into<String>", sentence.name.rust);
-    let others = given.iter().map(|(field, ty)| field_type(field, ty, &Presence::Required, scope));
+    let others = given.iter().map(|(field, ty)| format!("{field}: {}", scope.ty(ty)));
     let arguments = joined(std::iter::once(first).chain(others));
     // A field with a default value has a method of its name.
     let name =
         with_suffix("because", "_", |name| fields_of(problem).any(|one| one.name.rust == name));
 
+    let mut docs = Paragraphs::sentence("Creates the problem from an explanation for the caller.");
+    if !filled.is_empty() {
+        docs = docs.and(format!("It fills these required properties: {}.", filled.join(", ")));
+    }
+
     sheet.blank();
     sheet.open(format!("impl {} {{", problem.rust));
-    sheet.docs(&Paragraphs::sentence("Creates the problem from an explanation for the caller."));
+    sheet.docs(&docs);
     sheet.line("#[must_use]");
     sheet.open(format!("pub fn {name}({arguments}) -> Self {{"));
     sheet.code(format!("Self {{ {} }}", fields.join(", ")));

@@ -262,7 +262,7 @@ fn spells(rust: &str, wire: &str) -> bool {
 }
 
 /// Writes a text as Markdown code.
-fn code(text: &str) -> String {
+pub(crate) fn code(text: &str) -> String {
     let text: String = text.chars().filter(|character| !character.is_control()).collect();
     let text = text.trim();
     if text.is_empty() {

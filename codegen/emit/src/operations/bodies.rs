@@ -140,7 +140,7 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
             let empty =
                 if part.is_never_empty(&scope.contract.types) { ".never_empty()" } else { "" };
             let content = format!("text({name}, {media}){kind}{empty}");
-            (Declared::new(ty, scope), content, decode_value(ty, scope).declared())
+            (Declared::hiding(ty, scope), content, decode_value(ty, scope).declared())
         }
         Content::Json(ty)
         | Content::Form { ty, .. }
@@ -150,7 +150,7 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
             let list = if part.takes_lists(&scope.contract.types) { ".or_list()" } else { "" };
             let kind = parameter::json_kind(part.json_kind.as_ref(), scope);
             (
-                Declared::new(ty, scope),
+                Declared::hiding(ty, scope),
                 format!("json({name}, {media}){list}{kind}"),
                 decode_value(ty, scope).declared(),
             )

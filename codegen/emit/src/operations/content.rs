@@ -117,7 +117,7 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
     // Only a single value can be declared with a view for the types of the user.
     let is_stream = matches!(media.content, Content::EventStream(_) | Content::JsonLines(_));
     let ty = match value {
-        Some(ty) if !is_stream => Some(Declared::new(ty, scope)),
+        Some(ty) if !is_stream => Some(Declared::hiding(ty, scope)),
         _ => content_type(&media.content, multipart, scope).map(Declared::from),
     };
     let decoding = value.map(|ty| decode_value(ty, scope).declared()).unwrap_or_default();

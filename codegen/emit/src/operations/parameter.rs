@@ -5,7 +5,7 @@ use counterpart_model::{
 };
 
 use crate::decoding::{decode_value, text_literal};
-use crate::own::Declared;
+use crate::own::{Declared, shows_secret};
 use crate::print::declaration::Entry;
 use crate::print::literal::{joined, list, string};
 use crate::scope::Scope;
@@ -77,12 +77,7 @@ pub(super) fn left(field: &str, ty: &Type, presence: &Presence, scope: &mut Scop
 }
 
 /// `name: Type`
-pub(super) fn field_type(
-    field: &str,
-    ty: &Type,
-    presence: &Presence,
-    scope: &mut Scope<'_>,
-) -> String {
+fn field_type(field: &str, ty: &Type, presence: &Presence, scope: &mut Scope<'_>) -> String {
     format!("{field}: {}", Declared::of_field(ty, presence, scope))
 }
 
@@ -100,6 +95,9 @@ pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
     place.push_str(&kind(&header.kind, scope));
     if header.explode && is_compound(&header.kind) {
         place.push_str(".exploded()");
+    }
+    if shows_secret(&scope.contract.types, &header.ty) {
+        place.push_str(".secret()");
     }
     let decoding = decode_value(&header.ty, scope).declared();
     Entry::new(
@@ -229,6 +227,7 @@ pub(super) fn underlying<'t>(ty: &'t Type, scope: &'t Scope<'_>) -> &'t Type {
 
 pub(super) fn is_secret(ty: &Type, scope: &Scope<'_>) -> bool {
     matches!(underlying(ty, scope), Type::Text(text) if text.secret)
+        || shows_secret(&scope.contract.types, ty)
 }
 
 /// Builder calls that choose the style of a parameter. Without any it is the default of its place.

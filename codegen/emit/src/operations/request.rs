@@ -106,7 +106,7 @@ fn body(operation: &Operation, body: &RequestBody, scope: &mut Scope<'_>) -> Ent
     };
     let mut ty = written.field_type();
     if operation.policy.defer_constraints {
-        ty = format!("{}<{ty}>", scope.import("counterpart::Unchecked")).into();
+        ty.ty = format!("{}<{}>", scope.import("counterpart::Unchecked"), ty.ty);
     }
     let presence = if body.required { Presence::Required } else { Presence::Optional };
     if !body.required {

@@ -11,11 +11,14 @@
 mod imports;
 mod refusals;
 mod schemas;
+mod secrets;
 pub(crate) mod shared;
 
 pub use imports::{SchemaCrate, shared_types};
 pub use refusals::refused_choices;
 pub(crate) use schemas::with_choices;
+pub use secrets::secret_aliases;
+pub(crate) use secrets::shows_secret;
 pub use shared::SharedTypes;
 
 use std::fmt;
@@ -130,6 +133,18 @@ pub(crate) struct Declared {
 impl Declared {
     pub(crate) fn new(ty: &Type, scope: &mut Scope<'_>) -> Self {
         Self { ty: scope.ty(ty), view: view(ty, scope) }
+    }
+
+    /// Like [`new`](Self::new), for a place whose declaration has no word for a secret. The view
+    /// hides it: `Vec<Pin> as Hidden<Vec<AsString>>`.
+    pub(crate) fn hiding(ty: &Type, scope: &mut Scope<'_>) -> Self {
+        let mut declared = Self::new(ty, scope);
+        if shows_secret(&scope.contract.types, ty) {
+            let hidden = scope.decoding_name("counterpart::own::Hidden");
+            let inner = declared.view.map(|view| format!("<{view}>")).unwrap_or_default();
+            declared.view = Some(hidden + &inner);
+        }
+        declared
     }
 
     /// The type of a property, parameter or header field.

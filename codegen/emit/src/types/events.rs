@@ -22,7 +22,7 @@ pub(super) fn declare_events(
     let entries = union.variants.iter().map(|variant| {
         let name = string(&variant.tags.concat());
         let form = if variant.ty == Type::Text(Text::default()) { "text" } else { "json" };
-        let left = format!("{}({})", variant.rust, Declared::new(&variant.ty, scope));
+        let left = format!("{}({})", variant.rust, Declared::hiding(&variant.ty, scope));
         let right = format!("{name} {form} {}", decode_value(&variant.ty, scope).declared());
         Entry::new(Paragraphs::of(&variant.docs), left, right)
     });

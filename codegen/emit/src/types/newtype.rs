@@ -5,7 +5,7 @@ use counterpart_model::{Assertion, Definition, Format, OwnType, Shape, Tuple, Ty
 
 use super::{assertion, definition_docs};
 use crate::decoding::{decode_rest, decode_value};
-use crate::own::Declared;
+use crate::own::{Declared, shows_secret};
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -24,8 +24,7 @@ pub(crate) fn declare_newtype(
     let name = &definition.name.rust;
     let resolved = scope.resolved(ty).clone();
     let decoding = decode_value(ty, scope).declared();
-    let secret = matches!(&resolved, Type::Text(text) if text.secret);
-    let tail = if secret { ", secret" } else { "" }.to_owned();
+    let tail = if shows_secret(&scope.contract.types, ty) { ", secret" } else { "" }.to_owned();
     let (keyword, head) = match &resolved {
         Type::Text(text) if text.is_string() => {
             ("text_type", format!("pub struct {name} = {decoding}"))
@@ -64,7 +63,7 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     let end = if tuple.rest.is_some() { "open" } else { "closed" };
     let mut entries: Vec<Entry> = Vec::new();
     for (index, ty) in tuple.prefix.iter().enumerate() {
-        let written = Declared::new(ty, scope);
+        let written = Declared::hiding(ty, scope);
         let (presence, written) = if index < tuple.required {
             ("required", written)
         } else {
@@ -78,7 +77,7 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
         ));
     }
     if let Some(rest) = &tuple.rest {
-        let written = Declared::new(rest, scope).within("Vec", scope);
+        let written = Declared::hiding(rest, scope).within("Vec", scope);
         let docs = Paragraphs::sentence("All further items.");
         let entry = Entry::new(docs, format!("pub rest: {written}"), decode_rest(rest, scope));
         entries.push(Entry { rest: true, ..entry });

@@ -1,7 +1,7 @@
 //! Objects, which become structs.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Additional, Assertion, Definition, Member, Object, Presence, Type};
+use counterpart_model::{Additional, Assertion, Definition, Member, Object, Presence};
 
 use super::asserted::asserted;
 use super::building::{self, Settable};
@@ -10,7 +10,7 @@ use super::limits::{default_value, with_limits};
 use super::named_arguments::{Kind, fields_struct};
 use super::{assertion, definition_docs, named_docs};
 use crate::decoding::{decode_member, decode_rest, length_limit};
-use crate::own::Declared;
+use crate::own::{Declared, shows_secret};
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -143,7 +143,7 @@ pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
 }
 
 fn presence(member: &Member, scope: &Scope<'_>) -> &'static str {
-    let secret = member.secret || is_secret(&member.ty, scope);
+    let secret = member.secret || shows_secret(&scope.contract.types, &member.ty);
     match (&member.presence, secret) {
         (Presence::Required, false) => "required",
         (Presence::Required, true) => "secret",
@@ -152,19 +152,11 @@ fn presence(member: &Member, scope: &Scope<'_>) -> &'static str {
     }
 }
 
-fn is_secret(ty: &Type, scope: &Scope<'_>) -> bool {
-    match scope.resolved(ty) {
-        Type::Text(text) => text.secret,
-        Type::Nullable(inner) => is_secret(inner, scope),
-        _ => false,
-    }
-}
-
 /// Declares the map that keeps properties without a field of their own.
 fn additional_properties(object: &Object, scope: &mut Scope<'_>) -> Option<Entry> {
     let Additional::Kept { field, values } = &object.additional else { return None };
     let decoding = decode_rest(values, scope);
-    let left = format!("pub {field}: {}", Declared::new(values, scope).within_map(scope));
+    let left = format!("pub {field}: {}", Declared::hiding(values, scope).within_map(scope));
     let entry = Entry::new(Paragraphs::sentence("All other properties."), left, decoding);
     Some(Entry { rest: true, ..entry })
 }

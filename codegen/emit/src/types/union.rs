@@ -71,7 +71,7 @@ pub(crate) fn declare_untagged_union(
     };
     let open = open_clause(definition, &union.variants, enums, scope.interface);
     let entries = union.variants.iter().map(|variant| {
-        let left = format!("{}({})", variant.rust, Declared::new(&variant.ty, scope));
+        let left = format!("{}({})", variant.rust, Declared::hiding(&variant.ty, scope));
         Entry::new(Paragraphs::of(&variant.docs), left, decode_value(&variant.ty, scope).declared())
     });
     let entries = entries.collect();

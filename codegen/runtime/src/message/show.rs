@@ -6,6 +6,7 @@
 
 use super::{Parameter, Place, RequestSpec, ResponseSpec, Statuses};
 use crate::message::body::PassedResponse;
+use crate::types::own::Redacted;
 use http::HeaderMap;
 use std::fmt;
 
@@ -81,14 +82,6 @@ pub fn show_passed(response: &PassedResponse, f: &mut fmt::Formatter<'_>) -> fmt
         .field("headers", &HeaderNames(response.headers()))
         .field("body", response.body())
         .finish()
-}
-
-struct Redacted;
-
-impl fmt::Debug for Redacted {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("[redacted]")
-    }
 }
 
 fn is_secret(rule: &Parameter) -> bool {

@@ -292,10 +292,7 @@ fn files(
         }
     };
     let build = Build::new(document).name(name).interface(interface).published(Vec::new());
-    let product = build.layout(layout).generate(&mut |_| ()).unwrap().into_product();
-    let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
-    assert_eq!(product.count(Severity::Error) + product.count(Severity::Skipped), 0, "{text}");
-    product.files
+    complete_files(&build.layout(layout))
 }
 
 fn webhook_files(layout: Layout) -> Vec<File> {
@@ -336,6 +333,14 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let generated = generated
         .chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
     let generated = generated.chain([("ledger", ledger(layout("ledger")))]);
+    let generated = generated.chain(
+        [
+            ("everything", everything()),
+            ("everything-own", with_own_types(everything())),
+            ("secrets", secrets()),
+        ]
+        .map(|(name, build)| (name, complete_files(&build.layout(layout(name))))),
+    );
     let generated = generated.chain([("webhooks", webhook_files(layout("webhooks")))]);
     generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
 }
@@ -361,6 +366,44 @@ fn ledger(layout: Layout) -> Vec<File> {
     let build =
         derives.into_iter().fold(build, |build, (schema, path)| build.schema_derive(schema, path));
     build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
+}
+
+/// Each kind of type in each position.
+fn everything() -> Build {
+    Build::new(root().join("tests/toolkit/constructs/everything.yaml")).interface(Interface::V4)
+}
+
+fn with_own_types(build: Build) -> Build {
+    build
+        .format_type("date-time", "chrono::DateTime<chrono::Utc>")
+        .format_type("date", "chrono::NaiveDate")
+        .format_type("decimal", "rust_decimal::Decimal")
+        .format_type("int64", "i64")
+        .format_type("float", "f64")
+        .format_type("uuid", "String")
+        .format_type("uri", "String")
+        .format_type("password", "String")
+        .schema_type("Sku", "String")
+        .schema_type("Color", RustType::new("String").via_serde())
+        .schema_type("Point", "std::collections::BTreeMap<String, i64>")
+        .dependency("chrono", r#"{ version = "0.4", default-features = false }"#)
+        .dependency("rust_decimal", r#"{ version = "1", default-features = false }"#)
+}
+
+fn secrets() -> Build {
+    Build::new(root().join("tests/toolkit/constructs/secrets.yaml"))
+        .name("secrets")
+        .interface(Interface::V4)
+        .schema_type("Pin", "String")
+        .schema_type("Login", "std::collections::BTreeMap<String, String>")
+}
+
+/// The files of a build that must skip nothing.
+fn complete_files(build: &Build) -> Vec<File> {
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
+    let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
+    assert_eq!(product.count(Severity::Error) + product.count(Severity::Skipped), 0, "{text}");
+    product.files
 }
 
 /// Writes a file, unless it has the text already: then cargo need not compile the crate again.
@@ -401,6 +444,14 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     put(
         &folder.join("construct-webhooks/tests/call.rs"),
         include_str!("../../constructs/webhooks.rs"),
+    );
+    put(
+        &folder.join("construct-everything-own/tests/call.rs"),
+        include_str!("../../constructs/everything.rs"),
+    );
+    put(
+        &folder.join("construct-secrets/tests/call.rs"),
+        include_str!("../../constructs/secrets.rs"),
     );
     put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
@@ -451,8 +502,8 @@ fn they_compile_without_warnings_and_calls_arrive() {
     }
     let arguments = "test --quiet --offline -p construct-files -p construct-pets -p \
                      construct-jobs -p construct-seeded -p construct-frameworks -p \
-                     construct-ledger -p construct-webhooks --features construct-ledger/serde \
-                     --test call"
+                     construct-ledger -p construct-webhooks -p construct-everything-own -p \
+                     construct-secrets --features construct-ledger/serde --test call"
         .split(' ');
     let output = reusing_cargo(&folder).args(arguments).output().unwrap();
     assert!(

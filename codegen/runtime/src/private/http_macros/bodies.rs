@@ -9,8 +9,17 @@ macro_rules! bodies {
             $(=> $read:ident $(($($given:tt)*))?)?,)*
     }) => {
         $(#[$meta])*
-        #[derive(Debug)]
         pub enum $name { $($(#[$doc])* $variant $(($type))?,)* }
+        impl ::std::fmt::Debug for $name {
+            #[inline]
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                match self {
+                    $($crate::__variant_pattern!(content Self::$variant $(, $type)?) => {
+                        f.debug_tuple(stringify!($variant))$(.field($($crate::own::shown::<$view>)?(content)))?.finish()
+                    })*
+                }
+            }
+        }
         impl $crate::message::Choice for $name {
             const MEDIA: &'static [$crate::message::Media] =
                 &[$($crate::__media!($($type)?; $place $(($($at)*))? $(.$how($($arg)*))*)),*];

@@ -9,8 +9,15 @@ macro_rules! multipart {
             => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?) $(into $converted:tt)?;)? $(setters $setters:tt)?) => {
         $(#[$meta])*
-        #[derive(Debug)]
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
+        impl ::std::fmt::Debug for $name {
+            #[inline]
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                f.debug_struct(stringify!($name))
+                    $(.field(stringify!($field).trim_start_matches("r#"), $($crate::own::shown::<$view>)?(&self.$field)))*
+                    .finish()
+            }
+        }
         $crate::__parts_constructor!($name [$($presence $field)*] $(new($($required: $required_type),*) $(into $converted)?)?);
         $($crate::__setters!($name $setters);)?
         impl $crate::message::Multipart for $name {

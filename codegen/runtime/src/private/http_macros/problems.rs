@@ -112,7 +112,7 @@ macro_rules! problems {
                         $(Self::$coded(ref problem) => _f.debug_tuple(stringify!($coded)).field(problem).finish(),)?
                         $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => ::std::fmt::Debug::fmt(&$crate::message::ShownVariant {
                             name: stringify!($variant), statuses: stringify!($status), specs: <Self as $crate::message::Response>::SPECS,
-                            fields: &[$($(stringify!($field),)*)?], values: &[$($($field,)*)? $($place)?],
+                            fields: &[$($(stringify!($field),)*)?], values: &[$($($($crate::own::shown::<$field_view>)?($field),)*)? $($($crate::own::shown::<$view>)?($place))?],
                         }, _f),)?
                     )*
                 }

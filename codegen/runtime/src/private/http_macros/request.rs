@@ -64,7 +64,7 @@ macro_rules! request {
             #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 let spec = <Self as $crate::message::Request>::SPEC;
-                $crate::message::show(stringify!($name), spec, &[$(&self.$field),*], f)
+                $crate::message::show(stringify!($name), spec, &[$($($crate::own::shown::<$view>)?(&self.$field)),*], f)
             }
         }
     };

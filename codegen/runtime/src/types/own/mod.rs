@@ -21,6 +21,10 @@
 //! ```
 
 mod read;
+mod secrets;
+
+pub(crate) use secrets::Redacted;
+pub use secrets::{Hidden, Secrecy, shown};
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -65,6 +69,7 @@ macro_rules! view {
     ($(#[$meta:meta])* $name:ident: [$($bound:tt)*] = $write:ident) => {
         $(#[$meta])*
         pub struct $name;
+        impl Secrecy for $name {}
         impl<T: $($bound)*> View<T> for $name {
             type Encoded<'v> = Viewed<'v, T> where T: 'v;
             fn view(value: &T) -> Viewed<'_, T> {
@@ -74,6 +79,10 @@ macro_rules! view {
     };
 }
 
+view! {
+    /// Writes a type that needs no conversion, inside of [`Hidden`].
+    AsItself: [Encode] = write_itself
+}
 view! {
     /// Writes the output of `Display` as a string.
     AsString: [Textual] = write_string
@@ -126,6 +135,10 @@ impl<T, V: View<T>> View<BTreeMap<String, T>> for BTreeMap<String, V> {
     }
 }
 
+fn write_itself<T: Encode>(value: &T, w: &mut Writer) {
+    value.encode(w);
+}
+
 fn write_string<T: Display>(value: &T, w: &mut Writer) {
     w.string(&value.to_string());
 }
@@ -149,8 +162,8 @@ fn write_number<T: Display>(value: &T, w: &mut Writer) {
     if is_number(&text) { w.raw(&text) } else { write_unfit(&text, w) }
 }
 
-/// In `Debug` output the type decides what it reveals, since the secrets of its schema cannot be
-/// found in its JSON.
+/// In `Debug` output the type decides what it reveals. If its schema has a secret, the declaration
+/// hides the whole value.
 #[cfg(feature = "via-serde")]
 fn write_serialized<T: serde::Serialize + std::fmt::Debug>(value: &T, w: &mut Writer) {
     if w.redacts {

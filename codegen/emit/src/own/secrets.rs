@@ -1,0 +1,95 @@
+//! Secrets in Rust types that do not hide them in their `Debug` output: the user's types, and those
+//! of the standard library. The generated struct or enum around such a type hides the whole value.
+
+use std::collections::BTreeSet;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_model::{Additional, Contract, Definition, Shape, Type, Types};
+
+use super::with_choices;
+use crate::options::Settings;
+use crate::types::is_alias;
+
+/// Returns true if the `Debug` output of a Rust type can show a secret.
+///
+/// A generated struct or enum hides its own secrets, unless a type of the user replaces it.
+pub(crate) fn shows_secret(types: &Types, ty: &Type) -> bool {
+    let mut seen = BTreeSet::new();
+    let mut waiting = vec![(ty, false)];
+    while let Some((ty, mut is_replaced)) = waiting.pop() {
+        let parts = match ty {
+            Type::Text(text) if text.secret => return true,
+            Type::Nullable(inner) => vec![&**inner],
+            Type::Array(array) => vec![&array.items],
+            Type::Tuple(tuple) => tuple.prefix.iter().chain(&tuple.rest).collect(),
+            Type::Map(map) => vec![&map.values],
+            Type::Named(id) | Type::Boxed(id) => {
+                let definition = types.get(*id);
+                is_replaced |= definition.choices.own.is_some();
+                if !(is_replaced || is_alias(definition)) || !seen.insert((*id, is_replaced)) {
+                    continue;
+                }
+                if let Shape::Object(object) = &definition.shape
+                    && object.members.iter().any(|member| member.secret)
+                {
+                    return true;
+                }
+                parts_of(&definition.shape)
+            }
+            _ => continue,
+        };
+        waiting.extend(parts.into_iter().map(|part| (part, is_replaced)));
+    }
+    false
+}
+
+/// A warning for each type alias that has a secret in a type of the user.
+pub fn secret_aliases(contract: &Contract, settings: &Settings) -> Diagnostics {
+    let types = &with_choices(contract, settings).types;
+    let has_own_type = |definition: &Definition| match &definition.shape {
+        Shape::Alias(target) => definition.choices.own.is_some() || has_own_scalar(target),
+        _ => false,
+    };
+    let aliases = types.iter().filter(|(id, definition)| {
+        has_own_type(definition) && shows_secret(types, &Type::Named(*id))
+    });
+
+    let mut diagnostics = Diagnostics::default();
+    for (_, Definition { name, origin, .. }) in aliases {
+        let message =
+            format!("`{}` is an alias with a type of yours, so it cannot hide a secret", name.rust);
+        let warning = Diagnostic::warning(codes::lint::SECRET_IN_ALIAS, message)
+            .at(origin.span, "outside of a generated struct or enum, `Debug` can show this value")
+            .help("keep the generated type, or accept this warning if your type hides the value");
+        diagnostics.push(warning);
+    }
+    diagnostics
+}
+
+/// Returns true if a type has a string or a number of the user. It does not follow references, so
+/// that an alias of an alias causes no second warning.
+fn has_own_scalar(ty: &Type) -> bool {
+    match ty {
+        Type::Nullable(inner) => has_own_scalar(inner),
+        Type::Array(array) => has_own_scalar(&array.items),
+        Type::Map(map) => has_own_scalar(&map.values),
+        _ => ty.own().is_some(),
+    }
+}
+
+fn parts_of(shape: &Shape) -> Vec<&Type> {
+    match shape {
+        Shape::Alias(inner) | Shape::Newtype(inner) => vec![inner],
+        Shape::Object(object) => {
+            let mut parts: Vec<&Type> = object.members.iter().map(|member| &member.ty).collect();
+            parts.extend(object.patterns.iter().map(|members| &members.values));
+            if let Additional::Kept { values, .. } = &object.additional {
+                parts.push(values);
+            }
+            parts
+        }
+        Shape::Tagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
+        Shape::Untagged(union) => union.variants.iter().map(|variant| &variant.ty).collect(),
+        Shape::Enum(_) => Vec::new(),
+    }
+}

@@ -48,7 +48,8 @@ pub(crate) trait Stages: Sized {
     /// The rules that [`judge`](Self::judge) applies.
     fn rules() -> Vec<&'static Rule>;
 
-    fn lint(&self, _build: &Build) -> Diagnostics {
+    /// Finds warnings. `published` is the last published version.
+    fn lint(&self, _build: &Build, _published: Option<&Self::Contract>) -> Diagnostics {
         Diagnostics::default()
     }
 
@@ -96,7 +97,7 @@ pub(crate) fn run<S: Stages>(
         }
         generation.verdict = Some(verdict);
     }
-    product.diagnostics.extend(present.lint(build));
+    product.diagnostics.extend(present.lint(build, published.last()));
 
     if !product.has_errors() {
         progress(Stage::Emit);

@@ -113,11 +113,13 @@ impl Stages for OpenApi {
         judge::rules()
     }
 
-    fn lint(&self, build: &Build) -> Diagnostics {
+    fn lint(&self, build: &Build, published: Option<&Model>) -> Diagnostics {
         if build.is_for_progenitor() {
             return Diagnostics::default();
         }
         let mut diagnostics = lint::errors_without_codes(&self.model.contract);
+        let published = published.map(|model| &model.contract);
+        diagnostics.extend(build.naming.numbered_problems(&self.model.contract, published));
         if build.sides != Sides::Client {
             diagnostics.extend(lint::undocumented_refusals(&self.model.contract));
         }
@@ -153,6 +155,9 @@ impl Stages for OpenApi {
         }
         let lost = counterpart_emit::lost_data(&self.model.contract, options.sides, &settings);
         product.diagnostics.extend(lost);
+        product
+            .diagnostics
+            .extend(counterpart_emit::secret_aliases(&self.model.contract, &settings));
         let (files, outline) =
             counterpart_emit::emit_with_outline(&self.model.contract, options, &settings);
         product.files = files;

@@ -3,7 +3,9 @@
 mod for_clients;
 mod long_chains;
 mod new_errors;
+mod problems;
 mod prost;
 mod publish;
 mod rest_document;
 mod sdk;
+mod secrets;

@@ -196,6 +196,8 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
         Some(build.interface(Interface::V3))
     } else if fixture.code == codes::lint::TOLERANCE_LIMIT.id {
         Some(build.sides(Sides::Client).tolerant())
+    } else if fixture.code == codes::lint::SECRET_IN_ALIAS.id {
+        Some(build.sides(Sides::Client).schema_type("Pin", "String"))
     } else if fixture.code == codes::lint::INVALID_EXAMPLE.id {
         Some(build.sides(Sides::Client).with_lint(counterpart_mock::invalid_examples))
     } else {

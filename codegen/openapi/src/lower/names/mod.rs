@@ -45,6 +45,9 @@
 //! | parameters `id` in the path and `id` in the query | `path_id`, `query_id` |
 //! | schema `Error`, response `Error` | `Error`, `ErrorResponse` |
 //!
+//! A problem is named after the last part of its code, so different codes can get numbers too. That
+//! causes a warning.
+//!
 //! # Types without a name of their own
 //!
 //! An inline schema is named by its place: `OrderAddress` is the property `address` of the schema
@@ -98,6 +101,19 @@ impl Naming {
     ) {
         let _whole_words = WholeWords::keep(&self.words);
         keep::keep_names(contract, earlier);
+    }
+
+    /// Warns of the problems whose names have a number that a further code can change. `published`
+    /// is the version whose names the contract has kept.
+    #[must_use]
+    pub fn numbered_problems(
+        &self,
+        contract: &counterpart_model::Contract,
+        published: Option<&counterpart_model::Contract>,
+    ) -> counterpart_diagnostic::Diagnostics {
+        let _whole_words = WholeWords::keep(&self.words);
+        let published = published.map(|earlier| earlier.problems.as_slice()).unwrap_or_default();
+        super::problem::naming::numbered(&contract.problems, published)
     }
 }
 

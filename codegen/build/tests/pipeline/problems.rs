@@ -1,0 +1,124 @@
+//! The names of problems, and the values that `because` and the server give their properties.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::{Build, Interface, Product};
+
+const PROBLEM: &str = "application/problem+json";
+
+/// A response whose body requires all of these properties.
+fn response(status: u16, media_type: &str, properties: &[(&str, &str)]) -> String {
+    let names: Vec<&str> = properties.iter().map(|(name, _)| *name).collect();
+    let all: Vec<String> = properties.iter().map(|(name, ty)| format!("{name}: {ty}")).collect();
+    let schema = format!("required: [{}], properties: {{ {} }}", names.join(", "), all.join(", "));
+    let content = format!("{{ '{media_type}': {{ schema: {{ type: object, {schema} }} }} }}");
+    format!("'{status}': {{ description: Failed., content: {content} }}")
+}
+
+/// Writes a document with one operation that has these errors.
+fn document(name: &str, version: &str, errors: &[String]) -> PathBuf {
+    let text = format!(
+        "openapi: 3.1.0
+info: {{ title: Shop, version: {version} }}
+paths:
+  /orders:
+    post:
+      operationId: order
+      parameters: [{{ name: count, in: query, schema: {{ type: integer }} }}]
+      responses: {{ '204': {{ description: Done. }}, {} }}",
+        errors.join(", ")
+    );
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{version}.yaml"));
+    std::fs::write(&path, text).unwrap();
+    path
+}
+
+fn generate(document: PathBuf, published: Vec<PathBuf>) -> Product {
+    let build = Build::new(document).name("shop").interface(Interface::V4).published(published);
+    let product = build.generate(&mut |_| ()).unwrap().into_product();
+    assert!(!product.has_errors(), "{:?}", product.diagnostics);
+    product
+}
+
+/// The text of a generated file on one line, without the marks of comments.
+fn file(name: &str, error: String, path: &str) -> String {
+    let files = generate(document(name, "1.0.0", &[error]), Vec::new()).files;
+    let text = &files.iter().find(|file| file.path == path).unwrap().text;
+    text.split_whitespace().filter(|word| *word != "///").collect::<Vec<_>>().join(" ")
+}
+
+/// The module of a problem that requires a property.
+fn problem(name: &str, media_type: &str, property: (&str, &str)) -> String {
+    let properties = [("code", "{ const: late }"), ("detail", "{ type: string }"), property];
+    file(name, response(409, media_type, &properties), "problem.rs")
+}
+
+/// The names that have the warning, for the codes of each status in two versions.
+fn numbered(codes: &[(u16, &str)], published: Option<&str>) -> Vec<String> {
+    let error = |&(status, codes): &(u16, &str)| {
+        response(status, PROBLEM, &[("code", &format!("{{ enum: [{codes}] }}"))])
+    };
+    let published = published.map(|codes| document("numbered", "1.0.0", &[error(&(409, codes))]));
+    let present = document("numbered", "1.1.0", &codes.iter().map(error).collect::<Vec<_>>());
+    let product = generate(present, Vec::from_iter(published));
+    let found = product.diagnostics.iter().filter(|found| found.code.id == "CP2908");
+    found.map(|found| found.message.split('`').nth(3).unwrap().to_owned()).collect()
+}
+
+#[test]
+fn a_number_in_a_name_causes_a_warning_until_it_is_published() {
+    let two = "/order/expired, /coupon/expired";
+    assert_eq!(numbered(&[(409, two)], None), ["Expired2"]);
+    assert_eq!(numbered(&[(409, "/a/v2, /b/v2")], None), ["V2_2"]);
+    assert_eq!(numbered(&[(409, "/a/option, /b/option")], None), ["OptionProblem2"]);
+    assert_eq!(numbered(&[(409, "expired, Expired")], None), ["Expired409"]);
+    assert!(numbered(&[(409, "expired, expired2")], None).is_empty());
+    assert!(numbered(&[(409, "expired"), (410, "expired")], None).is_empty());
+
+    assert!(numbered(&[(409, two)], Some(two)).is_empty());
+    assert_eq!(numbered(&[(409, &format!("{two}, /pass/expired"))], Some(two)), ["Expired3"]);
+}
+
+#[test]
+fn because_takes_a_decimal() {
+    let text = problem("decimal", PROBLEM, ("missing", "{ type: number, format: decimal }"));
+    assert!(text.contains("because(detail: impl Into<String>, missing: counterpart::Decimal)"));
+}
+
+#[test]
+fn the_comment_of_because_names_what_it_fills() {
+    for (property, value) in [
+        (("missingItems", "{ type: array, items: { type: integer } }"), "[]"),
+        (("retryAt", "{ type: [string, 'null'], format: date-time }"), "null"),
+        (("title", "{ type: string }"), "\"Conflict\""),
+    ] {
+        let text = problem("filled", PROBLEM, property);
+        let comment = format!("fills these required properties: `{}` with `{value}`.", property.0);
+        assert!(text.contains(&comment), "{text}");
+        assert!(text.contains("because(detail: impl Into<String>)"), "{text}");
+    }
+
+    let text = problem("filled", PROBLEM, ("request_id", "{ type: string }"));
+    assert!(text.contains("request_id: String)") && !text.contains("It fills"), "{text}");
+}
+
+#[test]
+fn the_type_of_a_problem_document_is_blank_if_its_schema_allows_that() {
+    for (media_type, schema, value) in [
+        (PROBLEM, "{ type: string }", "about:blank"),
+        (PROBLEM, "{ type: [string, 'null'] }", "about:blank"),
+        ("Application/Problem+JSON; charset=utf-8", "{ type: string }", "about:blank"),
+        (PROBLEM, "{ type: string, maxLength: 9 }", "conflict"),
+        ("application/json", "{ type: string }", "conflict"),
+    ] {
+        let text = problem("blank", media_type, ("type", schema));
+        assert!(text.contains(&format!("`type` with `\"{value}\"`")), "{schema}: {text}");
+    }
+
+    let nested = "{ required: [type], properties: { type: { type: string } } }";
+    let refusal = response(400, PROBLEM, &[("type", "{ type: string }"), ("cause", nested)]);
+    let text = file("blank", refusal, "surface.rs");
+    assert!(text.contains("about:blank") && text.contains("bad_request"), "{text}");
+}

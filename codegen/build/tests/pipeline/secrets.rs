@@ -1,7 +1,5 @@
 //! The warning about aliases that cannot hide a secret.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 use counterpart_build::{Build, Interface, Sides};

@@ -30,6 +30,7 @@ fn each_choice_that_makes_a_secret_an_alias_has_one_warning() {
 
     assert_eq!(warned(build().schema_type("Pin", "String")), ["Pin"]);
     assert_eq!(warned(build().schema_type("Login", "crate::Login")), ["Login"]);
-    assert_eq!(warned(build().format_type("password", "String")), ["Words"]);
+    assert_eq!(warned(build().schema_type("Words", "Vec<String>")), ["Words"]);
+    assert!(warned(build().format_type("password", "String")).is_empty());
     assert!(warned(build().schema_type("Name", "String")).is_empty());
 }

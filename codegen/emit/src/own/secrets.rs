@@ -43,11 +43,13 @@ pub(crate) fn shows_secret(types: &Types, ty: &Type) -> bool {
     false
 }
 
-/// A warning for each type alias that has a secret in a type of the user.
+/// A warning for each schema with a secret that a type of the user has made an alias.
+///
+/// A type for a format causes none, since a named schema with a secret string is a newtype.
 pub fn secret_aliases(contract: &Contract, settings: &Settings) -> Diagnostics {
     let types = &with_choices(contract, settings).types;
     let has_own_type = |definition: &Definition| match &definition.shape {
-        Shape::Alias(target) => definition.choices.own.is_some() || has_own_scalar(target),
+        Shape::Alias(target) => definition.choices.own.is_some() || target.own().is_some(),
         _ => false,
     };
     let aliases = types.iter().filter(|(id, definition)| {
@@ -64,17 +66,6 @@ pub fn secret_aliases(contract: &Contract, settings: &Settings) -> Diagnostics {
         diagnostics.push(warning);
     }
     diagnostics
-}
-
-/// Returns true if a type has a string or a number of the user. It does not follow references, so
-/// that an alias of an alias causes no second warning.
-fn has_own_scalar(ty: &Type) -> bool {
-    match ty {
-        Type::Nullable(inner) => has_own_scalar(inner),
-        Type::Array(array) => has_own_scalar(&array.items),
-        Type::Map(map) => has_own_scalar(&map.values),
-        _ => ty.own().is_some(),
-    }
 }
 
 fn parts_of(shape: &Shape) -> Vec<&Type> {

@@ -381,6 +381,18 @@ fn nothing_is_suggested_that_would_guess_among_arrays() {
 }
 
 #[test]
+fn nothing_is_suggested_if_the_response_is_a_map_of_items_itself() {
+    let list = ("name: cursor, schema: { type: string }", "next_cursor: { type: string }");
+    for (values, is_suggested) in
+        [("{ properties: { id: { type: string } } }", false), ("true", true)]
+    {
+        let map = format!("additionalProperties: {values}, properties: {{ unreachable:");
+        let printed = suggested("pages-own-map", &[list], &[("properties: { data:", &map)]);
+        assert_eq!(printed.contains("[[pages]]"), is_suggested, "{values}: {printed}");
+    }
+}
+
+#[test]
 fn a_map_that_could_hold_the_items_prevents_a_suggestion_and_causes_a_warning() {
     let cursor = "name: cursor, schema: { type: string }";
     let rule = "[[pages]]\nstyle = 'cursor'\nparameter = 'cursor'\nnext = '/next_cursor'";

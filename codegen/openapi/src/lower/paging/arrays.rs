@@ -5,8 +5,8 @@ use super::conventions::{ENVELOPES, ITEMS, folded};
 use super::extensions::property;
 use super::fit::is_array;
 use super::rule::PageRule;
-use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_model::{Additional, Member, Operation, Shape, Type, Types};
+use counterpart_diagnostic::{Diagnostic, Span, codes};
+use counterpart_model::{Additional, Operation, Shape, Type, Types};
 use std::collections::{HashSet, VecDeque};
 
 /// Arrays that accompany the content of a response.
@@ -17,18 +17,30 @@ pub fn is_remark(name: &str) -> bool {
     REMARKS.contains(&folded(name).as_str())
 }
 
-/// The pointer and the property of the outermost array or map that could have the items, and is not
-/// at `items`. Those within items do not count.
-pub(super) fn other_list<'t>(
+/// A part of a response that could have the items, and its place in the document.
+pub(super) enum OtherList {
+    /// With its pointer in the response.
+    Array(String, Span),
+    Map(Span),
+}
+
+/// The outermost array or map that could have the items, and is not at `items`. Those within items
+/// do not count.
+pub(super) fn other_list(
     items: &[String],
-    operation: &'t Operation,
-    types: &'t Types,
-) -> Option<(String, &'t Member)> {
+    operation: &Operation,
+    types: &Types,
+) -> Option<OtherList> {
     let body = operation.page_body()?.ty;
     // Next to a plausible list, a map of plain values has labels or the like.
     let is_plausible = items.last().is_some_and(|name| ITEMS.contains(&folded(name).as_str()))
         || types.item_at(body, items).is_some_and(|item| is_compound(types, item));
     let could_be_item = |value: &Type| !is_plausible || is_compound(types, value);
+
+    // The response may be a map itself, with the array as one of its named properties.
+    if map_values(types, body).any(could_be_item) {
+        return Some(OtherList::Map(operation.origin.span));
+    }
 
     let mut visited = HashSet::new();
     let mut waiting: VecDeque<(Vec<String>, &Type)> = [(Vec::new(), body)].into();
@@ -38,12 +50,12 @@ pub(super) fn other_list<'t>(
             if path == items || is_remark(&member.name.wire) {
                 continue;
             }
+            if is_array(types, &member.ty) {
+                return Some(OtherList::Array(pointer(&path), member.origin.span));
+            }
             let is_about_page = path.iter().any(|name| ENVELOPES.contains(&folded(name).as_str()));
-            let is_other_map = !is_about_page
-                && !items.starts_with(&path)
-                && map_values(types, &member.ty).any(could_be_item);
-            if is_other_map || is_array(types, &member.ty) {
-                return Some((pointer(&path), member));
+            if !is_about_page && map_values(types, &member.ty).any(could_be_item) {
+                return Some(OtherList::Map(member.origin.span));
             }
             // The objects on the way to the items can occur in another place too.
             if items.starts_with(&path) || visited.insert(std::ptr::from_ref(member)) {
@@ -66,18 +78,17 @@ pub(super) fn warning(
         let items = &operation.policy.paging.as_ref()?.items;
         Some((&operation.names.wire, pointer(items), other_list(items, operation, types)?))
     });
-    let (name, read, (other, member)) = doubtful.next()?;
+    let (name, read, other) = doubtful.next()?;
 
     let message = format!(
         "rule {number} for pages has no `items`, so `{name}` is assumed to have them at `{read}`"
     );
-    let (kind, alternative) = if is_array(types, &member.ty) {
-        ("array", format!("`items = \"{other}\"`"))
-    } else {
-        ("map", format!("`except = \"{name}\"`"))
+    let (kind, span, alternative) = match other {
+        OtherList::Array(other, span) => ("array", span, format!("`items = \"{other}\"`")),
+        OtherList::Map(span) => ("map", span, format!("`except = \"{name}\"`")),
     };
     let warning = Diagnostic::warning(codes::operation::UNCERTAIN_ITEMS, message)
-        .at(member.origin.span, format!("if they are in this {kind}, the pager loses them"))
+        .at(span, format!("if they are in this {kind}, the pager loses them"))
         .help(format!("set `items = \"{read}\"` or {alternative} in a rule for `{name}`"));
     let others: Vec<String> = doubtful.map(|(name, ..)| format!("`{name}`")).collect();
     if others.is_empty() {

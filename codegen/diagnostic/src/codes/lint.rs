@@ -113,6 +113,9 @@ crate::code::codes! {
     /// Run `counterpart publish`: the names of a published version stay, and cause no warning. Or
     /// let the codes differ in their last part, as `/problems/order-expired` does. If one code has
     /// several bodies or sets of header fields with one status, let its responses agree.
+    ///
+    /// If the document is another party's, check the names after each update of it, and add this
+    /// code to `accept` in `counterpart.toml`.
     NUMBERED_PROBLEM = "CP2908" "the name of a problem has a number";
     /// An example of a schema, a parameter or a JSON body is not a value that its schema allows.
     /// Readers who copy it get an error, and `counterpart mock` replaces it. Generated code is not

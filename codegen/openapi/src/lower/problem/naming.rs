@@ -32,35 +32,40 @@ pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
 /// A warning for each problem whose name has a number, unless a published version fixes that name.
 pub(in super::super) fn numbered(problems: &[Problem], published: &[Problem]) -> Diagnostics {
     let is_new = |problem: &&Problem| published.iter().all(|other| other.rust != problem.rust);
-    let warning = |problem: &Problem| {
-        let Problem { rust, code, status, .. } = problem;
-        let plain = Scope::avoiding(&PROBLEMS).assign(&[Claim::variant(word(code))]).concat();
-        let number = rust.strip_prefix(&plain).filter(|end| !end.is_empty())?;
-        let rival = problems.iter().find(|other| other.rust == plain);
-        // The status is a stable part of a name. But a code that is spelled like the type takes the
-        // plain name from the problem that had it.
-        let is_stable =
-            number == status.to_string() && rival.is_none_or(|rival| word(&rival.code) != plain);
-        if is_stable || !number.chars().all(|one| one.is_ascii_digit() || one == '_') {
-            return None;
-        }
-
-        let message = format!("the problem `{code}` gets the numbered name `{rust}`");
-        let warning = Diagnostic::warning(codes::lint::NUMBERED_PROBLEM, message)
-            .at(problem.origin.span, "another code can take this name, and handlers still compile")
-            .help("run `counterpart publish`, which keeps the names in later versions");
-        Some(match rival {
-            Some(rival) if rival.code == *code => {
-                warning.note(format!("`{plain}` is another response with this code"))
-            }
-            Some(rival) => warning.note(format!("`{plain}` is the problem `{}`", rival.code)),
-            None => warning,
-        })
-    };
-
     let mut diagnostics = Diagnostics::default();
-    problems.iter().filter(is_new).filter_map(warning).for_each(|found| diagnostics.push(found));
+    for problem in problems.iter().filter(is_new) {
+        if let Some(warning) = number_warning(problem, problems) {
+            diagnostics.push(warning);
+        }
+    }
     diagnostics
+}
+
+/// The warning for a problem whose name has a number that a further code can change.
+fn number_warning(problem: &Problem, all: &[Problem]) -> Option<Diagnostic> {
+    let Problem { rust, code, status, .. } = problem;
+    let plain = Scope::avoiding(&PROBLEMS).assign(&[Claim::variant(word(code))]).concat();
+    let is_number = |end: &&str| end.chars().all(|one| one.is_ascii_digit() || one == '_');
+    let number = rust.strip_prefix(&plain).filter(|end| !end.is_empty()).filter(is_number)?;
+
+    // The status is a stable part of a name. But a code that is spelled like the type takes the
+    // plain name from the problem that had it.
+    let rival = all.iter().find(|other| other.rust == plain);
+    if number == status.to_string() && rival.is_none_or(|rival| word(&rival.code) != plain) {
+        return None;
+    }
+
+    let message = format!("the problem `{code}` gets the numbered name `{rust}`");
+    let warning = Diagnostic::warning(codes::lint::NUMBERED_PROBLEM, message)
+        .at(problem.origin.span, "another code can take this name, and handlers still compile")
+        .help("run `counterpart publish`, which keeps the names in later versions");
+    Some(match rival {
+        Some(rival) if rival.code == *code => {
+            warning.note(format!("`{plain}` is another response with this code"))
+        }
+        Some(rival) => warning.note(format!("`{plain}` is the problem `{}`", rival.code)),
+        None => warning,
+    })
 }
 
 /// Names the fields of a problem: properties of its body and header fields are in one struct.

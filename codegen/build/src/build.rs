@@ -72,6 +72,8 @@ pub struct Build {
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
     pub(crate) is_tolerant: bool,
+    /// Keeps the properties that a tolerant client has, without being tolerant otherwise.
+    pub(crate) reconciles_properties: bool,
     pub(crate) idempotent: Vec<String>,
     /// Codes of diagnostics that are not reported.
     pub(crate) accepted: Vec<String>,
@@ -145,6 +147,7 @@ impl Build {
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,
+            reconciles_properties: false,
             idempotent: Vec::new(),
             accepted: Vec::new(),
             interface: Interface::default(),
@@ -407,14 +410,33 @@ impl Build {
         if let Some(contract) =
             generation.product.contract.as_ref().filter(|_| !generation.product.has_errors())
         {
+            crate::idempotent::check_options(self)?;
+            self.check_spelling(contract)?;
             own_types::check_contract(self, contract)?;
-            crate::idempotent::check_contract(self, contract)?;
         }
         crate::dependencies::add(self, &mut generation.product.files)?;
         crate::package::set_rust_version(self, &mut generation);
         crate::package::complete_manifest(self, &mut generation);
         generation.product.diagnostics.accept(&accepted);
         Ok(generation)
+    }
+
+    /// Refuses options that name a format, a schema or an operation which the document lacks. It
+    /// is no mistake if only the selection lacks it.
+    fn check_spelling(&self, contract: &Contract) -> Result<(), UsageError> {
+        let mut unknown = own_types::unknown_names(self, contract);
+        unknown.extend(counterpart_emit::unknown_idempotent_operations(contract, &self.settings()));
+        if unknown.is_empty() {
+            return Ok(());
+        }
+
+        if !self.selection.is_empty() {
+            let whole = Self { selection: Selection::default(), ..self.clone() };
+            if let Some(contract) = Language::OpenApi.load(&whole).product.contract {
+                return whole.check_spelling(&contract);
+            }
+        }
+        Err(UsageError(unknown.join("\n")))
     }
 
     /// The file for a path that the reader of documents asks for.

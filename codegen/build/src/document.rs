@@ -20,7 +20,7 @@ use crate::build::Build;
 const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
 /// The interface of tools for a document of which no crate is known.
-pub(crate) const FOR_TOOLS: Interface = Interface::V2;
+const FOR_TOOLS: Interface = Interface::V2;
 
 /// The files from which a tool reads a contract: an OpenAPI document in YAML or JSON, or protos.
 ///
@@ -205,6 +205,7 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     options.format_types = build.own.format_types();
     options.naming = build.naming.clone();
     options.is_tolerant_client = build.is_tolerant && build.sides == Sides::Client;
+    options.reconciles_properties = build.reconciles_properties;
     // The clients of progenitor have its shapes and names, whichever interface is set.
     let interface = if build.is_for_progenitor() { Interface::default() } else { build.interface };
     options.differences = interface.differences().collect();

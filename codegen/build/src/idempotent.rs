@@ -1,7 +1,6 @@
 //! Operations that the user declares idempotent.
 
 use counterpart_emit::Sides;
-use counterpart_model::Contract;
 
 use crate::build::Build;
 use crate::usage::{UsageError, without_effect};
@@ -11,7 +10,7 @@ impl Build {
     /// sent with `POST`. A client then repeats it like a `PUT`.
     ///
     /// The name is an `operationId` or the name of a generated method, in which `*` stands for any
-    /// text: `list_*`. A name that matches no generated operation is an error.
+    /// text: `list_*`. A name that matches no operation of the document is an error.
     #[must_use]
     pub fn idempotent(mut self, name: impl Into<String>) -> Self {
         self.idempotent.push(name.into());
@@ -19,11 +18,9 @@ impl Build {
     }
 }
 
-/// A misspelled operation would silently not be repeated.
-pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), UsageError> {
+pub(crate) fn check_options(build: &Build) -> Result<(), UsageError> {
     if build.sides == Sides::Server && !build.idempotent.is_empty() {
         return Err(without_effect("idempotent", &"servers"));
     }
-    let messages = counterpart_emit::unknown_idempotent_operations(contract, &build.settings());
-    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+    Ok(())
 }

@@ -47,7 +47,7 @@ use crate::usage::UsageError;
 ///
 /// The generator reports an error if you name a type for one of these:
 ///
-/// - a format or a schema that the generated code does not have
+/// - a format or a schema that no operation or component of the document has
 /// - a variant of a union with a discriminator
 /// - a schema that has different types for requests and responses
 /// - the item of a stream, although properties inside it can have your types
@@ -196,10 +196,24 @@ pub(crate) fn missing_dependency(path: &str, name: &str) -> UsageError {
     ))
 }
 
-/// A misspelled format or schema would silently keep its type.
+/// Checks that the types of the contract can have the user's choices.
 pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), UsageError> {
     if build.own.first_key().is_none() || build.is_for_progenitor() {
         return Ok(());
+    }
+    let settings = build.settings();
+    // Operations outside the selection may have these.
+    let unknown = counterpart_emit::unknown_choices(contract, &settings);
+    let mut messages = counterpart_emit::refused_choices(contract, &settings);
+    messages.retain(|message| !unknown.contains(message));
+    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+}
+
+/// A message for each format and schema that the contract lacks. A misspelled one would silently
+/// keep its type.
+pub(crate) fn unknown_names(build: &Build, contract: &Contract) -> Vec<String> {
+    if build.own.first_key().is_none() || build.is_for_progenitor() {
+        return Vec::new();
     }
     let mut used = BTreeSet::new();
     contract.visit(&mut |node| {
@@ -207,10 +221,12 @@ pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), U
             used.extend(ty.own().and_then(|own| own.format.as_ref()));
         }
     });
-    let unused = build.own.formats.keys().filter(|format| !used.contains(format));
+    // A crate of types has the formats of the contracts that use it.
+    let unused =
+        build.own.formats.keys().filter(|format| !used.contains(format) && !build.only_types);
     let mut messages: Vec<String> = unused
         .map(|format| format!("the generated code has no string or number with `format: {format}`"))
         .collect();
-    messages.extend(counterpart_emit::refused_choices(contract, &build.settings()));
-    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+    messages.extend(counterpart_emit::unknown_choices(contract, &build.settings()));
+    messages
 }

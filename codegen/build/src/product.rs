@@ -94,6 +94,12 @@ impl Generation {
         self.product
     }
 
+    /// The diagnostics of the product, for the command.
+    #[doc(hidden)]
+    pub fn diagnostics_mut(&mut self) -> &mut Diagnostics {
+        &mut self.product.diagnostics
+    }
+
     /// The traits in the files of the product, for the command.
     #[doc(hidden)]
     pub fn outline(&self) -> &Outline {

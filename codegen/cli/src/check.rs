@@ -1,39 +1,46 @@
 //! `counterpart check`: reports problems of a contract, and changes since its last published
 //! version.
 
-use counterpart_build::{Build, config};
+use std::collections::HashSet;
+
+use counterpart_build::config::InterfaceName;
+use counterpart_build::{Build, Generation};
+use counterpart_diagnostic::{Diagnostic, Sources};
 
 use crate::arguments::{Check, Format, Input};
-use crate::report::Naming;
-use crate::source::{Location, Source};
+use crate::source::{self, Location, Source};
 use crate::{ExitStatus, pages, project, report};
 
 pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
-    let Input { documents, include: includes, overlay: overlays } = &check.input;
-    if let [document] = documents.as_slice() {
-        let location = Location { document: Some(document), other: None, includes, overlays };
+    let location = Location::new(check.input.paths(), check.format);
+    let run_at = |location: Location<'_>| {
         let source = Source::find(location)?;
-        let shown = |text: &str| source.shown(text);
-        let result = source.build_to_inspect().and_then(|build| inspect(build, check, &shown));
-        return result.map_err(|error| shown(&error));
-    }
+        inspect(&source, check).map_err(|error| source.shown(&error))
+    };
 
     if check.input == Input::default()
         && let Some(crates) = project::generated_crates().filter(|crates| crates.len() > 1)
     {
         return project::for_each_crate(&crates, "checking", |saved| {
-            inspect(saved.for_inspection()?, check, &str::to_owned)
+            let owner = project::owner_in(&saved.folder, check.format)?;
+            run_at(Location { owner: owner.as_ref(), ..location })
         });
     }
-    inspect(config::for_inspection(check.input.paths())?, check, &str::to_owned)
+    run_at(location)
 }
 
-fn inspect(build: Build, check: &Check, shown: Naming<'_>) -> Result<ExitStatus, String> {
-    let build = build.judged().with_lint(counterpart_mock::invalid_examples);
-    let generation = report::with_progress(&check.accept.iter().fold(build, Build::accept))?;
+fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
+    source::print_note(&[source]);
+    let build = source.build_to_inspect()?.judged().with_lint(counterpart_mock::invalid_examples);
+    let build = check.accept.iter().fold(build, Build::accept);
+    let mut generation = report::with_progress(&build)?;
+    let note = if source.owner.is_none() { as_for_init(&mut generation, build) } else { None };
     let product = generation.product();
 
-    report::print_renamed(&generation, check.format, shown);
+    report::print_renamed(&generation, check.format, &|text| source.shown(text));
+    if let Some(note) = note {
+        anstream::eprintln!("note: {note}");
+    }
     if matches!(check.format, Format::Text) {
         report::print_notes(&generation);
         pages::print_suggestions(generation.page_suggestions());
@@ -52,4 +59,56 @@ fn inspect(build: Build, check: &Check, shown: Naming<'_>) -> Result<ExitStatus,
         return Ok(ExitStatus::Failure);
     }
     Ok(ExitStatus::Success)
+}
+
+/// Replaces the result for a document without a crate by the one that a crate from `init` would
+/// have. Returns a note about the reports that differ.
+///
+/// `generation` has the earlier interface with which `check` was released. A document that passes
+/// with it has to go on passing, so only its kinds of reports are kept.
+fn as_for_init(generation: &mut Generation, build: Build) -> Option<String> {
+    let mut present =
+        report::with_progress(&build.interface(InterfaceName::PRESENT.into())).ok()?;
+    let earlier = generation.product();
+    // The reports after an error are missing, so they cannot be compared.
+    if present.product().has_errors() && !earlier.has_errors() {
+        let note = "these are the reports of an earlier interface, since the contract has errors \
+                    with that of `init`; `counterpart init CONTRACT --dry-run` shows them";
+        return Some(note.to_owned());
+    }
+
+    let product = present.product();
+    let places: HashSet<_> =
+        product.diagnostics.iter().map(|found| code_and_place(found, &product.sources)).collect();
+    let is_omitted =
+        |found: &&Diagnostic| !places.contains(&code_and_place(found, &earlier.sources));
+    let omitted = earlier.diagnostics.iter().filter(is_omitted).count();
+
+    let kind = |found: &Diagnostic| (found.code.id, found.severity);
+    let kinds: HashSet<_> = earlier.diagnostics.iter().map(kind).collect();
+    let all = product.diagnostics.len();
+    if !earlier.has_errors() {
+        present.diagnostics_mut().retain(|found| kinds.contains(&kind(found)));
+    }
+    let withheld = all - present.product().diagnostics.len();
+    *generation = present;
+
+    let counts = [
+        (omitted, "with the earlier interfaces of `generate` and of build scripts"),
+        (withheld, "in a crate from `init`"),
+    ];
+    let clauses = counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, condition)| {
+        format!("{count} more {} {condition}", if count == 1 { "report" } else { "reports" })
+    });
+    let clauses: Vec<String> = clauses.collect();
+    (!clauses.is_empty()).then(|| format!("the contract gets {}", clauses.join(", and ")))
+}
+
+/// The code of a diagnostic with its file and offset, which are the same in each run.
+fn code_and_place<'s>(
+    found: &Diagnostic,
+    sources: &'s Sources,
+) -> (&'static str, Option<(&'s str, u32)>) {
+    let span = found.labels.first().map(|label| label.span);
+    (found.code.id, span.map(|span| (sources.get(span.source).name(), span.start)))
 }

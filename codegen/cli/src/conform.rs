@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::{Build, Language};
+use counterpart_build::LoadedDocument;
+use counterpart_build::config::{Inputs, Owner};
 use counterpart_conform::http::{
     self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
 };
@@ -18,7 +19,7 @@ use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind, Shap
 use url::Url;
 
 use crate::diff::accepted::Accepted;
-use crate::source::{Location, Source};
+use crate::source::{self, Location, Source};
 use crate::{ExitStatus, remote};
 
 const CONFORM_HELP: &str =
@@ -102,7 +103,8 @@ pub(crate) struct Conform {
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     pub(crate) include: Vec<PathBuf>,
-    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
+    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated [default: the
+    /// overlays of the document's crate]
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
     /// Write an overlay that adds to the document what the server does. If the file is the last
@@ -227,6 +229,13 @@ enum Format {
     Accepted,
 }
 
+impl Format {
+    fn of_diagnostics(self) -> crate::arguments::Format {
+        use crate::arguments::Format::{Json, Text};
+        if self == Self::Json { Json } else { Text }
+    }
+}
+
 impl From<Format> for http::Format {
     fn from(format: Format) -> Self {
         match format {
@@ -273,34 +282,24 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
         })
 }
 
-/// The client that fetches a document decompresses nothing.
-fn headers_for_document(headers: &[(String, String)]) -> Vec<(String, String)> {
-    let mut headers = headers.to_vec();
-    headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
-    headers
-}
-
+/// Reads the contract, with the crate `owner` if the user has chosen one.
 fn read(
     arguments: &Conform,
-    document: Option<&Path>,
+    document: Option<&PathBuf>,
+    owner: Option<&Owner>,
     headers: &[(String, String)],
-) -> Result<(Document, Hints), String> {
-    let Conform { include: includes, overlay: overlays, .. } = arguments;
-    let headers = headers_for_document(headers);
+) -> Result<(LoadedDocument, Source), String> {
+    // The client that fetches a document decompresses nothing.
+    let mut headers = headers.to_vec();
+    headers.retain(|(name, _)| !name.eq_ignore_ascii_case("accept-encoding"));
     let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
-    let location = Location { document, other: None, includes, overlays };
-    if let Some(loaded) = remote::load(location, Some(&credentials))? {
-        return Ok(Document::from_loaded(loaded));
-    }
-    let source = Source::find(location)?;
-    let language = Build::new(&source.input).language()?;
-    if language == Language::Crd {
-        return Err(format!(
-            "`conform` needs an OpenAPI document or protos, and does not support {language}"
-        ));
-    }
-    Document::open(source.input_for_tools())
-        .map_err(|errors| source.shown(&format!("the document is invalid\n{errors}")))
+
+    let documents = document.map(std::slice::from_ref).unwrap_or_default();
+    let inputs = Inputs { documents, include: &arguments.include, overlay: &arguments.overlay };
+    let format = arguments.format.of_diagnostics();
+    let source = Source::find(Location { inputs, owner, credentials: Some(&credentials), format })?;
+    source::print_note(&[&source]);
+    Ok((source.load()?, source))
 }
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
@@ -312,20 +311,21 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if let Some(file) = &arguments.pages {
         return pages::run(arguments, file, headers);
     }
-    let path = arguments.document.as_deref();
-    if Path::new(&arguments.url).is_file() && !path.is_some_and(Path::exists) {
+    let path = arguments.document.as_ref();
+    if Path::new(&arguments.url).is_file() && !path.is_some_and(|path| path.exists()) {
         return Err(ORDER.to_owned());
     }
-    let (document, hints) = read(arguments, path, &headers).map_err(|error| {
+    let (loaded, source) = read(arguments, path, None, &headers).map_err(|error| {
         let is_swapped = path.is_some_and(|path| has_swapped_urls(&arguments.url, path));
         if is_swapped { format!("{error}\n{ORDER}") } else { error }
     })?;
+    let (document, hints) = Document::from_loaded(loaded);
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
     let output = arguments.write_overlay.as_deref();
-    let overlay = output.map(|path| Overlay::open(path, &hints, &arguments.overlay)).transpose()?;
+    let overlay = output.map(|path| open_overlay(path, arguments, &source, &hints)).transpose()?;
     let selection = selection(arguments, &document, &hints)?;
     let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
     let plan = overlay.iter().fold(plan, Plan::record);
@@ -423,6 +423,25 @@ fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<
         }
     }
     Selection::new(document, hints, &arguments.only, &patterns)
+}
+
+/// Only a typed overlay is added to, and never one that the run has taken from the crate.
+fn open_overlay(
+    path: &Path,
+    arguments: &Conform,
+    source: &Source,
+    hints: &Hints,
+) -> Result<Overlay, String> {
+    let applied = &source.files.overlays;
+    let real = path.canonicalize().ok();
+    let is_applied = real.is_some() && applied.iter().any(|own| own.canonicalize().ok() == real);
+    if is_applied && arguments.overlay.is_empty() {
+        return Err(format!(
+            "`{}` is an overlay of the crate; to add to it, also pass it as the last `--overlay`",
+            path.display()
+        ));
+    }
+    Overlay::open(path, hints, applied)
 }
 
 fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {

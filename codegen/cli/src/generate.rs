@@ -21,6 +21,11 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
         return generate_all(&crates, arguments);
     }
 
+    // The target reads the options too, but reports a mistake only as text.
+    project::owner_in(
+        arguments.options.output.as_deref().unwrap_or(Path::new("")),
+        arguments.format,
+    )?;
     let target = Target::new(&arguments.options)?;
     let is_earlier = !target.config.is_present() && target.has_own_client();
     generate_crate(&target, arguments, &|| {
@@ -45,7 +50,8 @@ pub(crate) fn note_earlier_interface(format: Format) {
 
 fn generate_all(crates: &[SavedCrate], arguments: &Generate) -> Result<ExitStatus, String> {
     project::for_each_crate(crates, "generating", |saved| {
-        generate_crate(&Target::of_saved(saved)?, arguments, &|| ())
+        let config = project::owner_in(&saved.folder, arguments.format)?.map(|owner| owner.options);
+        generate_crate(&Target::of_saved(saved, config.unwrap_or_default())?, arguments, &|| ())
     })
 }
 

@@ -6,11 +6,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use counterpart_build::{Build, Language};
+use counterpart_build::config::Inputs;
 use counterpart_mock::{AllowedOrigin, Server};
 
-use crate::source::{Location, Source};
-use crate::{ExitStatus, remote};
+use crate::ExitStatus;
+use crate::arguments::Format;
+use crate::source::{self, Location, Source};
 
 const MOCK_HELP: &str = "\
 Requests are checked as in a generated server; any credentials are accepted.
@@ -51,7 +52,8 @@ pub(crate) struct Mock {
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     include: Vec<PathBuf>,
-    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
+    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated [default: the
+    /// overlays of the document's crate]
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
     /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
@@ -113,8 +115,7 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     } else {
         address.to_string()
     };
-    let summary =
-        source.as_ref().map_or_else(|| mock.to_string(), |own| own.shown(&mock.to_string()));
+    let summary = source.shown(&mock.to_string());
     anstream::eprintln!("{summary}\ndocumentation at http://{host}{}", mock.docs_path());
     anstream::println!("listening on http://{address}");
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
@@ -125,29 +126,15 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     Ok(ExitStatus::Success)
 }
 
-fn read(arguments: &Mock) -> Result<(counterpart_mock::Mock, Option<Source>), String> {
-    let Mock { include: includes, overlay: overlays, .. } = arguments;
-    let document = arguments.document.as_deref();
-    let location = Location { document, other: None, includes, overlays };
-    if let Some(loaded) = remote::load(location, None)? {
-        let mock = counterpart_mock::Mock::from_loaded(loaded)
-            .map_err(|errors| format!("the document is invalid\n{errors}"))?;
-        return Ok((mock, None));
-    }
+fn read(arguments: &Mock) -> Result<(counterpart_mock::Mock, Source), String> {
+    let Mock { document, include, overlay, .. } = arguments;
+    let inputs = Inputs { documents: document.as_slice(), include, overlay };
+    let source = Source::find(Location::new(inputs, Format::Text))?;
+    source::print_note(&[&source]);
 
-    let source = Source::find(location)?;
-    let mock = counterpart_mock::Mock::open(source.input_for_tools())
-        .map_err(|errors| source.shown(&refusal(&source, &errors)))?;
-    Ok((mock, Some(source)))
-}
-
-/// Detecting the language reads the whole file again, so it only happens after a failure.
-fn refusal(source: &Source, errors: &str) -> String {
-    match Build::new(&source.input).language() {
-        Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
-        Ok(language) => {
-            format!("`mock` needs an OpenAPI document or protos, and does not support {language}")
-        }
-        Err(error) => error.into(),
-    }
+    let mock = match source.download() {
+        Some(_) => counterpart_mock::Mock::from_loaded(source.load()?),
+        None => counterpart_mock::Mock::open(source.input()?),
+    };
+    Ok((mock.map_err(|errors| source.refusal(&errors))?, source))
 }

@@ -2,11 +2,13 @@
 //!
 //! Cargo is not asked, because it fails as long as a member is missing, and may use the network.
 
+use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_build::config::{self, Config, SavedCrate, Workspace, is_boundary};
+use counterpart_build::config::{self, Config, Owner, SavedCrate, Side, Workspace, is_boundary};
 
-use crate::ExitStatus;
+use crate::arguments::Format;
+use crate::{ExitStatus, report};
 
 /// The crates of a project from `counterpart init`, unless the current folder is one of them.
 pub(crate) fn generated_crates() -> Option<Vec<SavedCrate>> {
@@ -19,6 +21,39 @@ pub(crate) fn generated_crates() -> Option<Vec<SavedCrate>> {
         Config::read(&saved.folder).map_or(true, |found| found.is_some_and(|own| own.is_present()))
     };
     crates.iter().any(counts).then_some(crates)
+}
+
+/// The crate in a folder, if it has a `counterpart.toml`. A mistake in that is reported in `format`.
+pub(crate) fn owner_in(folder: &Path, format: Format) -> Result<Option<Owner>, String> {
+    Owner::read(folder).map_err(|error| report::unreadable(error, format, &str::to_owned))
+}
+
+/// The crate in the current folder, or else the crates of the project's only contract, in the order
+/// of [`config::owners`].
+pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
+    let Some(crates) = generated_crates() else {
+        return Ok(Vec::from_iter(owner_in(Path::new(""), format)?));
+    };
+    let mut owners = Vec::new();
+    for saved in &crates {
+        owners.extend(owner_in(&saved.folder, format)?);
+    }
+    // A file of shared schemas has no operations.
+    owners.retain(|owner| crates.len() == 1 || owner.options.only != Some(Side::Types));
+    owners.retain(|owner| !owner.documents().is_empty());
+
+    let contracts: BTreeSet<Vec<PathBuf>> = owners.iter().map(Owner::documents).collect();
+    if contracts.len() > 1 {
+        return Err(several_documents(contracts.iter().flatten()));
+    }
+    owners.sort_by_key(|owner| (!owner.options.is_present(), !owner.has_server()));
+    Ok(owners)
+}
+
+/// The error for a command that takes only one of these documents.
+pub(crate) fn several_documents<'p>(documents: impl Iterator<Item = &'p PathBuf>) -> String {
+    let names: Vec<_> = documents.map(|path| path.to_string_lossy()).collect();
+    format!("the project has several documents; name one of `{}`", names.join("`, `"))
 }
 
 /// Goes on after a broken crate, so that one run reports the problems of all.

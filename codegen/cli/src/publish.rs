@@ -1,15 +1,15 @@
 //! `counterpart publish`: freezes the present version of a contract next to it.
 
-use counterpart_build::{Build, Generation, Language, Publication, config};
+use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
+use crate::source::{self, Location, Source};
 use crate::{ExitStatus, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
-    let build = arguments
-        .version
-        .iter()
-        .fold(config::for_inspection(arguments.input.paths())?, Build::version);
+    let source = Source::in_working_tree(Location::new(arguments.input.paths(), arguments.format))?;
+    source::print_note(&[&source]);
+    let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
     let mut generation = report::with_progress(&build.judged())?;
     let publication = generation
         .publish()

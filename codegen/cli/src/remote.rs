@@ -11,11 +11,11 @@ use std::time::{Duration, Instant};
 
 use counterpart_build::LoadedDocument;
 use counterpart_conform::http::{Client, Request, Response};
-use counterpart_document::load::{Disk, Files, Workspace};
+use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace, with_base};
 use counterpart_model::Server;
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use url::{Position, Url};
 
-use crate::source::Location;
 use crate::temporary::write_with_folders;
 
 /// The time for a document and all files that it refers to.
@@ -25,84 +25,107 @@ const MAX_REDIRECTS: usize = 5;
 
 const ACCEPT: &str = "application/json, application/yaml, */*;q=0.5";
 
+/// The characters of a URL's path that would end a string of YAML.
+const YAML_SIGNS: &AsciiSet = &CONTROLS.add(b',').add(b'[').add(b']').add(b'\'');
+
 /// Header fields that are only sent to the origin of one server.
 pub(crate) struct Credentials<'a> {
     pub(crate) server: &'a str,
     pub(crate) headers: &'a [(String, String)],
 }
 
-/// Loads the document if it is named by a URL. Messages omit the query, which may contain a key.
-pub(crate) fn load(
-    input: Location<'_>,
-    credentials: Option<&Credentials<'_>>,
-) -> Result<Option<LoadedDocument>, String> {
-    let Some(url) = input.document.map_or(Ok(None), url_of)? else { return Ok(None) };
-    if !input.includes.is_empty() {
-        return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
-    }
-    let is_own = |own: &&Credentials<'_>| {
-        Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin())
-    };
-    let headers = credentials.filter(is_own).map(|own| own.headers.to_vec()).unwrap_or_default();
-    let origin = Origin::new(&url, headers)?;
-    let Download { url, body } = origin.document(&url)?;
-
-    let root = root_path(&url);
-    let document = RefCell::new(Some(body));
-    let overlays = RefCell::new(input.overlays.iter().peekable());
-    // The loader reads the document, then each overlay once, and then the targets of references. So
-    // a reference cannot reach the disk even if it has the path of an overlay.
-    let files = |path: &Path| -> io::Result<Vec<u8>> {
-        if let Some(body) = document.take() {
-            return Ok(body);
-        }
-        if overlays.borrow_mut().next_if(|overlay| overlay.as_path() == path).is_some() {
-            return Disk.read(path, counterpart_document::load::MAX_BYTES);
-        }
-        origin.get(with_path(&url, path)).map(|download| download.body).map_err(io::Error::other)
-    };
-    let mut loaded = LoadedDocument::read_openapi(&root, input.overlays, &files)
-        .map_err(|errors| format!("the document is invalid\n{errors}"))?;
-    loaded.contract.servers.iter_mut().for_each(|server| resolve(server, &url));
-    Ok(Some(loaded))
+/// A document and the files that it refers to, at their paths below a folder.
+pub(crate) struct Download {
+    /// The URL after redirects. Messages omit its query, which may contain a key.
+    url: Url,
+    folder: PathBuf,
+    /// The path of the document on the server.
+    root: PathBuf,
+    /// Why a file that the server may have is not in the folder.
+    failure: Option<String>,
 }
 
-/// Downloads a document, and the files that it refers to, to their paths below a folder. Returns
-/// the path of the document. Its problems are reported when the copy is read.
-pub(crate) fn copy(url: &Url, folder: &Path) -> Result<PathBuf, String> {
-    let origin = Origin::new(url, Vec::new())?;
-    let Download { url, body } = origin.document(url)?;
-    let in_folder = |path: &Path| folder.components().chain(names(path)).collect::<PathBuf>();
+impl Download {
+    /// Overlays can add references. The problems of the document are reported when it is read.
+    pub(crate) fn new(
+        url: &Url,
+        folder: &Path,
+        overlays: &[PathBuf],
+        credentials: Option<&Credentials<'_>>,
+    ) -> Result<Self, String> {
+        let is_own = |own: &&Credentials<'_>| {
+            Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin())
+        };
+        let headers = credentials.filter(is_own).map(|own| own.headers.to_vec());
+        let origin = Origin::new(url, headers.unwrap_or_default())?;
+        let Page { url, body } = origin.document(url)?;
 
-    let root = root_path(&url);
-    let failure = RefCell::new(None::<String>);
-    let files = |path: &Path| -> io::Result<Vec<u8>> {
-        if path == root {
-            return Ok(body.clone());
-        }
-        let download = origin.document(&with_path(&url, path)).inspect_err(|reason| {
-            // The reader of the copy would call every file that it lacks missing.
-            if !reason.ends_with("status 404") {
-                failure.borrow_mut().get_or_insert_with(|| reason.clone());
+        let mut root = root_path(&url);
+        let failure = RefCell::new(None::<String>);
+        let fetch = |path: &Path| -> io::Result<Vec<u8>> {
+            if path == root {
+                return Ok(body.clone());
             }
-        });
-        let body = download.map_err(io::Error::other)?.body;
-        write_with_folders(&in_folder(path), &body).map(|()| body)
-    };
-    let (mut sources, mut diagnostics) = Default::default();
-    Workspace::load_unconverted(&root, &[], &files, &mut sources, &mut diagnostics);
-    if let Some(reason) = failure.take() {
-        return Err(reason);
+            let body = origin.referenced(&with_path(&url, path)).inspect_err(|reason| {
+                // The reader of the copy would call every file that it lacks missing.
+                if !reason.ends_with("status 404") {
+                    failure.borrow_mut().get_or_insert_with(|| reason.clone());
+                }
+            });
+            let body = body.map_err(io::Error::other)?;
+            write_with_folders(&below(folder, path), &body).inspect_err(|error| {
+                let reason = format!("`{}` cannot be saved: {error}", path.display());
+                failure.borrow_mut().get_or_insert(reason);
+            })?;
+            Ok(body)
+        };
+        let (mut sources, mut diagnostics) = Default::default();
+        let files = with_overlays(overlays, &fetch);
+        Workspace::load_unconverted(&root, overlays, &files, &mut sources, &mut diagnostics);
+        drop(files);
+
+        // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
+        if below(folder, &root).is_dir() {
+            root.as_mut_os_string().push("-document");
+        }
+        write_with_folders(&below(folder, &root), &body)
+            .map_err(|error| format!("the document cannot be saved: {error}"))?;
+        Ok(Self { url, folder: folder.to_owned(), root, failure: failure.take() })
     }
 
-    // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
-    let mut path = in_folder(&root);
-    if path.is_dir() {
-        path.as_mut_os_string().push("-document");
+    /// The copy of the document.
+    pub(crate) fn file(&self) -> PathBuf {
+        below(&self.folder, &self.root)
     }
-    write_with_folders(&path, &body)
-        .map_err(|error| format!("the document cannot be saved: {error}"))?;
-    Ok(path)
+
+    /// Fails if a file could not be loaded, for another reason than that it does not exist.
+    pub(crate) fn complete(&self) -> Result<(), String> {
+        self.failure.clone().map_or(Ok(()), Err)
+    }
+
+    /// Reads the copy for a tool, which does without the parts whose files are missing.
+    pub(crate) fn load(&self, overlays: &[PathBuf]) -> Result<LoadedDocument, String> {
+        if let Some(reason) = &self.failure {
+            anstream::eprintln!("warning: {reason}");
+        }
+        let copies = |path: &Path| Disk.read(&below(&self.folder, path), MAX_BYTES);
+        let files = with_overlays(overlays, &copies);
+        let mut loaded = LoadedDocument::read_openapi(&self.root, overlays, &files)?;
+        loaded.contract.servers.iter_mut().for_each(|server| resolve(server, &self.url));
+        Ok(loaded)
+    }
+}
+
+/// Adds the overlays on the disk to the files of a server.
+///
+/// The loader reads the document, then each overlay once, and then the targets of references. So a
+/// reference cannot reach the disk even if it has the path of an overlay.
+fn with_overlays<'a>(overlays: &'a [PathBuf], server: &'a dyn Files) -> impl Files + 'a {
+    let unread = RefCell::new(overlays.iter().peekable());
+    move |path: &Path| match unread.borrow_mut().next_if(|overlay| overlay.as_path() == path) {
+        Some(_) => Disk.read(path, MAX_BYTES),
+        None => server.read(path, MAX_BYTES),
+    }
 }
 
 /// A [`Client`] can only be created after this call.
@@ -143,7 +166,7 @@ struct Origin {
     deadline: Instant,
 }
 
-struct Download {
+struct Page {
     /// The URL after redirects.
     url: Url,
     body: Vec<u8>,
@@ -156,19 +179,31 @@ impl Origin {
         Ok(Self { client, deadline: Instant::now() + TIME })
     }
 
-    fn document(&self, url: &Url) -> Result<Download, String> {
+    fn document(&self, url: &Url) -> Result<Page, String> {
         self.get(url.clone())
             .map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(url)))
     }
 
+    /// A file that a document refers to. After a redirect, its own references start at the new URL
+    /// (RFC 3986, 5.1.3), although it is saved under the old path.
+    fn referenced(&self, asked: &Url) -> Result<Vec<u8>, String> {
+        let Page { url, body } = self.document(asked)?;
+        let folder = |url: &Url| url.join(".").map(|folder| folder.path().to_owned()).ok();
+        let moved = folder(&url).filter(|new| Some(new) != folder(asked).as_ref());
+        let (Some(folder), Ok(text)) = (moved, std::str::from_utf8(&body)) else { return Ok(body) };
+
+        let folder = utf8_percent_encode(&folder, YAML_SIGNS).to_string();
+        Ok(with_base(asked.path(), text, &folder).into_bytes())
+    }
+
     /// Follows redirects within the origin.
-    fn get(&self, mut url: Url) -> Result<Download, String> {
+    fn get(&self, mut url: Url) -> Result<Page, String> {
         for _ in 0..=MAX_REDIRECTS {
             let response = self.send(&url)?;
             let Some(location) =
                 response.header("location").filter(|_| (300..400).contains(&response.status))
             else {
-                return body_of(response).map(|body| Download { url, body });
+                return body_of(response).map(|body| Page { url, body });
             };
             let target = url
                 .join(location)
@@ -224,6 +259,11 @@ fn root_path(document: &Url) -> PathBuf {
 
 fn names(path: &Path) -> impl Iterator<Item = Component<'_>> {
     path.components().filter(|component| matches!(component, Component::Normal(_)))
+}
+
+/// The place in a folder for a path of the server.
+fn below(folder: &Path, path: &Path) -> PathBuf {
+    folder.components().chain(names(path)).collect()
 }
 
 /// The URL of a file that the document refers to. The query of the document does not apply to it.

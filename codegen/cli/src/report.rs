@@ -2,6 +2,7 @@
 
 use std::io::{IsTerminal, Write};
 
+use counterpart_build::config::Unreadable;
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render::{self, Style};
 use counterpart_diagnostic::{Diagnostics, Losses, Severity, Sources};
@@ -79,6 +80,15 @@ pub(crate) fn print_failure(product: &Product) {
         "error: {subject} ({}), so this command fails; correct the document, or use an overlay",
         codes.join(", ")
     );
+}
+
+/// Returns the error for options that cannot be read. It has the diagnostic as text, so this only
+/// prints the other formats.
+pub(crate) fn unreadable(error: Unreadable, format: Format, shown: Naming<'_>) -> String {
+    if format != Format::Text {
+        print_diagnostics(&error.diagnostics, &error.sources, shown, format);
+    }
+    shown(&String::from(error))
 }
 
 pub(crate) fn print_diagnostics(

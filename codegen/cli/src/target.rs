@@ -70,9 +70,8 @@ impl Target {
     }
 
     /// A crate of a workspace, which keeps the runtime of its manifest.
-    pub(crate) fn of_saved(saved: &SavedCrate) -> Result<Self, String> {
+    pub(crate) fn of_saved(saved: &SavedCrate, config: Config) -> Result<Self, String> {
         let build = saved.build()?;
-        let config = Config::read(&saved.folder)?.unwrap_or_default();
         if config.runtime.is_none() && config::names_version(&build) {
             installation::warn_unless_published();
         }

@@ -205,6 +205,11 @@ impl Diagnostics {
         self.all.iter().filter(|diagnostic| diagnostic.severity == severity).count()
     }
 
+    /// Keeps only the diagnostics that pass a test. The [`losses`](Self::losses) stay as they are.
+    pub fn retain(&mut self, is_kept: impl FnMut(&Diagnostic) -> bool) {
+        self.all.retain(is_kept);
+    }
+
     /// Removes the diagnostics with these codes. The [`losses`](Self::losses) stay as they are.
     pub fn remove_codes(&mut self, removed: &[&Code]) {
         self.all.retain(|diagnostic| removed.iter().all(|code| code.id != diagnostic.code.id));

@@ -77,7 +77,9 @@ pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package,
     Runtime, Settings, Sides, header,
 };
-pub use own::{SchemaCrate, SharedTypes, refused_choices, secret_aliases, shared_types};
+pub use own::{
+    SchemaCrate, SharedTypes, refused_choices, secret_aliases, shared_types, unknown_choices,
+};
 pub use page::page;
 pub use print::doc_comment;
 pub use sdk::HANDWRITTEN_MODULE;

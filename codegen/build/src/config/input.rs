@@ -2,8 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{ClientInterface, Config, InterfaceName, Side, own_types, owner};
-use crate::{Build, Enums, config};
+use counterpart_model::interface::Difference;
+
+use super::{ClientInterface, Config, InterfaceName, Owner, Side, own_types};
+use crate::{Build, Enums};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
 #[derive(Debug, Default, Clone, Copy)]
@@ -14,13 +16,14 @@ pub struct Inputs<'a> {
 }
 
 /// The files of a contract, and the folders of their imports.
+#[derive(Clone)]
 pub struct Contract {
-    first: PathBuf,
-    others: Vec<PathBuf>,
+    pub first: PathBuf,
+    pub others: Vec<PathBuf>,
     pub includes: Vec<PathBuf>,
     pub overlays: Vec<PathBuf>,
     /// Files of schemas, with the Rust paths of their crates.
-    extern_schemas: Vec<(PathBuf, String)>,
+    pub extern_schemas: Vec<(PathBuf, String)>,
 }
 
 impl Contract {
@@ -47,6 +50,22 @@ impl Contract {
         })
     }
 
+    /// Like [`new`](Self::new), with the shortest paths for messages: `openapi.yaml`, and not
+    /// `api/../openapi.yaml`.
+    pub fn of_owner(arguments: Inputs<'_>, owner: &Owner) -> Option<Self> {
+        let [documents, overlays] = [owner.documents(), owner.overlays()];
+        let arguments = Inputs {
+            documents: if arguments.documents.is_empty() {
+                &documents
+            } else {
+                arguments.documents
+            },
+            overlay: if arguments.overlay.is_empty() { &overlays } else { arguments.overlay },
+            ..arguments
+        };
+        Self::new(arguments, &owner.options, &owner.folder)
+    }
+
     pub fn build(&self) -> Build {
         let build = self.others.iter().fold(Build::new(&self.first), Build::input);
         let build = self.overlays.iter().fold(build, Build::overlay);
@@ -58,53 +77,14 @@ impl Contract {
     }
 }
 
-/// The build of `check` and `publish`. It has the options of the crate in the current folder if no
-/// document is named, and else those of a crate that `counterpart init` has made for it.
-pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
-    let found = match arguments.documents.first() {
-        Some(document) => owner::of_document(document),
-        None => Config::read(Path::new(""))?
-            .map(|saved| (PathBuf::new(), saved))
-            .or_else(owner::only_one_of_project),
+/// Gives the build of `check` or `publish` the options of the contract's crate, if it has one.
+pub fn for_inspection(build: Build, options: Option<&Config>) -> Result<Build, String> {
+    let Some(saved) = options else {
+        let released = InterfaceName::for_new_crate(build.language()?);
+        return Ok(build.suggest_pages().interface(released.into()));
     };
-    inspection(arguments, found)
-}
-
-/// Like [`for_inspection`], for a copy of the document `original`, such as one from a git revision.
-/// Imports, shared schemas and published versions of the working tree do not belong to it.
-/// With `has_own_overlays`, neither do its overlays, even if `arguments` has none.
-pub fn for_inspection_of_copy(
-    arguments: Inputs<'_>,
-    original: &Path,
-    has_own_overlays: bool,
-) -> Result<Build, String> {
-    let mut found = owner::of_document(original);
-    if let Some((_, saved)) = &mut found {
-        saved.include.0.clear();
-        saved.extern_schemas.clear();
-        if has_own_overlays {
-            saved.overlay.0.clear();
-        }
-    }
-    Ok(inspection(arguments, found)?.published(Vec::new()))
-}
-
-/// `found` has the folder and the options of the document's crate.
-pub(super) fn inspection(
-    arguments: Inputs<'_>,
-    found: Option<(PathBuf, Config)>,
-) -> Result<Build, String> {
-    let is_saved = found.is_some();
-    let (folder, saved) = found.unwrap_or_default();
-    let contract = Contract::new(arguments, &saved, &folder).ok_or_else(|| {
-        format!("name a document, or run this in a folder with a `{}`", config::FILE)
-    })?;
-    let build = own_types::apply(saved.with_names(contract.build()), &saved)?;
-    let interface = if is_saved {
-        saved.interface()
-    } else {
-        InterfaceName::for_new_crate(build.language()?).into()
-    };
+    let interface = saved.interface();
+    let build = own_types::apply(saved.with_names(build), saved)?;
     let build = saved.accept.0.iter().fold(build, Build::accept);
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
@@ -112,6 +92,9 @@ pub(super) fn inspection(
     // The whole document is checked, but a rule has to fit an operation that the crate has.
     build.pages.generated.tags.clone_from(&saved.tag.0);
     build.pages.generated.operations.clone_from(&saved.operation.0);
+    // The rest of tolerance would hide mistakes of the document, and changes of it.
+    build.reconciles_properties =
+        saved.is_tolerant_client() && interface.has(Difference::LooseObjects);
     let build = if saved.only == Some(Side::Types) { build.only_types() } else { build };
     Ok(build.sides(saved.sides()).interface(interface))
 }

@@ -15,16 +15,19 @@ mod path;
 mod runtime;
 mod saved_crate;
 mod search;
+mod unreadable;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
+use toml::de::DeTable;
 
 pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
-pub use self::input::{Contract, Inputs, for_inspection, for_inspection_of_copy, with_options};
+pub use self::input::{Contract, Inputs, for_inspection, with_options};
 use self::own_types::Choice;
-pub use self::owner::{interface_for_tools, is_of_present_crate, with_names_of_crate};
+pub use self::owner::{Owner, owners, owners_in_workspace};
 pub use self::package::{for_crate, package_name};
 pub use self::pages::SavedPages;
 pub(crate) use self::pairing::source_of_this_library;
@@ -32,7 +35,8 @@ pub use self::pairing::{names_version, runtime_warning};
 pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
-pub use self::search::{Workspace, is_boundary, saved_crates};
+pub use self::search::{Workspace, is_boundary, saved_crates, search_crates};
+pub use self::unreadable::Unreadable;
 use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
@@ -159,16 +163,19 @@ impl From<Paths> for toml::Value {
 }
 
 impl Config {
-    fn parse(text: &str) -> Result<Self, String> {
-        let has_single_brackets =
-            |table: toml::Table| table.get("pages").is_some_and(toml::Value::is_table);
-        if toml::from_str(text).is_ok_and(has_single_brackets) {
-            return Err(
-                "`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`"
-                    .to_owned(),
-            );
+    fn parse(path: &Path, text: &str) -> Result<Self, Unreadable> {
+        let mistake = |message: &str, place: Option<Range<usize>>| {
+            Unreadable::content(path, text, message, place.unwrap_or_default())
+        };
+        let invalid = |error: toml::de::Error| mistake(error.message(), error.span());
+
+        let table = DeTable::parse(text).map_err(invalid)?.into_inner();
+        if let Some(pages) = table.get("pages").filter(|pages| pages.get_ref().is_table()) {
+            let message =
+                "`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`";
+            return Err(mistake(message, Some(pages.span())));
         }
-        let config: Self = toml::from_str(text).map_err(|error| error.to_string())?;
+        let config: Self = toml::from_str(text).map_err(invalid)?;
         // An option that is added at the end of the file becomes a key of its last table.
         let is_dependency = |value: &toml::Value| {
             value.is_table()
@@ -176,29 +183,37 @@ impl Config {
         };
         if let Some((key, _)) = config.dependencies.iter().find(|(_, value)| !is_dependency(value))
         {
-            return Err(format!(
+            let message = format!(
                 "`{key}` in `[dependencies]` has neither a version nor a table; if it is an \
                  option, move it above the first table"
-            ));
+            );
+            let value = table.get("dependencies").and_then(|all| all.get_ref().get(key.as_str()));
+            return Err(mistake(&message, value.map(toml::Spanned::span)));
         }
         Ok(config)
     }
 
     /// Reads the file in a folder; `None` if there is none.
-    pub fn read(folder: &Path) -> Result<Option<Self>, String> {
+    pub fn read(folder: &Path) -> Result<Option<Self>, Unreadable> {
         let path = folder.join(FILE);
-        match std::fs::read_to_string(&path) {
-            Ok(text) => {
-                Self::parse(&text).map(Some).map_err(|error| format!("{}: {error}", path.display()))
-            }
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(format!("{}: {error}", path.display())),
+        if path.try_exists().is_ok_and(|exists| !exists) {
+            return Ok(None);
         }
+        Self::read_file(&path).map(Some)
+    }
+
+    fn read_file(path: &Path) -> Result<Self, Unreadable> {
+        let text = std::fs::read_to_string(path).map_err(|error| Unreadable::file(path, &error))?;
+        Self::parse(path, &text)
     }
 
     fn sides(&self) -> Sides {
         let default = if self.sdk { Sides::Client } else { Sides::Both };
         self.only.map_or(default, Sides::from)
+    }
+
+    fn is_tolerant_client(&self) -> bool {
+        (self.tolerant || self.sdk) && self.sides() == Sides::Client
     }
 
     fn interface(&self) -> Interface {
@@ -207,7 +222,7 @@ impl Config {
     }
 
     /// Applies the keys that choose names.
-    fn with_names(&self, build: Build) -> Build {
+    pub fn with_names(&self, build: Build) -> Build {
         let build = self.words.0.iter().fold(build, Build::word);
         self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
     }
@@ -231,7 +246,8 @@ mod tests {
 
     #[test]
     fn single_brackets_around_pages_are_explained() {
-        let error = Config::parse("[pages]\nparameter = 'page'").err().unwrap();
+        let error = Config::parse("a.toml".as_ref(), "[pages]\nparameter = 'page'").err().unwrap();
+        let error = String::from(error);
         assert!(error.contains("`[[pages]]` instead of `[pages]`"), "{error}");
     }
 }

@@ -1,52 +1,118 @@
-//! Finds the crate that is generated from a document, so that other commands read it alike.
-//!
-//! Only crates with the present interface count. For the documents of others, each command keeps
-//! the interface with which it was released.
+//! Finds the crates that are generated from a document, so that other commands read it alike.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use super::{Config, InterfaceName, saved_crates};
-use crate::document::FOR_TOOLS;
-use crate::{Build, Interface};
+use counterpart_document::load::normalize;
 
-/// Returns true if a crate with the present interface is generated from this document.
-pub fn is_of_present_crate(document: &Path) -> bool {
-    of_document(document).is_some()
+use super::path::is_same_file;
+use super::{ClientInterface, Config, FILE, Paths, Side, Unreadable, search_crates};
+use crate::Sides;
+
+/// A crate that is generated from a contract.
+#[derive(Debug, Clone)]
+pub struct Owner {
+    /// The folder at which the paths of the options start. It is empty for the current one.
+    pub folder: PathBuf,
+    pub options: Config,
 }
 
-/// The interface with which `mock` and `conform` read a document.
-pub fn interface_for_tools(document: &Path) -> Interface {
-    if is_of_present_crate(document) { InterfaceName::PRESENT.into() } else { FOR_TOOLS }
+impl Owner {
+    pub fn new(folder: &Path, options: Config) -> Self {
+        Self { folder: normalize(folder), options }
+    }
+
+    /// Reads the `counterpart.toml` of a folder; `None` if there is none.
+    pub fn read(folder: &Path) -> Result<Option<Self>, Unreadable> {
+        Ok(Config::read(folder)?.map(|options| Self::new(folder, options)))
+    }
+
+    /// Reads a file of options with any name, or the one in a folder.
+    pub fn read_file(path: &Path) -> Result<Self, Unreadable> {
+        let file = if path.is_dir() { path.join(FILE) } else { path.to_owned() };
+        Ok(Self::new(file.parent().unwrap_or(Path::new("")), Config::read_file(&file)?))
+    }
+
+    pub fn documents(&self) -> Vec<PathBuf> {
+        self.paths(&self.options.document)
+    }
+
+    pub fn overlays(&self) -> Vec<PathBuf> {
+        self.paths(&self.options.overlay)
+    }
+
+    /// Returns true if the file is one of the crate's documents.
+    pub fn names(&self, file: &Path) -> bool {
+        self.documents().iter().any(|own| is_same_file(own, file))
+    }
+
+    /// Returns true for the crate's own `openapi.json`, which has the result of its overlays.
+    pub fn has_generated(&self, file: &Path) -> bool {
+        is_same_file(&self.folder.join(GENERATED), file) && !self.names(file)
+    }
+
+    pub fn has_server(&self) -> bool {
+        self.options.sides() != Sides::Client
+            && self.options.only != Some(Side::Types)
+            && matches!(self.options.client, None | Some(ClientInterface::Counterpart))
+    }
+
+    fn paths(&self, saved: &Paths) -> Vec<PathBuf> {
+        let short = saved.in_folder(&self.folder).into_iter().map(|path| normalize(&path));
+        short.map(|path| if path == Path::new("") { ".".into() } else { path }).collect()
+    }
 }
 
-/// Gives a build the choices about names of the crate that is generated from this document, if
-/// there is one.
-pub fn with_names_of_crate(build: Build, document: &Path) -> Build {
-    of_document(document).unwrap_or_default().1.with_names(build)
+const GENERATED: &str = "openapi.json";
+
+/// The crates that name a document or have generated it. The first is the one to read it with: it
+/// has the present interface, is in the current folder, has generated the file, and has a
+/// server, as far as one does.
+///
+/// `candidates` has folders with the result of [`Config::read`].
+///
+/// # Errors
+///
+/// A file of options that cannot be read may be about this document.
+pub fn owners(
+    document: &Path,
+    candidates: impl IntoIterator<Item = (PathBuf, Result<Option<Config>, Unreadable>)>,
+) -> Result<Vec<Owner>, Unreadable> {
+    let mut found = Vec::new();
+    for (folder, options) in candidates {
+        let is_document = |path: &str| is_same_file(&folder.join(path), document);
+        match options {
+            Ok(options) => found.extend(options.map(|options| Owner::new(&folder, options))),
+            Err(error) if is_document(GENERATED) || error.may_name(is_document) => {
+                return Err(error);
+            }
+            Err(_) => {}
+        }
+    }
+
+    found.retain(|owner| owner.names(document) || owner.has_generated(document));
+    found.sort_by_key(|owner| {
+        let is_elsewhere = owner.folder != Path::new("");
+        (!owner.options.is_present(), is_elsewhere, owner.names(document), !owner.has_server())
+    });
+    Ok(found)
 }
 
-/// The folder and the options of a crate that names this document, or has it as its copy. It is
-/// looked for in the workspaces around the current folder and around the document.
-pub(super) fn of_document(document: &Path) -> Option<(PathBuf, Config)> {
-    let document = document.canonicalize().ok()?;
-    let is_it = |path: &PathBuf| path.canonicalize().is_ok_and(|path| path == document);
-    let starts = [Path::new("."), document.parent()?];
-    starts.into_iter().flat_map(crates_around).find(|(folder, saved)| {
-        let mut own = saved.document.in_folder(folder);
-        own.push(folder.join("openapi.json"));
-        saved.is_present() && own.iter().any(is_it)
-    })
-}
+/// The [`owners`] in the workspaces around the current folder and around the document. Without a
+/// workspace, they are looked for in the current folder and directly below it.
+pub fn owners_in_workspace(document: &Path) -> Result<Vec<Owner>, Unreadable> {
+    let around = |start: &Path| -> Option<Vec<PathBuf>> {
+        Some(search_crates(start).ok()?.into_iter().map(|saved| saved.folder).collect())
+    };
+    let nearby = || {
+        let below =
+            std::fs::read_dir(".").into_iter().flatten().flatten().map(|entry| entry.path());
+        below.chain([PathBuf::new()]).filter(|folder| folder.join(FILE).is_file()).collect()
+    };
+    let of_document = document.canonicalize().ok().and_then(|file| around(file.parent()?));
 
-/// The crate of the project around the current folder, if it has no other.
-pub(super) fn only_one_of_project() -> Option<(PathBuf, Config)> {
-    let [(folder, saved)] = crates_around(Path::new(".")).try_into().ok()?;
-    saved.is_present().then_some((folder, saved))
-}
-
-/// `generate` reports the crates whose options cannot be read.
-fn crates_around(start: &Path) -> Vec<(PathBuf, Config)> {
-    let crates = saved_crates(start).unwrap_or_default().into_iter();
-    let read = |folder: PathBuf| Config::read(&folder).ok().flatten().map(|saved| (folder, saved));
-    crates.filter_map(|found| read(found.folder)).collect()
+    let folders = around(Path::new(".")).unwrap_or_else(nearby);
+    let folders = folders.iter().chain(of_document.iter().flatten());
+    let folders: BTreeSet<PathBuf> = folders.map(|folder| normalize(folder)).collect();
+    owners(document, folders.into_iter().map(|folder| (folder.clone(), Config::read(&folder))))
 }

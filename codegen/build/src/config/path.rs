@@ -35,6 +35,13 @@ pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
     Ok(if names.is_empty() { ".".to_owned() } else { names.join("/") })
 }
 
+/// Returns true if both paths lead to the same place, at which nothing has to exist.
+pub(super) fn is_same_file(one: &Path, other: &Path) -> bool {
+    // The empty path is the current folder.
+    let [one, other] = [one, other].map(|path| resolve(&Path::new(".").join(path)).ok());
+    one.is_some() && one == other
+}
+
 /// The absolute path without `.`, `..` and, as far as the path exists, symbolic links.
 fn resolve(path: &Path) -> io::Result<PathBuf> {
     let absolute = std::path::absolute(path)?;

@@ -36,12 +36,6 @@ impl SavedCrate {
         Self { folder, place, default_name: package_name(absolute) }
     }
 
-    /// The build with which `check` reads the contract of this crate.
-    pub fn for_inspection(&self) -> Result<Build, String> {
-        let saved = Config::read(&self.folder)?;
-        super::input::inspection(Inputs::default(), saved.map(|saved| (self.folder.clone(), saved)))
-    }
-
     /// Reads the options. The result does not depend on the program that calls this.
     pub fn build(&self) -> Result<Build, String> {
         let folder = &self.folder;

@@ -25,6 +25,18 @@ struct Metadata {
 /// The generated crates of the workspace around a folder, in the order of their paths. It is an
 /// error if there is none.
 pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
+    let found = search_crates(start)?;
+    if found.is_empty() {
+        return Err(format!(
+            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart init CONTRACT`",
+            Workspace::around(start)?.root.display()
+        ));
+    }
+    Ok(found)
+}
+
+/// Like [`saved_crates`], for a workspace that may have none.
+pub fn search_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
     let Workspace { root, folders } = Workspace::around(start)?;
     let mut found = Vec::new();
     for folder in &folders {
@@ -36,12 +48,6 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
                 file.display()
             ));
         }
-    }
-    if found.is_empty() {
-        return Err(format!(
-            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart init CONTRACT`",
-            root.display()
-        ));
     }
     Ok(found)
 }

@@ -1,17 +1,14 @@
 //! `counterpart conform --pages`: checks the rules for pages of a crate against a running server.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use counterpart_build::LoadedDocument;
-use counterpart_build::config::SavedPages;
-use counterpart_conform::http::{Client, Document, DocumentInput, PageCheck, Report};
+use counterpart_build::config::{Owner, SavedPages};
+use counterpart_conform::http::{Client, Document, PageCheck, Report};
 use counterpart_diagnostic::render::escape;
-use counterpart_document::load::Disk;
 
-use super::{Conform, Format, headers_for_document, options, selection};
-use crate::source::{Location, Source};
-use crate::{ExitStatus, remote};
+use super::{Conform, Format, options, read, selection};
+use crate::{ExitStatus, remote, report};
 
 pub(super) fn run(
     arguments: &Conform,
@@ -22,8 +19,18 @@ pub(super) fn run(
         return Err("`--format accepted` has no effect with `--pages`; remove it".to_owned());
     }
 
-    let saved = SavedPages::read(file)?;
-    let mut loaded = load(arguments, &saved, &headers)?;
+    let format = arguments.format.of_diagnostics();
+    let owner = Owner::read_file(file)
+        .map_err(|error| report::unreadable(error, format, &str::to_owned))?;
+    let saved = SavedPages::new(&owner).map_err(|error| format!("{}: {error}", file.display()))?;
+
+    // No other command loads a URL that the user has not typed.
+    let written = owner.options.document.0.first().map(PathBuf::from);
+    if arguments.document.is_none() && written.is_none() {
+        return Err("the file of `--pages` has no `document`; name one after the URL".to_owned());
+    }
+    let document = arguments.document.clone().or(written.filter(|path| remote::is_url(path)));
+    let (mut loaded, _) = read(arguments, document.as_ref(), Some(&owner), &headers)?;
     saved.apply(&mut loaded)?;
     let (document, hints) = Document::from_loaded(loaded);
 
@@ -39,26 +46,4 @@ pub(super) fn run(
     let mut report = Report::new(arguments.format.into());
     check.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
     Ok(if report.finish(&title) == 0 { ExitStatus::Success } else { ExitStatus::Failure })
-}
-
-/// Arguments replace the document and the overlays of the crate, as they do for `check`.
-fn load(
-    arguments: &Conform,
-    saved: &SavedPages,
-    headers: &[(String, String)],
-) -> Result<LoadedDocument, String> {
-    let document = arguments.document.as_ref().or(saved.document.as_ref());
-    let document =
-        document.ok_or("the file of `--pages` has no `document`; name one after the URL")?;
-    let overlays = if arguments.overlay.is_empty() { &saved.overlays } else { &arguments.overlay };
-
-    let headers = headers_for_document(headers);
-    let credentials = remote::Credentials { server: &arguments.url, headers: &headers };
-    let location = Location { document: Some(document), other: None, includes: &[], overlays };
-    if let Some(loaded) = remote::load(location, Some(&credentials))? {
-        return Ok(loaded);
-    }
-    let source = Source::find(location)?;
-    LoadedDocument::open(DocumentInput::new(&source.input).overlays(overlays), &Disk)
-        .map_err(|errors| source.shown(&format!("the document is invalid\n{errors}")))
 }

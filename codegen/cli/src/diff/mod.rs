@@ -13,12 +13,12 @@ mod text;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use counterpart_build::config::{InterfaceName, is_of_present_crate, with_names_of_crate};
+use counterpart_build::config::Inputs;
 use counterpart_build::verdict::{Breaks, Report};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_diagnostic::render;
 
-use crate::source::{Location, Source};
+use crate::source::{self, Location, Versions};
 use crate::{ExitStatus, report};
 use accepted::Accepted;
 pub(crate) use accepted::decode;
@@ -68,8 +68,8 @@ pub(crate) struct Diff {
     old_include: Vec<PathBuf>,
     /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
     ///
-    /// An action that selects nothing in either version gets a warning. The overlays in
-    /// `counterpart.toml` work differently: a revision gets them as they were in that revision.
+    /// An action that selects nothing in either version gets a warning. The flag replaces the
+    /// overlays in `counterpart.toml`, which a revision gets as they were in that revision.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
     /// File with the ids of changes that must not fail the command, and with exemptions.
@@ -147,23 +147,15 @@ impl From<Party> for Breaks {
 }
 
 pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
-    let Some(old) = arguments.old.as_deref() else {
+    if arguments.old.is_none() {
         anstream::print!("{}", rules::list(arguments.format)?);
         return Ok(ExitStatus::Success);
-    };
+    }
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
-    let old_includes =
-        if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
-    let at = |document, other, includes| Location {
-        document,
-        other,
-        includes,
-        overlays: &arguments.overlay,
-    };
-    let new = Source::find(at(arguments.new.as_deref(), Some(old), arguments.include.as_slice()))?;
-    let old = new.find_older(at(Some(old), arguments.new.as_deref(), old_includes.as_slice()))?;
-    let shown = |text: &str| new.shown(&old.shown(text));
-    let diff = compare(&old, &new).map_err(|error| shown(&error))?;
+    let versions = versions(arguments)?;
+    source::print_note(&[&versions.old, &versions.new]);
+    let shown = |text: &str| versions.shown(text);
+    let diff = versions.compare().map_err(|error| shown(&error))?;
 
     let print = |found: &Diagnostics, format| {
         use crate::arguments::Format::{Github, Text};
@@ -208,7 +200,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
         Format::Markdown => markdown::report(&findings),
         Format::Github => github::report(
             &findings,
-            github::NewVersion { path: &new.typed, sources: &diff.sources },
+            github::NewVersion { path: &versions.new.path, sources: &diff.sources },
         ),
         Format::Accepted => accepted::entries(&findings),
     };
@@ -218,6 +210,18 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     } else {
         ExitStatus::Success
     })
+}
+
+fn versions(arguments: &Diff) -> Result<Versions, String> {
+    let Diff { old, new, include, old_include, overlay, .. } = arguments;
+    let format = match arguments.format {
+        Format::Json => crate::arguments::Format::Json,
+        Format::Github => crate::arguments::Format::Github,
+        Format::Text | Format::Markdown | Format::Accepted => crate::arguments::Format::Text,
+    };
+    let at = |documents, include| Location::new(Inputs { documents, include, overlay }, format);
+    let old_include = if old_include.is_empty() { include } else { old_include };
+    Versions::find(at(old.as_slice(), old_include), at(new.as_slice(), include))
 }
 
 fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
@@ -236,17 +240,4 @@ fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
 
 fn date(text: &str) -> Result<Moment, &'static str> {
     Moment::parse(text).ok_or("expected a date such as 2030-01-31")
-}
-
-fn compare(old: &Source, new: &Source) -> Result<counterpart_build::Diff, String> {
-    let of_crate = [new, old].into_iter().find(|version| is_of_present_crate(&version.typed));
-    let builds = [old.build_to_compare(new), new.build_to_compare(old)];
-    let [old, new] = builds.map(|build| match of_crate {
-        Some(version) => with_names_of_crate(build, &version.typed),
-        None => build,
-    });
-    let released = InterfaceName::for_new_crate(new.language()?);
-    let interface = if of_crate.is_some() { InterfaceName::PRESENT } else { released }.into();
-    let [old, new] = [old, new].map(|build| build.interface(interface));
-    Ok(new.diff(&old)?)
 }

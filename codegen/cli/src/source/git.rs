@@ -4,11 +4,12 @@
 //! runs, and neither the index nor the working tree changes. Only the name of the revision can
 //! begin an argument of git, and it is checked first.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_build::{Build, Diagnostics, Include, Language, Sources};
-use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
+use counterpart_build::{Build, Diagnostics, Include, Language, Sources, config};
+use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace, normalize};
 
 use tempfile::TempDir;
 
@@ -49,12 +50,43 @@ impl Export {
         Ok(Self { revision: revision.to_owned(), tree, top, folder })
     }
 
-    /// Copies a contract with the files that it refers to, and returns its path in the copy.
-    pub(super) fn contract(&self, typed: &Path, includes: &[PathBuf]) -> Result<PathBuf, String> {
+    /// The path in the working tree that the path of an argument stands for. Nothing has to be
+    /// there.
+    pub(super) fn in_working_tree(
+        &self,
+        typed: &Path,
+        includes: &[PathBuf],
+    ) -> Result<PathBuf, String> {
         let path = self.locate(typed, includes).map_err(|error| self.failure(&error))?;
-        let path =
-            path.ok_or_else(|| format!("`{}` is outside the git repository", typed.display()))?;
-        match self.copy_contract(&path) {
+        let Some(path) = path else { return Ok(typed.to_owned()) };
+        if self.in_repository(typed).as_ref() == Some(&path) {
+            return Ok(typed.to_owned());
+        }
+        let top = config::relative(&self.top, Path::new("."))?;
+        Ok(Path::new(&top).join(path))
+    }
+
+    /// Copies each `counterpart.toml` of the revision. Returns its folder in the working tree and
+    /// in the copy. `known` is such a folder, which may be in a submodule.
+    pub(super) fn crates(&self, known: Option<&Path>) -> Result<Vec<(PathBuf, PathBuf)>, String> {
+        let entries = self.tree.root().list(&["-r"]).map_err(|error| self.failure(&error))?;
+        let files = entries.iter().map(|entry| Path::new(&entry.path));
+        let listed = files.filter(|path| path.ends_with(config::FILE)).filter_map(Path::parent);
+        let known = known.and_then(|folder| self.in_repository(folder));
+
+        let copy = |folder: &Path| {
+            self.copy(&folder.join(config::FILE)).map_err(|error| self.failure(&error))?;
+            let short = config::relative(&self.top.join(folder), Path::new("."))?;
+            Ok((normalize(Path::new(&short)), self.folder.path().join(folder)))
+        };
+        listed.chain(known.as_deref()).collect::<BTreeSet<_>>().into_iter().map(copy).collect()
+    }
+
+    /// Copies a contract with the files that it refers to, and returns its path in the copy.
+    pub(super) fn contract(&self, file: &Path, overlays: &[PathBuf]) -> Result<PathBuf, String> {
+        let outside = || format!("`{}` is outside the git repository", file.display());
+        let path = self.in_repository(file).ok_or_else(outside)?;
+        match self.copy_contract(&path, overlays) {
             Ok(true) => Ok(self.folder.path().join(path)),
             Ok(false) => Err(format!(
                 "`{}` does not exist in the revision `{}`; if it is new, there is nothing to \
@@ -129,7 +161,7 @@ impl Export {
     }
 
     /// Returns false if the revision has nothing at this path.
-    fn copy_contract(&self, path: &Path) -> io::Result<bool> {
+    fn copy_contract(&self, path: &Path, overlays: &[PathBuf]) -> io::Result<bool> {
         let copy = self.folder.path().join(path);
         match self.copy(path)? {
             Object::Missing => return Ok(false),
@@ -146,7 +178,7 @@ impl Export {
             Object::File(_) => {}
         }
         match Build::new(&copy).language() {
-            Ok(Language::OpenApi) => self.copy_references(&copy),
+            Ok(Language::OpenApi) => self.copy_references(&copy, overlays),
             Ok(Language::Crd) => {}
             _ => self.copy_protos(path, self.tree.root(), Path::new(""), Links::Follow)?,
         }
@@ -155,8 +187,12 @@ impl Export {
 
     /// Copies each file that the reader of documents opens. Problems are reported when it reads the
     /// copy.
-    fn copy_references(&self, document: &Path) {
+    fn copy_references(&self, document: &Path, overlays: &[PathBuf]) {
         let read = |file: &Path| {
+            // An overlay can add references, and need not be in the copy.
+            if overlays.iter().any(|overlay| overlay == file) {
+                return Disk.read(file, MAX_BYTES);
+            }
             let path =
                 file.strip_prefix(self.folder.path()).map_err(|_| io::ErrorKind::NotFound)?;
             self.copy(path)?;
@@ -164,7 +200,7 @@ impl Export {
         };
         Workspace::load_with_overlays(
             document,
-            &[],
+            overlays,
             &read,
             &mut Sources::default(),
             &mut Diagnostics::default(),

@@ -1,4 +1,4 @@
-//! Finds the contract of `check`, `diff`, `mock` and `conform`.
+//! Turns an argument into the contract that `check`, `publish`, `diff`, `mock` and `conform` read.
 //!
 //! | argument | contract |
 //! |---|---|
@@ -8,69 +8,108 @@
 //! | `https://…` | a download, by [`remote`] |
 //! | none, or `main:` | that of the project |
 //!
-//! The generator reads only files, so the others are copied to a temporary folder.
+//! The generator reads only files, so the others are copied to a temporary folder. The document of
+//! a crate gets the overlays, imports and options of that crate. `overlays` tells the user so, and
+//! `versions` makes the two contracts of `diff` comparable.
 
 mod git;
+mod overlays;
 mod tree;
+mod versions;
 
-use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, Config, Contract, Inputs, Side};
-use counterpart_build::{Build, DocumentInput, Include};
-use counterpart_document::load::MAX_BYTES;
+use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, Owner, Unreadable};
+use counterpart_build::{Build, DocumentInput, Include, Language, LoadedDocument};
+use counterpart_document::load::{Disk, MAX_BYTES};
 use tempfile::TempDir;
 
 use self::git::Export;
+use self::overlays::SavedOverlays;
+pub(crate) use self::overlays::print_note;
 pub(crate) use self::tree::top_of_repository;
+pub(crate) use self::versions::Versions;
+use crate::arguments::Format;
+use crate::remote::{self, Credentials, Download};
 use crate::temporary::temporary_folder;
-use crate::{project, remote};
+use crate::{project, report};
 
 /// The arguments that name a contract.
 #[derive(Clone, Copy)]
 pub(crate) struct Location<'a> {
-    pub(crate) document: Option<&'a Path>,
-    /// The other argument of `diff`, whose path `REVISION:` takes.
-    pub(crate) other: Option<&'a Path>,
-    pub(crate) includes: &'a [PathBuf],
-    pub(crate) overlays: &'a [PathBuf],
+    pub(crate) inputs: Inputs<'a>,
+    /// The crate to read the contract with, whatever its interface. Otherwise one is looked for.
+    pub(crate) owner: Option<&'a Owner>,
+    pub(crate) credentials: Option<&'a Credentials<'a>>,
+    /// The format in which a mistake in a `counterpart.toml` is reported.
+    pub(crate) format: Format,
 }
 
-/// A contract, as files that a [`Build`] can read.
+impl<'a> Location<'a> {
+    pub(crate) fn new(inputs: Inputs<'a>, format: Format) -> Self {
+        Self { inputs, owner: None, credentials: None, format }
+    }
+
+    fn with_documents(self, documents: &'a [PathBuf]) -> Self {
+        Self { inputs: Inputs { documents, ..self.inputs }, ..self }
+    }
+}
+
+/// A contract: its files, overlays and imports, and the options of its crate.
 pub(crate) struct Source {
-    pub(crate) input: PathBuf,
-    /// The path as the user knows it, also for a revision.
-    pub(crate) typed: PathBuf,
-    includes: Vec<PathBuf>,
-    pub(crate) overlays: Vec<PathBuf>,
-    /// Set if the overlays are the project's, and so part of a revision, unlike typed ones.
-    has_saved_overlays: bool,
+    pub(crate) files: Contract,
+    /// The path of the first file in the working tree, also for a revision.
+    pub(crate) path: PathBuf,
+    pub(crate) owner: Option<Owner>,
+    role: Role,
+    saved_overlays: Vec<SavedOverlays>,
     copy: Option<TemporaryCopy>,
 }
 
-/// The folder in which the input is. It is removed on drop.
+/// What a contract is to its crate.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    /// The contract of the project, which no argument names.
+    Project,
+    /// A named document that is read as its crate reads it.
+    Document,
+    /// The `openapi.json` that the crate has generated.
+    Finished,
+    /// A named document without a crate, or of one with an earlier interface. The commands were
+    /// released without regard to those.
+    Foreign,
+}
+
+impl Role {
+    fn of(location: Location<'_>, owner: Option<&Owner>) -> Self {
+        let Some(document) = location.inputs.documents.first() else { return Self::Project };
+        match owner {
+            Some(owner) if owner.has_generated(document) => Self::Finished,
+            Some(owner) if owner.options.is_present() || location.owner.is_some() => Self::Document,
+            _ => Self::Foreign,
+        }
+    }
+
+    /// Returns true if the overlays and imports of the crate apply.
+    fn is_input_of_crate(self) -> bool {
+        matches!(self, Self::Project | Self::Document)
+    }
+}
+
+/// The folder in which the files are. It is removed on drop.
 struct TemporaryCopy {
     folder: TempDir,
     /// Stands for the folder in messages: `main:`, or `https://example.com/`.
     prefix: String,
-    is_download: bool,
+    download: Option<Download>,
 }
 
 impl Source {
     pub(crate) fn find(location: Location<'_>) -> Result<Self, String> {
-        Self::find_with(location, false)
-    }
-
-    /// Finds an older version of this contract, which gets its overlays.
-    pub(crate) fn find_older(&self, location: Location<'_>) -> Result<Self, String> {
-        Self::find_with(Location { overlays: &self.overlays, ..location }, self.has_saved_overlays)
-    }
-
-    fn find_with(location: Location<'_>, has_saved_overlays: bool) -> Result<Self, String> {
-        let Location { includes, overlays, .. } = location;
-        let Some(argument) = location.document else { return Self::of_project(location) };
+        let Inputs { documents, include, .. } = location.inputs;
+        let [argument] = documents else { return Self::in_working_tree(location) };
 
         if let Some((revision, path)) = revision_and_path(argument) {
             let has_port =
@@ -81,164 +120,227 @@ impl Source {
                     "`{revision}` is no git revision; for a URL, write `http://{text}`"
                 ));
             }
+            let path = (!path.is_empty()).then(|| PathBuf::from(path));
+            return Self::in_revision(location.with_documents(path.as_slice()), revision);
+        }
 
-            let path = Some(Path::new(path)).filter(|_| !path.is_empty());
-            let mut source = match path.or_else(|| path_in(location.other?)) {
-                Some(path) => Self::new(path, includes, overlays),
-                None => Self::of_project(location)?,
+        let url = remote::url_of(argument)?;
+        if url.is_none() && !is_pipe(argument) {
+            let is_missing = !located(argument, include).exists();
+            return match argument.to_str() {
+                Some(name) if is_missing && git::tree_of(name).is_some() => Err(format!(
+                    "`{name}` is no file; for the git revision, write `{name}:` or `{name}:PATH`"
+                )),
+                _ => Self::in_working_tree(location),
             };
-            source.has_saved_overlays |= has_saved_overlays;
-            return source.in_revision(revision);
         }
 
-        let is_included = |include: &PathBuf| {
-            Include::new(include).locate(argument).is_some_and(|path| path.exists())
-        };
-        let is_missing = !argument.exists() && !includes.iter().any(is_included);
-        let mut source = Self::new(argument, includes, overlays);
-        if let Some(url) = remote::url_of(argument)? {
-            let folder = new_folder()?;
-            source.input = remote::copy(&url, folder.path())?;
-            let prefix = url.origin().ascii_serialization() + "/";
-            source.copy = Some(TemporaryCopy { folder, prefix, is_download: true });
-        } else if is_pipe(argument) {
-            let folder = new_folder()?;
-            source.input = copy_pipe(argument, folder.path())
+        let owners = Vec::from_iter(location.owner.cloned());
+        let mut source = Self::new(location, Role::of(location, location.owner), owners)?;
+        let folder = new_folder()?;
+        let (prefix, download) = if let Some(url) = url {
+            let overlays = &source.files.overlays;
+            let download = Download::new(&url, folder.path(), overlays, location.credentials)?;
+            source.files.first = download.file();
+            (url.origin().ascii_serialization() + "/", Some(download))
+        } else {
+            source.files.first = copy_pipe(argument, folder.path())
                 .map_err(|error| format!("`{}` cannot be read: {error}", argument.display()))?;
-            let prefix = argument.with_file_name("").display().to_string();
-            source.copy = Some(TemporaryCopy { folder, prefix, is_download: false });
-        } else if let Some(name) =
-            argument.to_str().filter(|name| is_missing && git::tree_of(name).is_some())
-        {
-            return Err(format!(
-                "`{name}` is no file; for the git revision, write `{name}:` or `{name}:PATH`"
-            ));
-        }
-        Ok(source)
-    }
-
-    /// The build of `check`.
-    pub(crate) fn build_to_inspect(&self) -> Result<Build, String> {
-        let documents = std::slice::from_ref(&self.input);
-        let inputs = Inputs { documents, include: &self.includes, overlay: &self.overlays };
-        if self.copy.is_none() {
-            return config::for_inspection(inputs);
-        }
-        let build = config::for_inspection_of_copy(inputs, &self.typed, self.has_saved_overlays)?;
-        Ok(self.confined(build))
-    }
-
-    /// The build of one of two versions. With `-I old -I new`, each version only gets the folder
-    /// that it is in; otherwise both would take their imports from the first one.
-    pub(crate) fn build_to_compare(&self, other: &Self) -> Build {
-        let contains = |folder: &Path, version: &Self| {
-            let paths = Include::new(folder)
-                .folder()
-                .join(".")
-                .canonicalize()
-                .ok()
-                .zip(version.input.canonicalize().ok());
-            paths.is_some_and(|(folder, input)| input.starts_with(folder))
+            (argument.with_file_name("").display().to_string(), None)
         };
-        let has_own_root =
-            self.input.is_dir() || self.includes.iter().any(|folder| contains(folder, self));
-        let is_foreign =
-            |folder: &Path| has_own_root && contains(folder, other) && !contains(folder, self);
-        let build = self
-            .includes
-            .iter()
-            .filter(|folder| !is_foreign(folder))
-            .fold(Build::new(&self.input), Build::include);
-        self.confined(self.overlays.iter().fold(build, Build::overlay))
+        Ok(Self { copy: Some(TemporaryCopy { folder, prefix, download }), ..source })
     }
 
-    /// The input of `mock` and `conform`. They read a URL with [`remote::load`] instead, which also
-    /// resolves its `servers`.
-    pub(crate) fn input_for_tools(&self) -> DocumentInput {
-        let input = DocumentInput::new(&self.input).includes(&self.includes);
-        input.overlays(&self.overlays).interface(config::interface_for_tools(&self.typed))
+    /// Like [`find`](Self::find), but takes each argument for a file or folder.
+    pub(crate) fn in_working_tree(location: Location<'_>) -> Result<Self, String> {
+        let owners = owners_in_working_tree(location)?;
+        Self::new(location, Role::of(location, owners.first()), owners)
+    }
+
+    /// The build of `check` and `publish`.
+    pub(crate) fn build_to_inspect(&self) -> Result<Build, String> {
+        let build = config::for_inspection(self.build(&self.files)?, self.options())?;
+        // The published versions of the working tree do not belong to a copy.
+        Ok(if self.copy.is_some() { build.published(Vec::new()) } else { build })
+    }
+
+    /// The contract of `mock` and `conform`.
+    pub(crate) fn load(&self) -> Result<LoadedDocument, String> {
+        let loaded = match self.download() {
+            Some(_) if !self.files.includes.is_empty() => {
+                return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
+            }
+            Some(download) => download.load(&self.files.overlays),
+            None => LoadedDocument::open(self.input()?, &Disk),
+        };
+        loaded.map_err(|errors| self.refusal(&errors))
+    }
+
+    /// What [`load`](Self::load) reads, for a caller that reads it again after a change. It does
+    /// not suit a [`download`](Self::download), whose references must stay in its copy.
+    pub(crate) fn input(&self) -> Result<DocumentInput, String> {
+        let Contract { first, others, includes, overlays, .. } = &self.files;
+        if !others.is_empty() {
+            return Err(project::several_documents(std::iter::once(first).chain(others)));
+        }
+        let mut input = DocumentInput::new(first).includes(includes).overlays(overlays);
+        if self.present_options().is_some() {
+            input = input.interface(InterfaceName::PRESENT.into());
+        }
+        Ok(input)
+    }
+
+    pub(crate) fn download(&self) -> Option<&Download> {
+        self.copy.as_ref()?.download.as_ref()
+    }
+
+    /// The message for a contract that cannot be loaded. Detecting the language reads the whole
+    /// file again, so it only happens after a failure.
+    pub(crate) fn refusal(&self, errors: &str) -> String {
+        self.shown(&match self.files.build().language() {
+            Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
+            Ok(language) => format!(
+                "this command needs an OpenAPI document or protos, and does not support {language}"
+            ),
+            Err(error) => error.into(),
+        })
     }
 
     /// Replaces the paths of the temporary copy in a text by the names that the user knows.
     pub(crate) fn shown(&self, text: &str) -> String {
         let Some(TemporaryCopy { folder, prefix, .. }) = &self.copy else { return text.to_owned() };
-
-        // Paths below the current folder can be relative.
-        let current = Path::new(".").canonicalize().unwrap_or_default();
-        let spellings =
-            [folder.path(), folder.path().strip_prefix(current).unwrap_or(folder.path())];
-        let replace =
-            |text: String, form: &Path| text.replace(&form.join("").display().to_string(), prefix);
-        spellings.into_iter().fold(text.to_owned(), replace)
+        with_prefix(text, folder.path(), prefix)
     }
 
-    fn new(path: &Path, includes: &[PathBuf], overlays: &[PathBuf]) -> Self {
-        Self {
-            input: path.to_owned(),
-            typed: path.to_owned(),
-            includes: includes.to_vec(),
-            overlays: overlays.to_vec(),
-            has_saved_overlays: false,
-            copy: None,
-        }
-    }
-
-    /// The only contract of the project, or that of the crate in the current folder.
-    fn of_project(location: Location<'_>) -> Result<Self, String> {
-        let inputs =
-            Inputs { documents: &[], include: location.includes, overlay: location.overlays };
-        let folders = match project::generated_crates() {
-            Some(crates) => crates.into_iter().map(|saved| saved.folder).collect(),
-            None => vec![PathBuf::new()],
+    /// `owners` has the crate to read the contract with first.
+    fn new(location: Location<'_>, role: Role, owners: Vec<Owner>) -> Result<Self, String> {
+        let saved_overlays = SavedOverlays::of_owners(&owners, role, location.inputs.overlay);
+        let owner = owners.into_iter().next();
+        let files = match owner.as_ref().filter(|_| role.is_input_of_crate()) {
+            Some(owner) => Contract::of_owner(location.inputs, owner),
+            None => Contract::new(location.inputs, &Config::default(), Path::new("")),
         };
-
-        let mut found = BTreeMap::new();
-        for folder in folders {
-            // A file of shared schemas has no operations.
-            let saved = Config::read(&folder)?.filter(|saved| saved.only != Some(Side::Types));
-            let contract = saved.and_then(|saved| Contract::new(inputs, &saved, &folder));
-            let Some(contract) = contract else { continue };
-            for document in contract.build().inputs() {
-                let path = config::relative(&project::normalized(&document), Path::new("."))?;
-                let mut source =
-                    Self::new(Path::new(&path), &contract.includes, &contract.overlays);
-                source.has_saved_overlays = location.overlays.is_empty();
-                found.entry(path).or_insert(source);
-            }
-        }
-
-        if found.len() > 1 {
-            let names = found.into_keys().collect::<Vec<_>>().join("`, `");
-            return Err(format!("the project has several documents; name one of `{names}`"));
-        }
-        let only = found.into_values().next();
-        Ok(only.ok_or("name a document, or run this in a project from `counterpart init`")?)
+        let files =
+            files.ok_or("name a document, or run this in a project from `counterpart init`")?;
+        Ok(Self { path: files.first.clone(), files, owner, role, saved_overlays, copy: None })
     }
 
-    fn in_revision(mut self, revision: &str) -> Result<Self, String> {
+    /// A revision has its own `counterpart.toml`. If that is not committed yet, the one of the
+    /// working tree names the files.
+    fn in_revision(location: Location<'_>, revision: &str) -> Result<Self, String> {
         let export = Export::new(revision, new_folder()?)?;
-        let input = export.contract(&self.typed, &self.includes)?;
-        let copied = |include: &PathBuf| {
-            let include = Include::new(include);
-            export.include(include.folder()).map(|folder| include.argument_for(&folder))
-        };
-        let includes = self.includes.iter().map(copied).collect::<Result<_, _>>()?;
-        if self.has_saved_overlays {
-            let saved = self.overlays.iter().filter_map(|path| export.overlay(path).transpose());
-            self.overlays = saved.collect::<Result<_, _>>()?;
-        }
-
         let prefix = format!("{revision}:");
-        let copy = TemporaryCopy { folder: export.folder, prefix, is_download: false };
-        Ok(Self { input, includes, copy: Some(copy), ..self })
+        let Inputs { documents, include, .. } = location.inputs;
+        let named = documents.first().map(|path| export.in_working_tree(path, include));
+        let named = named.transpose()?;
+        let location = location.with_documents(named.as_slice());
+
+        let current = owners_in_working_tree(location)?;
+        let crates = export.crates(current.first().map(|owner| owner.folder.as_path()))?;
+        let shown = |text: &str| with_prefix(text, export.folder.path(), &prefix);
+        let committed = owners_in_revision(named.as_deref(), current.first(), &crates)
+            .map_err(|error| report::unreadable(error, location.format, &shown))?;
+
+        // Both versions of a document are read in the same way, even if its interface has changed.
+        let role = Role::of(location, current.first().or(committed.first()));
+        let mut source =
+            Self::new(location, role, if committed.is_empty() { current } else { committed })?;
+        source.take_overlays_from(&export)?;
+        let files = &mut source.files;
+        for path in std::iter::once(&mut files.first).chain(&mut files.others) {
+            *path = export.contract(path, &files.overlays)?;
+        }
+        for argument in &mut files.includes {
+            let include = Include::new(argument);
+            *argument = include.argument_for(&export.include(include.folder())?);
+        }
+
+        let copy = TemporaryCopy { folder: export.folder, prefix, download: None };
+        Ok(Self { copy: Some(copy), ..source })
     }
 
-    fn confined(&self, build: Build) -> Build {
-        match &self.copy {
-            Some(copy) if copy.is_download => build.confined_to(copy.folder.path()),
-            _ => build,
+    /// The options with which the contract is read.
+    fn options(&self) -> Option<&Config> {
+        let options = self.owner.as_ref().map(|owner| &owner.options);
+        options.filter(|options| self.role.is_input_of_crate() || options.is_present())
+    }
+
+    fn present_options(&self) -> Option<&Config> {
+        self.options().filter(|options| options.is_present())
+    }
+
+    /// A build without options, for these files of the contract.
+    fn build(&self, files: &Contract) -> Result<Build, String> {
+        let Some(copy) = &self.copy else { return Ok(files.build()) };
+        // The shared schemas of the working tree do not belong to a copy.
+        let build = Contract { extern_schemas: Vec::new(), ..files.clone() }.build();
+        match &copy.download {
+            Some(download) => download.complete().map(|()| build.confined_to(copy.folder.path())),
+            None => Ok(build),
         }
     }
+}
+
+/// The crates of a contract in the working tree.
+fn owners_in_working_tree(location: Location<'_>) -> Result<Vec<Owner>, String> {
+    if let Some(owner) = location.owner {
+        return Ok(vec![owner.clone()]);
+    }
+    let Some(document) = location.inputs.documents.first() else {
+        return project::owners_of_contract(location.format);
+    };
+
+    let owners = config::owners_in_workspace(&located(document, location.inputs.include))
+        .map_err(|error| report::unreadable(error, location.format, &str::to_owned))?;
+    if owners.is_empty()
+        && project::nearest_manifest(Path::new(".")).is_some()
+        && let Err(reason) = config::search_crates(Path::new("."))
+    {
+        anstream::eprintln!("warning: the document's crate cannot be looked for: {reason}");
+    }
+    Ok(owners)
+}
+
+/// The crates of a named document, or else of the project's contract, among those of a revision.
+/// `current` is the crate in the working tree, and `crates` is from [`Export::crates`].
+fn owners_in_revision(
+    named: Option<&Path>,
+    current: Option<&Owner>,
+    crates: &[(PathBuf, PathBuf)],
+) -> Result<Vec<Owner>, Unreadable> {
+    let saved = current.map(Owner::documents).unwrap_or_default();
+    let Some(document) = named.or(saved.first().map(PathBuf::as_path)) else {
+        return Ok(Vec::new());
+    };
+    let is_current = |folder: &PathBuf| current.is_some_and(|owner| owner.folder == *folder);
+
+    let candidates = crates.iter().map(|(folder, copy)| (folder.clone(), Config::read(copy)));
+    let mut owners = config::owners(document, candidates)?;
+    owners.sort_by_key(|owner| !is_current(&owner.folder));
+    // The project's document may have had another name.
+    if let Some((folder, copy)) = crates.iter().find(|(folder, _)| is_current(folder))
+        && owners.is_empty()
+        && named.is_none()
+    {
+        owners.extend(Config::read(copy)?.map(|options| Owner::new(folder, options)));
+    }
+    Ok(owners)
+}
+
+/// As with `protoc`, the path of a proto can be relative to an include folder.
+fn located(argument: &Path, includes: &[PathBuf]) -> PathBuf {
+    let build = includes.iter().fold(Build::new(argument), Build::include);
+    build.inputs().pop().unwrap_or_default()
+}
+
+/// Replaces a folder in the paths of a text.
+fn with_prefix(text: &str, folder: &Path, prefix: &str) -> String {
+    // Paths below the current folder can be relative.
+    let current = Path::new(".").canonicalize().unwrap_or_default();
+    let spellings = [folder, folder.strip_prefix(current).unwrap_or(folder)];
+    let replace =
+        |text: String, form: &Path| text.replace(&form.join("").display().to_string(), prefix);
+    spellings.into_iter().fold(text.to_owned(), replace)
 }
 
 /// Splits `main:openapi.yaml`. A file of this name wins, and URLs and Windows drives are no
@@ -275,11 +377,4 @@ fn new_folder() -> Result<TempDir, String> {
         std::fs::create_dir(folder.path().join(".git")).map(|()| folder)
     };
     create().map_err(|error| format!("a temporary folder cannot be created: {error}"))
-}
-
-/// The path that an argument has in the project, whatever its revision.
-fn path_in(argument: &Path) -> Option<&Path> {
-    let path = revision_and_path(argument).map_or(argument, |(_, path)| Path::new(path));
-    let is_elsewhere = remote::is_url(argument) || is_pipe(argument);
-    (!is_elsewhere && !path.as_os_str().is_empty()).then_some(path)
 }

@@ -1,6 +1,7 @@
 //! Tests that run the command `counterpart`.
 
 mod advice;
+mod before_init;
 mod check;
 mod command;
 mod conform;
@@ -19,7 +20,9 @@ mod progenitor;
 mod protos;
 mod remote;
 mod reserved_names;
+mod same_contract;
 mod sdk;
+mod selections;
 mod shared_types;
 mod swagger;
 mod terminal;

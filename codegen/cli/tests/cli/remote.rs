@@ -16,15 +16,15 @@ use crate::workspace::run;
 const HEAD: &str = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0 }\n";
 
 /// A server with fixed responses.
-struct Site {
-    url: String,
+pub(crate) struct Site {
+    pub(crate) url: String,
     /// The head of each request, in lower case.
     requests: Arc<Mutex<Vec<String>>>,
 }
 
 impl Site {
     /// Each page has a request target, a status with any header fields below it, and a body.
-    fn start(pages: &[[&str; 3]]) -> Self {
+    pub(crate) fn start(pages: &[[&str; 3]]) -> Self {
         let pages: Vec<[String; 3]> = pages.iter().map(|page| page.map(str::to_owned)).collect();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let site = Self {
@@ -52,7 +52,7 @@ impl Site {
         site
     }
 
-    fn has_seen(&self, text: &str) -> bool {
+    pub(crate) fn has_seen(&self, text: &str) -> bool {
         self.requests.lock().unwrap().iter().any(|head| head.contains(text))
     }
 }
@@ -71,14 +71,17 @@ fn mocked<const N: usize>(arguments: &[&str], targets: [&str; N]) -> [String; N]
         .stderr(Stdio::piped());
     let mut program = Program::start(&mut command);
     let address = program.read_address().unwrap();
-    targets.map(|target| {
-        let mut connection = TcpStream::connect(&address).unwrap();
-        let mut response = String::new();
-        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
-            .unwrap();
-        connection.read_to_string(&mut response).unwrap();
-        response
-    })
+    targets.map(|target| get(&address, target))
+}
+
+/// The whole response of a server to `GET` with this target.
+pub(crate) fn get(address: &str, target: &str) -> String {
+    let mut connection = TcpStream::connect(address).unwrap();
+    let mut response = String::new();
+    write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+        .unwrap();
+    connection.read_to_string(&mut response).unwrap();
+    response
 }
 
 #[test]
@@ -220,6 +223,29 @@ fn check_and_diff_read_a_url_with_its_references() {
     assert!(printed.contains("does not exist"), "{printed}");
     let printed = run(&local, &format!("check {url}/guarded"), 2);
     assert!(printed.contains("secret.yaml` cannot be loaded: the server asks"), "{printed}");
+}
+
+#[test]
+fn the_references_of_a_redirected_file_start_at_its_new_url() {
+    let (paths, schemas) = DOCUMENT.split_once("components:\n  schemas:\n").unwrap();
+    let document = paths.replace("#/components/schemas/Pet", "n.json");
+    let local = crate::command::folder("remote-redirect");
+
+    for reference in [r#"{"$ref": "base.yaml#/Pet"}"#, r#"{"$ref": ".\/base.yaml#/Pet"}"#] {
+        let site = Site::start(&[
+            ["/api/openapi.yaml", "200 OK", &document],
+            ["/api/n.json", "302 Found\r\nLocation: /new/n.json", ""],
+            ["/api/base.yaml", "200 OK", schemas],
+            ["/new/n.json", "200 OK", reference],
+            ["/new/base.yaml", "200 OK", &schemas.replace("40 }", "9 }")],
+        ]);
+        let url = format!("{}/api/openapi.yaml", site.url);
+
+        let printed = run(&local, &format!("diff {url} openapi.yaml"), 1);
+        assert!(printed.contains("maximum length changed from 9 to 40"), "{printed}");
+        let [served] = mocked(&[&url], ["/openapi.json"]);
+        assert!(served.replace(' ', "").contains("\"maxLength\":9"), "{served}");
+    }
 }
 
 #[test]

@@ -65,6 +65,16 @@ fn each_form_of_a_file_of_schemas_gives_a_crate_without_warnings() {
 }
 
 #[test]
+fn a_crate_of_types_accepts_the_formats_of_its_contracts() {
+    let folder = project("shared-formats", "", "");
+    let options =
+        "document = '../common.yaml'\nonly = 'types'\ninterface = 'v4'\nformats.decimal = 'f64'";
+    write_if_changed(&folder.join("counterpart.toml"), options);
+    run(&folder, "check", 0);
+    run(&folder, "generate", 0);
+}
+
+#[test]
 fn fingerprints_differ_for_the_types_that_an_option_changes() {
     let cases = [
         ("interface = 'v2'", [true, true]),

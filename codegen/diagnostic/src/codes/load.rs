@@ -58,6 +58,9 @@ crate::code::codes! {
     /// ```yaml
     /// $ref: schemas/Bundle.yaml
     /// ```
+    ///
+    /// A `counterpart.toml` with invalid syntax, an unknown key or a wrong value cannot be read
+    /// either.
     FILE = "CP0010" "file cannot be read";
     /// Documents must be encoded as UTF-8. This file contains other bytes: it was probably saved as
     /// UTF-16, or in an 8-bit encoding such as Latin-1.

@@ -368,8 +368,8 @@ crate::code::codes! {
     /// The generator also finds invalid patterns, durations, times and time zones. The types of
     /// `dyn(x)`, and of the contents of a `Struct` or an `Any`, are only known with the request.
     ///
-    /// `counterpart check` finds these faults in the protos of a crate. A proto without a crate is
-    /// read with an earlier interface, so its expressions are only reported as not enforced
+    /// `counterpart check` finds these faults in the protos of a crate. For such a fault in a proto
+    /// without a crate, it only reports that the expressions are not enforced
     /// (CP5063).
     ///
     /// These functions exist:

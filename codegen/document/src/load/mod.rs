@@ -31,6 +31,8 @@ mod yaml;
 pub use document::{Document, Identity, NodeId};
 pub use files::{Disk, Files};
 pub use node::{Items, Kind, Member, Members, Node};
+#[doc(hidden)]
+pub use reference::{normalize, with_base};
 pub use stream::yaml_documents;
 pub use version::Version;
 pub(crate) use workspace::Lookup;

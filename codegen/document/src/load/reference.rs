@@ -1,6 +1,9 @@
 //! The parts of a reference: a file or URI, and a fragment.
 
 use super::node::Node;
+use super::{Format, parse};
+use counterpart_diagnostic::{Diagnostics, Sources};
+use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 /// The part before `#`.
@@ -48,6 +51,34 @@ pub(super) fn is_reference(node: Node<'_>) -> bool {
     }
 }
 
+/// Puts a folder such as `/new/` before each relative reference in the text of a file, so that the
+/// file can be read in another place. A text that is no document stays as it is.
+pub fn with_base(name: &str, text: &str, folder: &str) -> String {
+    let mut sources = Sources::default();
+    let id = sources.add(name, text);
+    let document = parse(id, sources.get(id), Format::of(name, text), &mut Diagnostics::default());
+
+    let start = |node: Node<'_>| {
+        let value = node.as_str()?;
+        let Base::File(file) = Reference::parse(value).base else { return None };
+        // A discriminator can also map to the name of a component.
+        let is_name = node.key() != Some("$ref") && !value.contains(['.', '/']);
+        // A file whose name is written with escapes begins after the quote.
+        let offset = node.written().find(file).unwrap_or(1);
+        (!is_name && !file.starts_with('/')).then_some(node.span().start as usize + offset)
+    };
+    let references = document.iter().flat_map(|document| document.nodes());
+    // An alias has the place of its anchor.
+    let starts: BTreeSet<usize> =
+        references.filter(|node| is_reference(*node)).filter_map(start).collect();
+
+    let mut moved = text.to_owned();
+    for start in starts.into_iter().rev().filter(|start| text.is_char_boundary(*start)) {
+        moved.insert_str(start, folder);
+    }
+    moved
+}
+
 /// Returns `true` if a text begins with a URI scheme. A single letter before the colon is a Windows
 /// drive.
 pub(crate) fn has_scheme(text: &str) -> bool {
@@ -66,7 +97,7 @@ pub(crate) fn join(referrer: &Path, file: &str) -> PathBuf {
 }
 
 /// Removes `.` and `..` from a path, as far as possible without the file system.
-pub(crate) fn normalize(path: &Path) -> PathBuf {
+pub fn normalize(path: &Path) -> PathBuf {
     let mut normal = PathBuf::new();
     for component in path.components() {
         match component {

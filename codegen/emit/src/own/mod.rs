@@ -15,7 +15,7 @@ mod secrets;
 pub(crate) mod shared;
 
 pub use imports::{SchemaCrate, shared_types};
-pub use refusals::refused_choices;
+pub use refusals::{refused_choices, unknown_choices};
 pub(crate) use schemas::with_choices;
 pub use secrets::secret_aliases;
 pub(crate) use secrets::shows_secret;

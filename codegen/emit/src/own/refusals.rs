@@ -10,10 +10,8 @@ use super::schemas::{deriving, named};
 use super::{Own, needs_view, with_choices};
 use crate::options::Settings;
 
-/// A message for each of the user's types and derives that the contract has no place for. If there
-/// is one, the files of [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not
-/// compile.
-pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
+/// A message for each of the user's types and derives whose schema the contract lacks.
+pub fn unknown_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
     let types = &contract.types;
     let schemas = types.iter().filter(|(_, definition)| definition.has_name());
     let schemas: Vec<&str> = schemas.map(|(_, definition)| definition.name.wire.as_str()).collect();
@@ -22,11 +20,23 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
         let hint = nearest.map(|found| format!("; did you mean `{found}`?")).unwrap_or_default();
         format!("the generated code has no schema `{name}`{hint}")
     };
+
     let chosen = with_choices(contract, settings);
-    let mut messages = Vec::new();
+    let replaced = settings.schema_types.keys().filter(|name| named(types, name).is_empty());
+    let derived =
+        settings.schema_derives.keys().filter(|name| deriving(&chosen.types, name).is_empty());
+    replaced.chain(derived).map(|name| unknown(name)).collect()
+}
+
+/// A message for each of the user's types and derives that the contract has no place for. If there
+/// is one, the files of [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not
+/// compile.
+pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
+    let types = &contract.types;
+    let chosen = with_choices(contract, settings);
+    let mut messages = unknown_choices(contract, settings);
     for name in settings.schema_types.keys() {
         let ids = named(types, name);
-        messages.extend(ids.is_empty().then(|| unknown(name)));
         let reason = ids.iter().find_map(|id| irreplaceable(types, *id));
         messages
             .extend(reason.map(|reason| {
@@ -35,7 +45,6 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
     }
     for name in settings.schema_derives.keys() {
         let ids = deriving(&chosen.types, name);
-        messages.extend(ids.is_empty().then(|| unknown(name)));
         if ids.iter().any(|id| !is_declared(&chosen.types, *id)) {
             messages.push(format!(
                 "the schema `{name}` is an alias of another type, so it cannot have derives"

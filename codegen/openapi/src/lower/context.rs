@@ -29,6 +29,9 @@ pub(super) struct Reported;
 
 pub(super) struct Lowering<'a> {
     pub(super) resolver: &'a Resolver<'a>,
+    /// For parts outside the selection. A resolver reports a broken reference only once, so they
+    /// must not use up the report that a selected operation needs.
+    silent: Resolver<'a>,
     pub(super) root: Node<'a>,
     pub(super) schemas: Schemas<'a>,
     pub(super) diagnostics: Diagnostics,
@@ -45,6 +48,7 @@ impl<'a> Lowering<'a> {
         let version = resolver.version();
         Self {
             resolver,
+            silent: Resolver::new(resolver.workspace(), version),
             root,
             schemas: Schemas::with_patterns(resolver, root, version, patterns, &options),
             diagnostics: Diagnostics::default(),
@@ -62,6 +66,23 @@ impl<'a> Lowering<'a> {
 
     pub(super) fn follow(&mut self, node: Node<'a>) -> Option<Resolved<'a>> {
         self.resolver.follow(node, Position::Object, &mut self.diagnostics)
+    }
+
+    /// Follows references in a part that a selection may omit. With a selection, a broken one is
+    /// only reported if the part is lowered later.
+    pub(super) fn survey(&mut self, node: Node<'a>, position: Position) -> Option<Resolved<'a>> {
+        if self.options.selection.is_empty() {
+            return self.resolver.follow(node, position, &mut self.diagnostics);
+        }
+        self.silent.follow(node, position, &mut Diagnostics::default())
+    }
+
+    /// Returns true if a path item is a broken reference that the selection does without. One with
+    /// tags cannot, since the missing operations may have them. A missing name is an error anyway.
+    pub(super) fn is_unused_and_broken(&mut self, item: Node<'a>) -> bool {
+        let selection = &self.options.selection;
+        let has_only_names = selection.tags.is_empty() && !selection.is_empty();
+        has_only_names && self.survey(item, Position::PathItem).is_none()
     }
 
     /// Follows references to an object. Reports any other value.

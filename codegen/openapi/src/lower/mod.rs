@@ -81,6 +81,8 @@ pub struct Options {
     pub schema_files: Vec<SourceId>,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
+    /// True if a property whose schemas contradict each other is kept, as for a tolerant client.
+    pub reconciles_properties: bool,
     // `legacy.rs` translates these flags into differences.
     #[doc(hidden)]
     pub has_webhooks: bool,

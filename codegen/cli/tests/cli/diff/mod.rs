@@ -11,7 +11,7 @@ mod openapi;
 mod properties;
 mod proto;
 mod pull_requests;
-mod revisions;
+pub(crate) mod revisions;
 mod sources;
 
 use std::path::{Path, PathBuf};
@@ -38,7 +38,7 @@ fn folder_with(files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-fn write(folder: &Path, files: &[(&str, &str)]) {
+pub(crate) fn write(folder: &Path, files: &[(&str, &str)]) {
     for (path, content) in files {
         std::fs::create_dir_all(folder.join(path).parent().unwrap()).unwrap();
         std::fs::write(folder.join(path), content).unwrap();

@@ -8,7 +8,7 @@ use super::{folder_with, pets, report, run, write};
 
 const PET: &str = "{ type: string, maxLength: 9 }";
 
-fn git(folder: &Path, line: &str) {
+pub(crate) fn git(folder: &Path, line: &str) {
     let mut command = Command::new("git");
     command
         .args(["-c", "user.name=Test", "-c", "user.email=test@example.com"])
@@ -18,13 +18,13 @@ fn git(folder: &Path, line: &str) {
     assert!(output.status.success(), "git {line}: {}", String::from_utf8_lossy(&output.stderr));
 }
 
-fn commit(folder: &Path) {
+pub(crate) fn commit(folder: &Path) {
     git(folder, "add --all");
     git(folder, "commit --quiet --allow-empty --message change");
 }
 
 /// A repository with these files on the branch `main`.
-pub(super) fn repository(files: &[(&str, &str)]) -> PathBuf {
+pub(crate) fn repository(files: &[(&str, &str)]) -> PathBuf {
     let folder = folder_with(files);
     git(&folder, "init --quiet --initial-branch main");
     commit(&folder);

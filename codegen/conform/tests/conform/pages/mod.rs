@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use counterpart_build::LoadedDocument;
-use counterpart_build::config::SavedPages;
+use counterpart_build::config::{Owner, SavedPages};
 use counterpart_conform::http::{
     Calls, Check, Client, Document, Format, Options, Outcome, PageCheck, Report,
 };
@@ -30,7 +30,7 @@ fn checks(name: &str, url: &str, (document, rule): (&str, &str), options: Option
     std::fs::write(&file, format!("interface = 'v4'\n[[pages]]\n{rule}")).unwrap();
     let files = |_: &Path| Ok(document.as_bytes().to_vec());
     let mut loaded = LoadedDocument::open("openapi.yaml", &files).unwrap();
-    SavedPages::read(&file).unwrap().apply(&mut loaded).unwrap();
+    SavedPages::new(&Owner::read_file(&file).unwrap()).unwrap().apply(&mut loaded).unwrap();
     let (document, hints) = Document::from_loaded(loaded);
 
     let client = Client::new(url, Vec::new(), Duration::from_mins(1)).unwrap();

@@ -131,7 +131,7 @@ fn found_under<'a>(lowering: &mut Lowering<'a>, section: &str) -> Vec<Found<'a>>
     let mut found = Vec::new();
     let root = lowering.root;
     for (text, node) in lowering.map(root, section) {
-        if text.starts_with("x-") {
+        if text.starts_with("x-") || lowering.is_unused_and_broken(node) {
             continue;
         }
         let Some(items) = path_items(lowering, node) else { continue };

@@ -8,6 +8,7 @@ use super::super::schema::literal;
 use super::naming;
 use super::site::{self, Found, Site};
 use counterpart_document::load::Node;
+use counterpart_document::resolve::Position;
 use counterpart_model::{Docs, PathPart, PathSegment, PathTemplate};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -50,6 +51,9 @@ pub(in super::super) fn webhooks<'a>(
     // both.
     let section = if root.get("webhooks").is_some() { "webhooks" } else { "x-webhooks" };
     for (name, node) in lowering.map(root, section) {
+        if lowering.is_unused_and_broken(node) {
+            continue;
+        }
         let unnamed = |found| Unnamed { found, webhook: Webhook { name, callers: Vec::new() } };
         all.extend(methods(lowering, name, node).into_iter().map(unnamed));
     }
@@ -61,6 +65,9 @@ pub(in super::super) fn webhooks<'a>(
 
 fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<Unnamed<'a>>) {
     for (name, reference) in lowering.map(caller.operation, "callbacks") {
+        if !lowering.options.selection.contains(caller) && is_broken(lowering, reference) {
+            continue;
+        }
         let urls = lowering.object(reference).into_iter().flat_map(Node::members);
         let urls = urls.filter(|url| !url.name.starts_with("x-"));
         for found in urls.flat_map(|url| methods(lowering, name, url.value)) {
@@ -74,6 +81,13 @@ fn callbacks<'a>(lowering: &mut Lowering<'a>, caller: &Site<'a>, all: &mut Vec<U
             }
         }
     }
+}
+
+/// Returns true if a callback or one of its path items is a broken reference.
+fn is_broken<'a>(lowering: &mut Lowering<'a>, callback: Node<'a>) -> bool {
+    lowering.survey(callback, Position::Object).is_none_or(|urls| {
+        urls.node.members().any(|url| lowering.survey(url.value, Position::PathItem).is_none())
+    })
 }
 
 /// The operations of a path item.

@@ -25,12 +25,10 @@ pub(in super::super) fn scan<'a>(
             else {
                 continue;
             };
-            let Some(answer) = lowering.follow(member.value) else { continue };
+            let Some(answer) = lowering.survey(member.value, Position::Object) else { continue };
             for media in answer.node.get("content").into_iter().flat_map(Node::members) {
                 let Some(schema) = media.value.get("schema") else { continue };
-                if let Some(schema) =
-                    lowering.resolver.follow(schema, Position::Schema, &mut lowering.diagnostics)
-                {
+                if let Some(schema) = lowering.survey(schema, Position::Schema) {
                     statuses.entry(schema.node.identity()).or_default().insert(status);
                 }
             }

@@ -62,7 +62,7 @@ impl<'a> SchemaReader<'a> {
     /// An envelope often has `data: { type: object }` for any value, which `allOf` then narrows. If
     /// the other schemas contradict each other too, any value is kept.
     pub(crate) fn reconciled(&mut self, found: &FoundProperty<'a>) -> Option<All<'a>> {
-        if !self.is_tolerant_client || found.all.len() < 2 || self.have_common_type(&found.all) {
+        if !self.reconciles_properties || found.all.len() < 2 || self.have_common_type(&found.all) {
             return None;
         }
         let mut kept = found.all.clone();

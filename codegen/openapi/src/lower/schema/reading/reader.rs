@@ -29,6 +29,8 @@ pub(crate) struct SchemaReader<'a> {
     pub(crate) format_types: BTreeMap<String, OwnType>,
     /// See [`Options::is_tolerant_client`](crate::Options::is_tolerant_client).
     pub(crate) is_tolerant_client: bool,
+    /// See [`Options::reconciles_properties`](crate::Options::reconciles_properties).
+    pub(crate) reconciles_properties: bool,
     pub(crate) report: Report,
     pub(crate) patterns: Patterns,
     /// All `xml` keywords that were read.
@@ -75,6 +77,7 @@ impl<'a> SchemaReader<'a> {
             differences: options.differences.clone(),
             format_types: options.format_types.clone(),
             is_tolerant_client: options.is_tolerant_client,
+            reconciles_properties: options.reconciles_properties || options.is_tolerant_client,
             report: Report::default(),
             patterns: Patterns::new(options),
             xml: Vec::new(),

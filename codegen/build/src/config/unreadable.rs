@@ -1,0 +1,54 @@
+//! A `counterpart.toml` that cannot be read, as a diagnostic with its place.
+
+use std::io;
+use std::ops::Range;
+use std::path::Path;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
+
+use crate::document::errors;
+
+/// The reason why a file of options cannot be read.
+#[derive(Debug)]
+pub struct Unreadable {
+    pub diagnostics: Diagnostics,
+    /// The text of the file, if it has any.
+    pub sources: Sources,
+}
+
+impl Unreadable {
+    pub(super) fn file(path: &Path, error: &io::Error) -> Self {
+        let message = format!("{}: {error}", path.display());
+        Self::new(Diagnostic::error(codes::load::FILE, message), Sources::default())
+    }
+
+    /// `place` has the bytes of the mistake in `text`.
+    pub(super) fn content(path: &Path, text: &str, message: &str, place: Range<usize>) -> Self {
+        let mut sources = Sources::default();
+        let source = sources.add(path.display().to_string(), text);
+        let span = Span { end: Span::at(source, place.end).end, ..Span::at(source, place.start) };
+        Self::new(Diagnostic::error(codes::load::FILE, message.trim_end()).at(span, ""), sources)
+    }
+
+    fn new(diagnostic: Diagnostic, sources: Sources) -> Self {
+        let mut diagnostics = Diagnostics::default();
+        diagnostics.push(diagnostic);
+        Self { diagnostics, sources }
+    }
+
+    /// Returns true if any value in the text is a path that `is_wanted`, or if there is no text.
+    /// The mistake can be in the syntax or in the key `document`, so neither is relied on.
+    pub(super) fn may_name(&self, is_wanted: impl Fn(&str) -> bool) -> bool {
+        self.sources.all().first().is_none_or(|file| {
+            let values = file.text().split(['"', '\'', '=', '\n']).map(str::trim);
+            values.filter(|value| !value.is_empty()).any(is_wanted)
+        })
+    }
+}
+
+impl From<Unreadable> for String {
+    fn from(error: Unreadable) -> Self {
+        let reason = errors(&error.diagnostics, &error.sources);
+        format!("the options of a crate cannot be read\n{reason}")
+    }
+}

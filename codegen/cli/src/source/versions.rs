@@ -1,0 +1,103 @@
+//! The two contracts of `diff`, which have to be read alike: an unchanged document shows no change.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_build::config::{Contract, InterfaceName, Owner};
+use counterpart_build::{Build, Diff, Include};
+
+use super::{Location, Role, Source, is_pipe, revision_and_path};
+use crate::remote;
+
+pub(crate) struct Versions {
+    pub(crate) old: Source,
+    pub(crate) new: Source,
+}
+
+impl Versions {
+    pub(crate) fn find(old: Location<'_>, new: Location<'_>) -> Result<Self, String> {
+        let [old_argument, new_argument] = [full_argument(old, new), full_argument(new, old)];
+        let mut new = Source::find(new.with_documents(new_argument.as_slice()))?;
+
+        // Next to the contract of the project, its document counts with any interface.
+        let is_of_project = |owner: &&Owner| {
+            new.role == Role::Project && path_in(old).is_some_and(|path| owner.names(path))
+        };
+        let old = Location { owner: new.owner.as_ref().filter(is_of_project), ..old };
+        let mut old = Source::find(old.with_documents(old_argument.as_slice()))?;
+
+        agree_on_overlays(&mut old, &mut new);
+        agree_on_overlays(&mut new, &mut old);
+        Ok(Self { old, new })
+    }
+
+    pub(crate) fn compare(&self) -> Result<Diff, String> {
+        let new = build_to_compare(&self.new, &self.old)?;
+        Ok(new.diff(&build_to_compare(&self.old, &self.new)?)?)
+    }
+
+    /// Like [`Source::shown`], for both versions.
+    pub(crate) fn shown(&self, text: &str) -> String {
+        self.new.shown(&self.old.shown(text))
+    }
+}
+
+/// Decides on the overlays if only one version, `own`, is the document of a crate. Nothing tells
+/// whether the other one has their result already.
+fn agree_on_overlays(own: &mut Source, other: &mut Source) {
+    if other.role != Role::Foreign {
+        return;
+    }
+    let is_named = own.role != Role::Project;
+    let is_served = other.download().is_some() && own.owner.as_ref().is_some_and(Owner::has_server);
+    let Some(saved) = own.applied_overlays() else { return };
+
+    if is_named {
+        saved.omission = Some("the other version is not the document of a crate");
+        own.files.overlays.clear();
+    } else if is_served {
+        let mut saved = saved.clone();
+        saved.omission = Some("the crate's server shows their result");
+        other.saved_overlays = vec![saved];
+    } else {
+        other.saved_overlays = vec![saved.clone()];
+        other.files.overlays.clone_from(&own.files.overlays);
+    }
+}
+
+fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
+    let contains = |folder: &Path, version: &Source| {
+        let folder = Include::new(folder).folder().join(".").canonicalize().ok();
+        let paths = folder.zip(version.files.first.canonicalize().ok());
+        paths.is_some_and(|(folder, input)| input.starts_with(folder))
+    };
+    // With `-I old -I new`, each version only gets the folder that it is in; otherwise both would
+    // take their imports from the first one.
+    let mut files = Contract { extern_schemas: Vec::new(), ..version.files.clone() };
+    if files.first.is_dir() || files.includes.iter().any(|folder| contains(folder, version)) {
+        files.includes.retain(|folder| contains(folder, version) || !contains(folder, other));
+    }
+
+    let build = version.build(&files)?;
+    if let Some(options) = version.present_options().or(other.present_options()) {
+        return Ok(options.with_names(build).interface(InterfaceName::PRESENT.into()));
+    }
+    let released = InterfaceName::for_new_crate(build.language()?);
+    Ok(build.interface(released.into()))
+}
+
+/// The argument of a version. `REVISION:` takes the path of the other one, if that has any.
+fn full_argument(version: Location<'_>, other: Location<'_>) -> Option<PathBuf> {
+    let mut argument = version.inputs.documents.first()?.clone();
+    if let (Some((_, "")), Some(path)) = (revision_and_path(&argument), path_in(other)) {
+        argument.as_mut_os_string().push(path);
+    }
+    Some(argument)
+}
+
+/// The path that an argument has in the project, whatever its revision.
+fn path_in(version: Location<'_>) -> Option<&Path> {
+    let argument = version.inputs.documents.first()?.as_path();
+    let path = revision_and_path(argument).map_or(argument, |(_, path)| Path::new(path));
+    let is_elsewhere = remote::is_url(argument) || is_pipe(argument);
+    (!is_elsewhere && !path.as_os_str().is_empty()).then_some(path)
+}

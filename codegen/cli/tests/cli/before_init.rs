@@ -1,0 +1,66 @@
+//! `counterpart check` for a document that has no crate yet.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use counterpart_test_support::corpus::documents_up_to;
+use counterpart_test_support::random::{sample_or_all, sample_within};
+
+use crate::command::{DOCUMENT, counterpart};
+use crate::init::package;
+use crate::workspace::run;
+
+/// A line of JSON for each report about `openapi.yaml`.
+fn reports(root: &Path) -> Vec<String> {
+    let output = counterpart(root, &["check", "openapi.yaml", "--format", "json"]);
+    assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
+    String::from_utf8(output.stdout).unwrap().lines().map(str::to_owned).collect()
+}
+
+#[test]
+fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
+    let root = package("before-init-servers");
+    let document = DOCUMENT.replace("listPets", "listPets\n      servers: [{ url: /other }]");
+    fs::write(root.join("openapi.yaml"), document).unwrap();
+
+    assert_eq!(
+        run(&root, "check openapi.yaml --fail-on-warnings", 0),
+        "1 of 1 operations are supported\nnote: the contract gets 1 more report with the earlier \
+         interfaces of `generate` and of build scripts\n"
+    );
+
+    run(&root, "generate openapi.yaml --output api", 0);
+    let printed = run(&root, "check openapi.yaml --fail-on-warnings", 1);
+    assert!(
+        printed.contains("`servers` of a path") && !printed.contains("more report"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn what_only_the_present_interface_reports_does_not_fail() {
+    let root = package("before-init-webhook");
+    // Earlier interfaces do not read callbacks.
+    let callback = "listPets\n      callbacks: { done: { $ref: '#/components/callbacks/Gone' } }";
+    fs::write(root.join("openapi.yaml"), DOCUMENT.replace("listPets", callback)).unwrap();
+
+    let printed = run(&root, "check openapi.yaml", 0);
+    assert!(printed.contains("1 more report in a crate from `init`"), "{printed}");
+}
+
+#[test]
+fn public_documents_get_no_report_that_init_would_end() {
+    let size = |path: &PathBuf| path.metadata().unwrap().len();
+    for path in sample_within(documents_up_to(sample_or_all(150_000, 2_000_000)), 400_000, size) {
+        let root = package("before-init-public");
+        fs::copy(&path, root.join("openapi.yaml")).unwrap();
+        let before = reports(&root);
+
+        run(&root, "init openapi.yaml", 0);
+        let after = reports(&root);
+        let ended: Vec<_> = before.iter().filter(|line| !after.contains(line)).collect();
+        assert!(ended.is_empty(), "{}: {ended:?}", path.display());
+    }
+}

@@ -1,0 +1,70 @@
+//! `generate` with `tag` or `operation` fails only for what the selected operations use.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::PathBuf;
+
+use crate::command::folder;
+use crate::workspace::run;
+
+/// A crate with these options, for the operations `a` and `b`. `b` has `keys`.
+fn project(name: &str, keys: &str, options: &str) -> PathBuf {
+    let root = folder(name);
+    let document = format!(
+        "openapi: 3.1.0
+info: {{ title: Jars, version: 1.0.0 }}
+paths:
+  /a: {{ get: {{ operationId: a, tags: [a], responses: {{ '204': {{ description: Done. }} }} }} }}
+  /b: {{ post: {{ operationId: b, {keys} }} }}
+components:
+  schemas:
+    Jar: {{ type: object, properties: {{ price: {{ type: number, format: decimal }} }} }}
+"
+    );
+    fs::write(root.join("openapi.yaml"), document).unwrap();
+    let options = format!("document = 'openapi.yaml'\ninterface = 'v4'\n{options}");
+    fs::write(root.join("counterpart.toml"), options).unwrap();
+    root
+}
+
+fn response(status: u16, schema: &str) -> String {
+    let content = format!("{{ application/json: {{ schema: {{ $ref: '{schema}' }} }} }}");
+    format!("responses: {{ '{status}': {{ description: It., content: {content} }} }}")
+}
+
+#[test]
+fn a_broken_reference_counts_only_in_a_selected_operation() {
+    let done = "responses: { '204': { description: Done. } }";
+    for keys in [
+        "responses: { '204': { description: Done. }, '404': { $ref: '#/Gone' } }",
+        &response(404, "#/Gone"),
+        &response(200, "gone.yaml"),
+        &format!("{done}, callbacks: {{ back: {{ $ref: '#/Gone' }} }}"),
+        &format!("{done}, callbacks: {{ back: {{ /url: {{ $ref: '#/Gone' }} }} }}"),
+    ] {
+        for (options, code) in [("operation = 'a'", 0), ("tag = 'a'", 0), ("operation = 'b'", 1)] {
+            run(&project("selection-broken", keys, options), "generate", code);
+        }
+    }
+
+    let broken_path = format!("{done} }} }}\n  /c: {{ $ref: '#/Gone', x-more: {{");
+    run(&project("selection-broken", &broken_path, "operation = 'a'"), "generate", 0);
+    run(&project("selection-broken", &broken_path, "tag = 'a'"), "generate", 1);
+}
+
+#[test]
+fn options_can_name_what_only_other_operations_use() {
+    let keys = response(200, "#/components/schemas/Jar");
+    for (right, wrong) in [
+        ("formats.decimal = 'f64'", "formats.decimel = 'f64'"),
+        ("schemas.Jar = 'u8'", "schemas.Jug = 'u8'"),
+        ("schemas.Jar.derive = 'Eq'", "schemas.Jug.derive = 'Eq'"),
+        ("idempotent = 'b'", "idempotent = 'c'"),
+    ] {
+        let root = project("selection-options", &keys, &format!("tag = 'a'\n{right}"));
+        run(&root, "check", 0);
+        run(&root, "generate", 0);
+        run(&project("selection-options", &keys, &format!("tag = 'a'\n{wrong}")), "generate", 2);
+    }
+}

@@ -41,10 +41,10 @@ fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
 
 #[test]
 fn what_only_the_present_interface_reports_does_not_fail() {
-    let root = package("before-init-webhook");
-    // Earlier interfaces do not read callbacks.
-    let callback = "listPets\n      callbacks: { done: { $ref: '#/components/callbacks/Gone' } }";
-    fs::write(root.join("openapi.yaml"), DOCUMENT.replace("listPets", callback)).unwrap();
+    let root = package("before-init-overloads");
+    // Earlier interfaces do not read `x-ms-paths`.
+    let paths = "x-ms-paths: { '/pets?all': { $ref: '#/Gone' } }";
+    fs::write(root.join("openapi.yaml"), format!("{DOCUMENT}{paths}")).unwrap();
 
     let printed = run(&root, "check openapi.yaml", 0);
     assert!(printed.contains("1 more report in a crate from `init`"), "{printed}");

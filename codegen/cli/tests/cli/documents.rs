@@ -66,7 +66,7 @@ fn messages_name_the_cause() {
         ("{ type: number, format: decimal }", "rounded to `f64`"),
     ] {
         add_schemas(&folder, &format!("Odd: {schema}"));
-        let printed = run(&folder, "check openapi.yaml");
+        let printed = run(&folder, "generate openapi.yaml -o api --dry-run");
         assert!(printed.contains(cause), "{printed}");
     }
 }
@@ -267,7 +267,7 @@ fn the_style_cookie_is_generated_only_with_v3() {
             "paths: {{ /x: {{ get: {{ parameters: [{parameter}], responses: {responses} }} }} }}"
         ),
     );
-    let printed = text(&counterpart(&folder, &["check", "openapi.yaml"]));
+    let printed = text(&counterpart(&folder, &["generate", "openapi.yaml", "-o", "old"]));
     assert!(
         printed.contains("`style: cookie` needs the interface `v3`") && printed.contains("0 of 1"),
         "{printed}"

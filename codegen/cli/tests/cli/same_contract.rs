@@ -232,9 +232,10 @@ fn the_document_of_a_server_is_finished_and_that_of_a_vendor_is_raw() {
     assert_eq!(limit_of_mock(&root, "api/openapi.json"), Some(50));
 
     edit(&root, "api/counterpart.toml", "interface =", "only = 'client'\ninterface =");
+    commit(&root);
     for versions in [
         &format!("{url}/raw"),
-        &format!("main: {url}/raw"),
+        &format!("feature: {url}/raw"),
         &format!("{url}/raw openapi.yaml"),
         "copy.yaml",
         "copy.yaml openapi.yaml",

@@ -4,6 +4,7 @@
 //! is a request to that server. No other origin is contacted.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Component, Path, PathBuf};
 use std::sync::mpsc;
@@ -34,15 +35,20 @@ pub(crate) struct Credentials<'a> {
     pub(crate) headers: &'a [(String, String)],
 }
 
-/// A document and the files that it refers to, at their paths below a folder.
+/// A document and the files that it refers to, with copies at their paths below a folder.
 pub(crate) struct Download {
     /// The URL after redirects. Messages omit its query, which may contain a key.
     url: Url,
-    folder: PathBuf,
     /// The path of the document on the server.
     root: PathBuf,
-    /// Why a file that the server may have is not in the folder.
+    /// The files by their paths on the server.
+    bodies: BTreeMap<PathBuf, Vec<u8>>,
+    /// The copy of the document.
+    pub(crate) file: PathBuf,
+    /// Why a file that the server may have could not be loaded.
     failure: Option<String>,
+    /// Why a file that was loaded has no copy.
+    unsaved: Option<String>,
 }
 
 impl Download {
@@ -60,23 +66,21 @@ impl Download {
         let origin = Origin::new(url, headers.unwrap_or_default())?;
         let Page { url, body } = origin.document(url)?;
 
-        let mut root = root_path(&url);
+        let root = root_path(&url);
+        let bodies = RefCell::new(BTreeMap::from([(root.clone(), body.clone())]));
         let failure = RefCell::new(None::<String>);
         let fetch = |path: &Path| -> io::Result<Vec<u8>> {
-            if path == root {
+            if let Some(body) = bodies.borrow().get(path) {
                 return Ok(body.clone());
             }
             let body = origin.referenced(&with_path(&url, path)).inspect_err(|reason| {
-                // The reader of the copy would call every file that it lacks missing.
+                // A reader of the download would call every file that it lacks missing.
                 if !reason.ends_with("status 404") {
                     failure.borrow_mut().get_or_insert_with(|| reason.clone());
                 }
             });
             let body = body.map_err(io::Error::other)?;
-            write_with_folders(&below(folder, path), &body).inspect_err(|error| {
-                let reason = format!("`{}` cannot be saved: {error}", path.display());
-                failure.borrow_mut().get_or_insert(reason);
-            })?;
+            bodies.borrow_mut().insert(path.to_owned(), body.clone());
             Ok(body)
         };
         let (mut sources, mut diagnostics) = Default::default();
@@ -84,32 +88,37 @@ impl Download {
         Workspace::load_unconverted(&root, overlays, &files, &mut sources, &mut diagnostics);
         drop(files);
 
-        // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
-        if below(folder, &root).is_dir() {
-            root.as_mut_os_string().push("-document");
+        let bodies = bodies.take();
+        let mut file = below(folder, &root);
+        let mut unsaved = None;
+        for (path, body) in bodies.iter().filter(|(path, _)| **path != root) {
+            if let Err(error) = write_with_folders(&below(folder, path), body) {
+                unsaved = Some(format!("`{}` cannot be saved: {error}", path.display()));
+            }
         }
-        write_with_folders(&below(folder, &root), &body)
+        // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
+        if file.is_dir() {
+            file.as_mut_os_string().push("-document");
+        }
+        write_with_folders(&file, &body)
             .map_err(|error| format!("the document cannot be saved: {error}"))?;
-        Ok(Self { url, folder: folder.to_owned(), root, failure: failure.take() })
+        Ok(Self { url, root, bodies, file, failure: failure.take(), unsaved })
     }
 
-    /// The copy of the document.
-    pub(crate) fn file(&self) -> PathBuf {
-        below(&self.folder, &self.root)
-    }
-
-    /// Fails if a file could not be loaded, for another reason than that it does not exist.
+    /// Fails if the folder lacks a file, for another reason than that it does not exist.
     pub(crate) fn complete(&self) -> Result<(), String> {
-        self.failure.clone().map_or(Ok(()), Err)
+        self.failure.clone().or_else(|| self.unsaved.clone()).map_or(Ok(()), Err)
     }
 
-    /// Reads the copy for a tool, which does without the parts whose files are missing.
+    /// Reads the files for a tool, which does without the parts whose files are missing.
     pub(crate) fn load(&self, overlays: &[PathBuf]) -> Result<LoadedDocument, String> {
         if let Some(reason) = &self.failure {
             anstream::eprintln!("warning: {reason}");
         }
-        let copies = |path: &Path| Disk.read(&below(&self.folder, path), MAX_BYTES);
-        let files = with_overlays(overlays, &copies);
+        let downloaded = |path: &Path| -> io::Result<Vec<u8>> {
+            self.bodies.get(path).cloned().ok_or_else(|| io::ErrorKind::NotFound.into())
+        };
+        let files = with_overlays(overlays, &downloaded);
         let mut loaded = LoadedDocument::read_openapi(&self.root, overlays, &files)?;
         loaded.contract.servers.iter_mut().for_each(|server| resolve(server, &self.url));
         Ok(loaded)

@@ -141,7 +141,7 @@ impl Source {
         let (prefix, download) = if let Some(url) = url {
             let overlays = &source.files.overlays;
             let download = Download::new(&url, folder.path(), overlays, location.credentials)?;
-            source.files.first = download.file();
+            source.files.first.clone_from(&download.file);
             (url.origin().ascii_serialization() + "/", Some(download))
         } else {
             source.files.first = copy_pipe(argument, folder.path())

@@ -22,7 +22,13 @@ impl Versions {
         let is_of_project = |owner: &&Owner| {
             new.role == Role::Project && path_in(old).is_some_and(|path| owner.names(path))
         };
-        let old = Location { owner: new.owner.as_ref().filter(is_of_project), ..old };
+        let mut old = Location { owner: new.owner.as_ref().filter(is_of_project), ..old };
+        // A vendor's document gets the overlays, so its download needs the files that they refer to.
+        let is_client =
+            new.role == Role::Project && !new.owner.as_ref().is_some_and(Owner::has_server);
+        if is_client && old_argument.as_deref().is_some_and(remote::is_url) {
+            old.inputs.overlay = &new.files.overlays;
+        }
         let mut old = Source::find(old.with_documents(old_argument.as_slice()))?;
 
         agree_on_overlays(&mut old, &mut new);

@@ -249,6 +249,19 @@ fn the_references_of_a_redirected_file_start_at_its_new_url() {
 }
 
 #[test]
+fn a_tool_reads_a_file_and_another_one_below_its_path() {
+    let paths = DOCUMENT.split_once("components:\n  schemas:\n").unwrap().0;
+    let site = Site::start(&[
+        ["/openapi.yaml", "200 OK", &paths.replace("#/components/schemas/Pet", "pet")],
+        ["/pet", "200 OK", r#"{"type": "object", "properties": {"tag": {"$ref": "pet/tag"}}}"#],
+        ["/pet/tag", "200 OK", r#"{"type": "string", "maxLength": 77}"#],
+    ]);
+
+    let [served] = mocked(&[&format!("{}/openapi.yaml", site.url)], ["/openapi.json"]);
+    assert!(served.replace(' ', "").contains("\"maxLength\":77"), "{served}");
+}
+
+#[test]
 fn a_url_in_the_options_of_a_crate_is_not_fetched() {
     let site = Site::start(&[["/api.yaml", "200 OK", DOCUMENT]]);
     let root = crate::init::empty("remote-saved");

@@ -8,6 +8,7 @@ mod false_alarms;
 mod guard;
 mod harm;
 mod harm_by_address;
+mod harm_by_collection;
 mod harm_by_key;
 mod harm_by_reference;
 mod harm_by_relation;

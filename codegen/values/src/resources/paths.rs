@@ -2,9 +2,12 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, Contract, Method, Operation, PathPart, Status, Type};
+use counterpart_model::{
+    Content, Contract, Member, Method, Operation, PathPart, Shape, Status, Type,
+};
 
 use super::address::percent_decoded;
+use super::identity::key_names;
 use crate::names::stem;
 
 /// A kind of resource: the start of a path, up to one of its parameters.
@@ -59,6 +62,44 @@ impl ItemPath {
             || known.is_empty()
             || json_response(operation).is_some_and(is_same)
     }
+
+    /// Whether the document shows that an operation responds with exactly one such resource, and
+    /// not with a list, a count or nothing.
+    ///
+    /// The response must have the properties of the resource's `GET`. Those of its creation serve
+    /// too if they include the id, since a creation may also respond with a list in an envelope.
+    pub fn is_sole_response_of(&self, contract: &Contract, operation: &Operation) -> bool {
+        let Some(shape) = response_shape(contract, operation) else { return false };
+        let is_key = |member: &Member| key_names(self).contains(&stem(&member.name.wire));
+        let has_id = matches!(shape, Shape::Object(object) if object.members.iter().any(is_key));
+
+        let peers = contract.operations.iter().filter(|other| {
+            (other.method == Method::Get && template(other) == self.template)
+                || (has_id && self.is_created_by(other))
+        });
+        let mut shapes = peers.filter_map(|peer| response_shape(contract, peer));
+        shapes.any(|other| match (shape, other) {
+            // A document may repeat a schema, where others refer to it.
+            (Shape::Object(own), Shape::Object(other)) if has_id => {
+                let names = own.members.iter().map(|member| &member.name.wire);
+                names.eq(other.members.iter().map(|member| &member.name.wire))
+            }
+            (Shape::Object(own), Shape::Object(other)) if !own.members.is_empty() => {
+                own.members.iter().map(signature).eq(other.members.iter().map(signature))
+            }
+            _ => std::ptr::eq(shape, other),
+        })
+    }
+}
+
+/// The definition of the JSON with which an operation succeeds. An array has none.
+fn response_shape<'c>(contract: &'c Contract, operation: &'c Operation) -> Option<&'c Shape> {
+    let ty = contract.types.behind(json_response(operation)?);
+    Some(&contract.types.definition_of(ty)?.shape)
+}
+
+fn signature(member: &Member) -> (&str, &Type) {
+    (&member.name.wire, &member.ty)
 }
 
 /// The templates that are only the start of an address, such as `/repos/{}` before `/repos/{}/{}`.

@@ -8,6 +8,7 @@
 //! | `DELETE /notes/4` | send |
 //! | `DELETE /notes/1` | refuse |
 //! | `DELETE /notes/0` | look up `/notes/0`, and decide again |
+//! | `PATCH /notes?tag=a {"id": 4}` | refuse, since the server may change all notes with that tag |
 //! | `POST /folders {"notes": [1]}` | refuse, since the note may be deleted with the folder |
 //!
 //! The guard sends nothing itself. The module `lookup` makes the requests that it asks for.
@@ -110,7 +111,9 @@ impl<'c> Knowledge<'c> {
             Some(path) => self.has_own_target(at, draft, &path),
             None if is_plain_post => Continue(true),
             // A server that cannot read the ids may apply the request to all resources.
-            None if !own.is_empty() => Continue(!probe.edits.iter().any(spoils_body)),
+            None if !own.is_empty() => {
+                Continue(self.is_selected_by_id(draft) && !probe.edits.iter().any(spoils_body))
+            }
             // A single resource such as `/settings` may be written if it does not exist yet.
             None if operation.method == Method::Put => {
                 let address = Address { template: template(operation), ids: Vec::new() };
@@ -118,6 +121,35 @@ impl<'c> Knowledge<'c> {
             }
             None => Continue(false),
         }
+    }
+
+    /// Returns true if an id in a request to a collection is what selects the resource.
+    ///
+    /// That holds for a parameter such as `id` or `movieId`, but not for `sinceId`. An id in the
+    /// body may just be one of the values to write, so it only counts if the operation has no
+    /// parameter that may filter, and responds with one resource.
+    fn is_selected_by_id(&self, draft: &Draft<'c>) -> bool {
+        let operation = draft.layout.operation;
+        let is_key = |name: &str| {
+            let mut kinds = self.resources.kinds.paths.iter();
+            self.plan.value(name).is_some()
+                || kinds.any(|kind| self.key_names(Some(kind)).contains(&stem(name)))
+        };
+        if self.ids_in_fields(&without_body(draft)).iter().any(|(name, _)| is_key(name)) {
+            return true;
+        }
+
+        let may_filter = operation.parameters.iter().any(|one| one.place == Place::Query);
+        let kind = self.kind_in_path(operation);
+        !may_filter && kind.is_some_and(|kind| kind.is_sole_response_of(self.contract, operation))
+    }
+
+    /// The kind of resource at or below whose collection an operation is.
+    fn kind_in_path(&self, operation: &Operation) -> Option<&ItemPath> {
+        let own = template(operation);
+        let kinds = self.resources.kinds.paths.iter();
+        let above = kinds.filter(|path| own.starts_with(path.collection()));
+        above.max_by_key(|path| path.template.len())
     }
 
     /// Returns true if the user has allowed a request that the guard would have refused.
@@ -266,10 +298,7 @@ impl<'c> Knowledge<'c> {
         // A plain `id` is that of the kind which the path of the operation names.
         let mut kinds: Vec<&ItemPath> = self.resources.kinds.referred_by(name).collect();
         if kinds.is_empty() {
-            let own = template(operation);
-            let above =
-                self.resources.kinds.paths.iter().filter(|path| own.starts_with(path.collection()));
-            kinds.extend(above.max_by_key(|path| path.template.len()));
+            kinds.extend(self.kind_in_path(operation));
         }
 
         // Resources of different kinds may have the same small number.
@@ -434,15 +463,19 @@ pub(crate) fn stores_values(operation: &Operation) -> bool {
 fn drafts_as_read<'c>(probe: &Probe<'c>) -> Vec<Draft<'c>> {
     let mut drafts = vec![probe.draft.clone()];
     if probe.edits.iter().any(spoils_body) {
-        let mut without_body = probe.draft.clone();
-        for (index, input) in probe.draft.layout.inputs.iter().enumerate() {
-            if !input.is_parameter() {
-                without_body.set(index, None);
-            }
-        }
-        drafts.push(without_body);
+        drafts.push(without_body(&probe.draft));
     }
     drafts
+}
+
+fn without_body<'c>(draft: &Draft<'c>) -> Draft<'c> {
+    let mut parameters = draft.clone();
+    for (index, input) in draft.layout.inputs.iter().enumerate() {
+        if !input.is_parameter() {
+            parameters.set(index, None);
+        }
+    }
+    parameters
 }
 
 fn spoils_body(edit: &Edit) -> bool {

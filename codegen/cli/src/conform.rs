@@ -41,6 +41,7 @@ and keys of the data that responses have shown. It can still replace data that i
 the server may delete existing data together with the run's own. At its end, the run deletes its
 resources, lists those that it knows to be left, and warns if data that it has read has changed.
 Ctrl-C ends the tests early, with the same clean-up and report. A second one ends the run at once.
+SIGTERM works like the first Ctrl-C, however often it is sent.
 
 `--pages` checks the rules for pages of a client instead. It reads each list with two page sizes,
 and reports items that are missing or repeated, with the key to correct.
@@ -186,7 +187,7 @@ pub(crate) struct Conform {
     /// 502, 503 or 504: raise its limit, or `--time`. `valid-request-fails` means that the valid
     /// request now gets the same status as the trials, such as 401: check whether your token has
     /// expired, or the operation can only succeed once. The other reasons are `interrupted`, after
-    /// Ctrl-C, and `no-response`, if the server stopped responding.
+    /// a signal, and `no-response`, if the server stopped responding.
     #[arg(long)]
     pub(crate) fail_on_untested: bool,
     /// Maximum time to wait for a response, in seconds.

@@ -1,4 +1,4 @@
-//! Ctrl-C during `counterpart conform --all`.
+//! Ctrl-C and SIGTERM during `counterpart conform --all`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -85,8 +85,8 @@ impl Run {
     }
 
     /// Returns when the process has printed its reaction, which ends with `last`.
-    fn press_ctrl_c(&mut self, last: &str) {
-        let script = format!("kill -INT {}", self.process.id());
+    fn signal(&mut self, name: &str, last: &str) {
+        let script = format!("kill -{name} {}", self.process.id());
         assert!(Command::new("sh").args(["-c", &script]).status().unwrap().success());
 
         let errors = self.process.stderr.as_mut().unwrap();
@@ -102,7 +102,7 @@ impl Run {
 #[test]
 fn an_interrupted_run_cleans_up_and_reports() {
     let mut run = Run::start("conform-interrupted");
-    run.press_ctrl_c("to end at once\n");
+    run.signal("INT", "to end at once\n");
     while run.respond() {}
 
     let report = run.report.recv().unwrap();
@@ -113,7 +113,19 @@ fn an_interrupted_run_cleans_up_and_reports() {
 #[test]
 fn a_second_interruption_ends_the_run_at_once() {
     let mut run = Run::start("conform-aborted");
-    run.press_ctrl_c("to end at once\n");
-    run.press_ctrl_c("test data may be left\n");
+    run.signal("INT", "to end at once\n");
+    run.signal("INT", "test data may be left\n");
     assert_eq!(run.process.wait().unwrap().code(), Some(130));
+}
+
+#[test]
+fn a_terminated_run_cleans_up_despite_a_further_signal() {
+    let mut run = Run::start("conform-terminated");
+    run.signal("TERM", "cleaning up after SIGTERM\n");
+    run.signal("TERM", "");
+    while run.respond() {}
+
+    let report = run.report.recv().unwrap();
+    assert!(report.contains("the run was interrupted"), "{report}");
+    assert_eq!((run.process.wait().unwrap().code(), run.users.len()), (Some(1), 0), "{report}");
 }

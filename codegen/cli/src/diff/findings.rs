@@ -174,7 +174,7 @@ impl<'a> Findings<'a> {
             .collect()
     }
 
-    /// `5 changes: 2 break callers (1 accepted), 1 breaks only others, 2 are compatible`
+    /// `5 changes: 2 break callers (1 accepted), 1 is safe for callers, 2 are compatible`
     pub(super) fn summary(&self) -> String {
         let part = |group, one, many| {
             let members = || self.changes.iter().filter(|finding| finding.group() == group);
@@ -190,11 +190,7 @@ impl<'a> Findings<'a> {
         };
         let parts = [
             part(Group::Callers, "breaks callers", "break callers"),
-            part(
-                Group::Others,
-                "breaks only implementations or code",
-                "break only implementations or code",
-            ),
+            part(Group::Others, "is safe for callers", "are safe for callers"),
             part(Group::Compatible, "is compatible", "are compatible"),
         ];
         let mut text = match self.changes.len() {

@@ -68,7 +68,12 @@ fn change(finding: &Finding<'_>, new: NewVersion<'_>) -> Annotation {
     let mut lines = vec![finding.sentence.clone()];
     lines.extend(text::details(finding).map(|(label, text)| format!("{label} {text}")));
 
-    let annotation = Annotation::new(level, &text::label(finding), lines);
+    let mut title = text::label(finding);
+    if finding.group() == Group::Others {
+        title.insert_str(0, "safe for callers, ");
+    }
+
+    let annotation = Annotation::new(level, &title, lines);
     located(annotation, finding.location.as_ref(), new)
 }
 

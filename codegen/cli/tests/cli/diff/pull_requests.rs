@@ -103,6 +103,20 @@ fn annotations_name_the_file_from_the_top_of_the_repository() {
 }
 
 #[test]
+fn a_new_optional_property_is_called_safe_for_callers() {
+    let new = pets("1.1.0", 9).replace("name:", "age: { type: integer }\n                name:");
+    let folder = folder_with(&[("old.yaml", &pets("1.0.0", 9)), ("new.yaml", &new)]);
+
+    let output = run(&folder, "diff old.yaml new.yaml --format github", 0);
+    assert!(output.contains(",title=safe for callers%2C breaks implementations"), "{output}");
+
+    for format in ["text", "markdown", "github"] {
+        let output = run(&folder, &format!("diff old.yaml new.yaml --format {format}"), 0);
+        assert!(output.contains("1 change: 1 is safe for callers"), "{output}");
+    }
+}
+
+#[test]
 fn text_of_a_document_cannot_begin_a_workflow_command() {
     let named = |length| pets("1.0.0", length).replace("name:", "\"100%0A\\n::error::x\":");
     let folder = folder_with(&[("old.yaml", &named(9)), ("new.yaml", &named(3))]);

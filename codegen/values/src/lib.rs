@@ -32,6 +32,7 @@ mod cases;
 pub mod fault;
 pub mod json;
 pub mod names;
+pub mod numerals;
 mod random;
 mod regular;
 pub mod resources;

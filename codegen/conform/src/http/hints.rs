@@ -6,8 +6,9 @@ use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_formats::media_type::lowercase_essence;
-use counterpart_model::{Contract, Media, Operation, Origin, Part, Shape};
+use counterpart_model::{Contract, Media, Member, Operation, Origin, Part, Shape};
 use counterpart_values::json::constant;
+use counterpart_values::numerals::is_number_format;
 use counterpart_values::resources::percent_decoded;
 use serde_json::Value;
 
@@ -18,9 +19,10 @@ pub struct Hints {
     /// By the position of a parameter, a request body or a property.
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
-    /// The position of a request body, one of its media types, and a property of that. The parts of
-    /// a multipart body have no position in the model.
-    read_only_parts: HashSet<(Span, String, String)>,
+    read_only_parts: HashSet<PartKey>,
+    /// The names of the strings that have the format of a number. That of a parameter comes with
+    /// the position of its operation.
+    numerals: HashSet<(Option<Span>, String)>,
     pub(super) links: Vec<Link>,
     /// By the index of an operation. The model only has the first tag.
     pub(super) tags: Vec<Vec<String>>,
@@ -30,6 +32,10 @@ pub struct Hints {
     /// `None` for protos.
     pub(super) texts: Option<super::overlay::Texts>,
 }
+
+/// The position of a request body, one of its media types, and a property of that. The parts of a
+/// multipart body have no position in the model.
+type PartKey = (Span, String, String);
 
 /// An entry of `links`. Operations are indices into those of the contract.
 #[derive(Debug, Clone)]
@@ -56,11 +62,24 @@ impl Hints {
                     .into_iter()
                     .flat_map(Node::members)
                     .map(|media| media.value);
-                let examples =
-                    [node].into_iter().chain(media).flat_map(|holder| reader.examples(holder));
+                let holders = [node].into_iter().chain(media);
+                let examples = holders.flat_map(|holder| reader.examples(holder));
                 hints.examples.insert(origin.span, examples.collect());
+
+                if let Some(name) = node.get("name").and_then(Node::as_str)
+                    && node.get("schema").is_some_and(|schema| reader.is_numeral(schema))
+                {
+                    hints.numerals.insert((Some(operation.origin.span), name.to_owned()));
+                }
             }
-            hints.read_only_parts.extend(reader.read_only_parts(operation));
+            for (part, schema) in reader.parts(operation) {
+                if reader.is_numeral(schema) {
+                    hints.numerals.insert((None, part.2.clone()));
+                }
+                if reader.is_read_only(schema) {
+                    hints.read_only_parts.insert(part);
+                }
+            }
             hints.links.extend(reader.links(source, operation));
             let tags = reader.node(&operation.origin).and_then(|node| node.get("tags"));
             hints.tags.push(
@@ -75,8 +94,11 @@ impl Hints {
             contract.types.iter().filter(|(_, definition)| definition.direction.request)
         {
             let Shape::Object(object) = &definition.shape else { continue };
-            for origin in object.members.iter().map(|member| &member.origin) {
+            for Member { name, origin, .. } in &object.members {
                 let node = reader.node(origin);
+                if node.is_some_and(|node| reader.is_numeral(node)) {
+                    hints.numerals.insert((None, name.wire.clone()));
+                }
                 if node.is_some_and(|node| reader.is_read_only(node)) {
                     hints.read_only.insert(origin.span);
                 }
@@ -96,6 +118,12 @@ impl Hints {
 
     pub(super) fn all_examples(&self) -> impl Iterator<Item = &Value> {
         self.examples.values().flatten()
+    }
+
+    /// Whether a parameter, or a property of any request, is a string with the format of a number.
+    pub(super) fn is_numeral(&self, operation: &Operation, name: &str) -> bool {
+        let is_within = |scope| self.numerals.contains(&(scope, name.to_owned()));
+        is_within(None) || is_within(Some(operation.origin.span))
     }
 
     pub(super) fn is_read_only(&self, property: &Origin) -> bool {
@@ -134,13 +162,19 @@ impl<'w> Reader<'_, 'w> {
 
     /// A schema, and all that apply with it through `$ref` and `allOf`.
     fn conjuncts(&self, schema: Node<'w>) -> Vec<Node<'w>> {
+        self.nested(schema, &["allOf"])
+    }
+
+    /// A schema, and all to which `$ref` and these keywords lead.
+    fn nested(&self, schema: Node<'w>, keywords: &[&str]) -> Vec<Node<'w>> {
         let mut all = Vec::new();
         let mut waiting = vec![schema];
         while let Some(next) = waiting.pop() {
             for schema in self.schemas(next) {
                 if !all.contains(&schema) {
                     all.push(schema);
-                    waiting.extend(schema.get("allOf").into_iter().flat_map(Node::items));
+                    let values = keywords.iter().filter_map(|keyword| schema.get(keyword));
+                    waiting.extend(values.flat_map(|value| value.items().chain([value])));
                 }
             }
         }
@@ -152,7 +186,17 @@ impl<'w> Reader<'_, 'w> {
         conjuncts.any(|one| one.get("readOnly").and_then(Node::as_bool) == Some(true))
     }
 
-    fn read_only_parts(&self, operation: &Operation) -> Vec<(Span, String, String)> {
+    fn is_numeral(&self, schema: Node<'w>) -> bool {
+        let all = self.nested(schema, &["allOf", "anyOf", "oneOf", "items"]);
+        let texts = |keyword| {
+            let values = all.iter().filter_map(move |one| one.get(keyword));
+            values.flat_map(|value| value.items().chain([value])).filter_map(Node::as_str)
+        };
+        texts("format").any(is_number_format) && texts("type").any(|ty| ty == "string")
+    }
+
+    /// The parts of the multipart bodies of an operation, with their schemas.
+    fn parts(&self, operation: &Operation) -> Vec<(PartKey, Node<'w>)> {
         let Some(body) = &operation.body else { return Vec::new() };
         let content = self.node(&body.origin).and_then(|node| self.follow(node)?.get("content"));
 
@@ -164,9 +208,8 @@ impl<'w> Reader<'_, 'w> {
             let properties = conjuncts.filter_map(|one| one.get("properties"));
 
             for property in properties.flat_map(Node::members) {
-                if self.is_read_only(property.value) {
-                    parts.push((body.origin.span, media_type.clone(), property.name.to_owned()));
-                }
+                let key = (body.origin.span, media_type.clone(), property.name.to_owned());
+                parts.push((key, property.value));
             }
         }
         parts

@@ -12,6 +12,7 @@ use counterpart_model::{
 use counterpart_values::build::{Place as Part, Policy, walk};
 use counterpart_values::json::{constant, literal};
 use counterpart_values::names::{has_word, is_id, is_name, stem};
+use counterpart_values::numerals::digits;
 use counterpart_values::resources::{
     Address, ItemPath, fits_in_path, is_reading, item_paths, template,
 };
@@ -142,6 +143,11 @@ impl<'c> Builder<'_, 'c> {
                 json!(format!("{day}T12:30:00Z"))
             }
             Type::Text(text) if !is_plain(text) => return self.patterned(ty),
+            Type::Text(text) if self.hints.is_numeral(self.operation, name) => {
+                let is_key = is_id(name) || is_name(name);
+                let number = if is_key { 2_000_000_000 + number } else { 1_000 + number % 9_000 };
+                json!(digits(number, text))
+            }
             Type::Text(_) if has_word(name, &["email"]) => {
                 json!(format!("user{number:08}@example.com"))
             }

@@ -79,4 +79,8 @@ impl<'c> Supplier<'c> for Builder<'_, 'c> {
     fn opaque_count(&self) -> usize {
         self.opaque
     }
+
+    fn holds_number(&self, name: &str) -> bool {
+        self.hints.is_numeral(self.operation, name)
+    }
 }

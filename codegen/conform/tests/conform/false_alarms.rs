@@ -168,3 +168,44 @@ fn a_compressed_body_is_decoded_and_checked() {
         assert!(text.ends_with("the body must be a string, not a number"), "{text}");
     }
 }
+
+#[test]
+fn a_string_with_the_format_of_a_number_gets_digits() {
+    let document = "
+openapi: 3.1.0
+info: { title: Rates, version: 1.0.0 }
+paths:
+  /rates:
+    post:
+      parameters:
+        - { name: amount, in: query, required: true, schema: { type: string, format: decimal } }
+        - { name: account, in: query, required: true, schema: { $ref: '#/components/schemas/Long' } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [fee, limits]
+              properties:
+                fee: { type: string, format: double, minLength: 6, maxLength: 8 }
+                limits: { type: array, items: { $ref: '#/components/schemas/Long' } }
+      responses: { '204': { description: Done. }, 4XX: { description: Refused. } }
+components: { schemas: { Long: { type: string, format: int64 } } }
+";
+    let is_number = |text: Option<&str>| text.is_some_and(|text| text.parse::<i64>().is_ok());
+    let url = listen(move |request| {
+        let body = request.json();
+        let (fee, limits) = (body["fee"].as_str(), body["limits"].as_array());
+        let is_valid = is_number(request.query("amount"))
+            && is_number(request.query("account"))
+            && is_number(fee.filter(|fee| (6..=8).contains(&fee.len())))
+            && limits.is_some_and(|all| all.iter().all(|limit| is_number(limit.as_str())));
+        Reply::empty(match request.method.as_str() {
+            "POST" if is_valid => 204,
+            "POST" => 400,
+            _ => 404,
+        })
+    });
+    assert_eq!(complaints(&run(&url, document, &[], Plan::new(all()))), "");
+}

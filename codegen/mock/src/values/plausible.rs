@@ -1,6 +1,8 @@
 //! Values that suit the name of their property. The caller checks whether the schema allows them.
 
+use counterpart_model::Text;
 use counterpart_values::names::words;
+use counterpart_values::numerals::{digits, is_number_format};
 use counterpart_values::{Random, uuid};
 
 use super::Context;
@@ -96,17 +98,17 @@ impl Words {
     }
 
     /// `format` is one that the model does not check, such as `int64` on a string.
-    pub(super) fn text(&self, format: Option<&str>, random: &mut Random) -> String {
+    pub(super) fn text(&self, format: Option<&str>, limits: &Text, random: &mut Random) -> String {
         let word = random.word(WORDS);
         let number = random.within(1000, 9999);
         let first = random.word(FIRST_NAMES);
         let last = random.word(LAST_NAMES);
-        match format
-            .filter(|format| ["int32", "int64", "uint64", "decimal", "url"].contains(format))
-            .unwrap_or(self.last())
-        {
-            "int32" | "int64" | "uint64" | "decimal" | "number" | "amount" | "price" | "total"
-            | "balance" => number.to_string(),
+        if format.is_some_and(is_number_format) {
+            return digits(number, limits);
+        }
+
+        match format.filter(|format| *format == "url").unwrap_or(self.last()) {
+            "number" | "amount" | "price" | "total" | "balance" => number.to_string(),
             "msg" | "error" => "An example message.".to_owned(),
             "id" | "ids" | "key" | "token" => format!("{word}-{number}"),
             "uuid" | "guid" | "uid" => uuid(random),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use counterpart_document::load::Node;
-use counterpart_model::{Literal, Type};
+use counterpart_model::{Literal, Text, Type};
 
 use super::plausible::Words;
 use super::{Composer, Examples, Part, examples, from_json};
@@ -58,7 +58,7 @@ impl<'d> Composer<'_, 'd> {
             Type::Integer(_) => Literal::Integer(words.integer(context, random)),
             Type::Number(_) => Literal::Number(format!("{}.5", random.within(1, 40))),
             Type::Text(text) if text.format.is_none() => {
-                Literal::String(words.text(format, random))
+                Literal::String(words.text(format, text, random))
             }
             _ => return None,
         })
@@ -79,7 +79,10 @@ impl<'d> Composer<'_, 'd> {
             Naming::Listed(start) if is_item => start,
             Naming::Created(_) | Naming::Listed(_) => return None,
         };
-        Some(format!("{start}{}", Words::of("id").text(None, self.sampler.random())))
+        Some(format!(
+            "{start}{}",
+            Words::of("id").text(None, &Text::default(), self.sampler.random())
+        ))
     }
 
     /// A random value; for a pattern, preferably one with letters and digits.

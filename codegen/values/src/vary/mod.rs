@@ -148,7 +148,12 @@ impl<'v, 'c> Variator<'v, 'c> {
             (Type::Text(limits), Value::String(text)) => {
                 let substitute = self.supplier.substitute(name, ty);
                 let text = substitute.as_ref().and_then(Value::as_str).unwrap_or(text);
-                text::texts(limits, text, self.longest, self.supplier.sampler().random())
+                let mut changes =
+                    text::texts(limits, text, self.longest, self.supplier.sampler().random());
+                if self.supplier.holds_number(name) {
+                    text::retain_numbers(limits, &mut changes);
+                }
+                changes
             }
             (Type::Cursor(_), _) => vec![Change::new(Intent::Unusual, "unknown")],
             (Type::Json, _) => [json!({ "a": [1] }), json!([]), json!(1.5), json!(true)]

@@ -49,4 +49,9 @@ pub trait Supplier<'c> {
 
     /// The number of such values that were built so far.
     fn opaque_count(&self) -> usize;
+
+    /// Whether the strings with this name have the [format of a number](crate::numerals).
+    fn holds_number(&self, _name: &str) -> bool {
+        false
+    }
 }

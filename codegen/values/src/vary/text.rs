@@ -48,6 +48,18 @@ pub(super) fn texts(limits: &Text, text: &str, longest: u64, random: &mut Random
     texts.into_iter().map(|(text, intent)| Change::new(intent, text)).collect()
 }
 
+/// Removes the words from the changes of a string that holds a number. Only a pattern or a format
+/// could say whether they are valid.
+pub(super) fn retain_numbers(limits: &Text, changes: &mut Vec<Change>) {
+    let is_number = |text: &str| match text {
+        "" => limits.min_length.is_some(),
+        _ => text.trim_start_matches('-').chars().all(|c| c.is_ascii_digit()),
+    };
+    if limits.format.is_none() && limits.patterns.is_empty() {
+        changes.retain(|change| change.value.as_str().is_some_and(is_number));
+    }
+}
+
 #[derive(Clone, Copy)]
 struct Lengths {
     min: usize,

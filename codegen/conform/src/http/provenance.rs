@@ -149,7 +149,7 @@ pub(super) fn folded(text: &str) -> String {
 }
 
 /// Calls `visit` with each string and number, and the name of the closest property.
-fn visit_scalars(name: &str, value: &Value, visit: &mut dyn FnMut(&str, &Value)) {
+pub(super) fn visit_scalars(name: &str, value: &Value, visit: &mut dyn FnMut(&str, &Value)) {
     match value {
         Value::Object(members) => {
             members.iter().for_each(|(name, value)| visit_scalars(name, value, visit));

@@ -7,12 +7,13 @@ use counterpart_model::{Contract, Method, Operation};
 use counterpart_values::json::scalar;
 use counterpart_values::names::{is_id, is_secret, stem};
 use counterpart_values::resources::{
-    Address, Identifier, Identity, ItemPath, Key, Kinds, find, match_path, serial_number,
+    Address, Identifier, Identity, ItemPath, Key, Kinds, find, match_path, serial_number, template,
 };
 use serde_json::Value;
 
 use super::client::Response;
 use super::hints::Link;
+use super::provenance::{is_unguessable, visit_scalars};
 use super::success::Success;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,6 +49,8 @@ pub(super) struct Resources {
     reached: HashSet<String>,
     /// The first value of each property in any response, by the stem of its name.
     seen: HashMap<String, String>,
+    /// The longest string in each property of listed items, by their [`subject`] and its name.
+    texts: HashMap<String, HashMap<String, String>>,
     /// Values from links, by the name of the operation and of the parameter or property.
     linked: HashMap<(String, String), String>,
 }
@@ -161,6 +164,22 @@ impl Resources {
         cursors.iter().chain([&name]).find_map(|name| self.seen.get(name)).map(String::as_str)
     }
 
+    /// Whether the lists show that a property is named like a kind of resource, and yet has no ids
+    /// of that kind, as in `{"id": 1, "comment": "Well done"}`.
+    pub(super) fn holds_no_ids(&self, operation: &Operation, name: &str, kind: &ItemPath) -> bool {
+        let texts = self.texts.get(&subject(operation));
+        let Some(text) = texts.and_then(|texts| texts.get(name)) else { return false };
+
+        let is_number = |text: &str| text.parse::<i128>().is_ok();
+        let has_other_form = |id: &String| {
+            (is_number(id) && !is_number(text))
+                || (is_unguessable(id) && id.len() != text.len())
+                || (text.contains(' ') && !id.contains(' '))
+        };
+        let mut ids = self.at(kind, State::Found).filter_map(|one| one.ids.last()).peekable();
+        ids.peek().is_some() && ids.all(has_other_form)
+    }
+
     /// Whether a response has shown an id.
     pub(super) fn is_foreign(&self, id: &str) -> bool {
         let found = self.in_state(State::Found).filter_map(|address| address.ids.last());
@@ -249,6 +268,17 @@ impl Resources {
     }
 
     fn learn_listed(&mut self, success: &Success<'_, '_>) {
+        let texts = self.texts.entry(subject(success.draft.layout.operation)).or_default();
+        for item in success.listed() {
+            visit_scalars("", item, &mut |name, value| {
+                if let Some(text) = value.as_str()
+                    && texts.get(name).is_none_or(|longest| longest.len() < text.len())
+                {
+                    texts.insert(name.to_owned(), text.to_owned());
+                }
+            });
+        }
+
         let Some(path) = self.kinds.collected_by(success.draft.layout.operation).cloned() else {
             return;
         };
@@ -324,4 +354,10 @@ impl Resources {
             })
         })
     }
+}
+
+/// The stem of the last word in the path of an operation, which a list shares with the operations
+/// that write its items.
+fn subject(operation: &Operation) -> String {
+    stem(template(operation).rsplit('/').find(|segment| *segment != "{}").unwrap_or_default())
 }

@@ -217,6 +217,10 @@ impl<'c> Builder<'_, 'c> {
         }
         let own = collection.cloned().or_else(|| item_paths(operation).pop());
         let mut paths: Vec<&ItemPath> = resources.kinds.referred_by(name).collect();
+        // Every other attempt has an id nevertheless, since a list may show the name in its place.
+        if matches!(ty, Type::Text(_)) && !is_in_path && self.recipe.choice.is_multiple_of(2) {
+            paths.retain(|path| !resources.holds_no_ids(operation, name, path));
+        }
         if is_key || stem(name) == "parentid" {
             paths.extend(&own);
         }

@@ -477,3 +477,58 @@ fn a_claim_is_no_creation_even_if_the_list_grows() {
 fn status_201_is_no_proof_of_a_creation() {
     sign_up(Signup::Renames, Users::Listed, 201);
 }
+
+/// Returns the report and the posted texts of a run against comments with these ids and texts.
+fn check_comments(existing: [(&'static str, &'static str); 2], schema: &Value) -> (Report, Value) {
+    let comment = |id: &str, text: &Value| json!({ "id": id, "comment": text });
+    let mut comments = existing.map(|(id, text)| comment(id, &text.into())).to_vec();
+    let mut last = 50;
+    let (sender, receiver) = channel();
+    let url = listen(move |request| {
+        let id = request.segments().get(1).copied();
+        let found = comments.iter().position(|one| one["id"].as_str() == id);
+        let text = &request.json()["comment"];
+        match (request.method.as_str(), found) {
+            ("GET", _) if request.target == "/comments" => Reply::json(200, &json!(comments)),
+            ("POST", _) if request.target == "/comments" && text.is_string() => {
+                sender.send(text.clone()).unwrap();
+                last += 1;
+                comments.push(comment(&last.to_string(), text));
+                Reply::json(201, comments.last().unwrap())
+            }
+            ("GET", Some(index)) => Reply::json(200, &comments[index]),
+            ("DELETE", Some(index)) => Reply::json(200, &comments.remove(index)),
+            _ => Reply::json(404, &json!({})),
+        }
+    });
+
+    let creation = writing_operation(201, &object(&json!({ "comment": schema }), &["comment"]));
+    let paths = json!({
+        "/comments": { "get": operation(200), "post": creation },
+        "/comments/{id}": item("id", "string"),
+    });
+    let report = run(&url, &document(&paths), &[], Plan::new(all()));
+    (report, receiver.try_iter().collect())
+}
+
+#[test]
+fn a_text_that_is_named_like_its_collection_is_no_reference() {
+    let hashed = [("5f3a9c0e17b4d2", "Thanks"), ("77c1e09ab35f68", "Agreed")];
+    for (existing, schema) in [
+        ([("1", "42"), ("2", "Thanks")], json!({ "type": "string" })),
+        ([("1", "Well done"), ("2", "Thanks")], json!({ "type": "string", "examples": ["Hi"] })),
+        (hashed, json!({ "type": "string" })),
+    ] {
+        let (report, sent) = check_comments(existing, &schema);
+        assert!(has_succeeded(&report, "DELETE /comments/{id}"), "{}", report.json());
+        assert!(sent[0].as_str().unwrap().starts_with("text"), "{sent}");
+        assert!(existing.iter().all(|(id, _)| !sent.as_array().unwrap().contains(&json!(id))));
+    }
+}
+
+#[test]
+fn a_property_that_has_ids_in_the_list_stays_a_reference() {
+    let (report, _) = check_comments([("1", "2"), ("2", "17")], &json!({ "type": "string" }));
+    let advice = "name a resource with `--value comment=ID`, or allow it with `--overwrite`";
+    assert!(report.json().contains(advice), "{}", report.json());
+}

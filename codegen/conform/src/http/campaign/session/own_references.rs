@@ -239,7 +239,12 @@ impl<'c> Session<'c> {
         if can_wait && own.is_empty() {
             self.waiting.insert(at);
         }
-        if let Some(ty) = reference.ty.as_ref().filter(|_| !can_wait) {
+        let is_text = |kind| {
+            reference.value.is_string()
+                && self.known.resources.holds_no_ids(draft.layout.operation, &reference.name, kind)
+        };
+        let may_invent = !can_wait || reference.kinds().iter().all(is_text);
+        if let Some(ty) = reference.ty.as_ref().filter(|_| may_invent) {
             let unknown =
                 self.builder.values(&self.known, at, Recipe::default()).invented("id", ty);
             replacements.extend(unknown.map(Replacement::Value));

@@ -214,7 +214,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         } else if let Some(flag) = flag.as_ref().filter(|_| record.withheld.is_some()) {
             skip(&format!(
                 "it would refer to data that this run has not created, and may change or delete \
-                 it; name a resource with `{flag}`"
+                 it; name a resource with `{flag}`, or allow it with `--overwrite`"
             ))
         } else if record.withheld.is_some() {
             let reason = "it would change data that this run has not created; name a resource \

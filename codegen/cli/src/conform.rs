@@ -32,8 +32,8 @@ each, such as a missing property. Ids come from earlier responses. The report li
   - new resources that cannot be read, and deleted ones that can
   - the statuses and error codes that no request has reached, and trials that did not take place
 
-Each failure shows its request as a `curl` command and the start of the response, both without
-credentials.
+Each failure shows its request as a `curl` command and the start of the response or its wrong
+value, both without credentials.
 
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
 invented data, so use it only on a server whose data you can restore. The run avoids the ids, names
@@ -211,7 +211,8 @@ pub(crate) struct Conform {
     /// has the results for each operation.
     ///
     /// JSON also has the numbers of trials for each operation in `coverage.operations[].trials`,
-    /// and the start of the server's response in `response`. It has the existing data that has
+    /// and the start of the server's response in `response`, with the `pointer` and the `value` of
+    /// a wrong part. It has the existing data that has
     /// changed in `changes`, each with `resource`, `properties`, and a `state` of `gone`, `changed`
     /// or `unknown`. The test data that stays on the server is in `leftovers`.
     #[arg(long, value_enum, default_value_t = Format::Text)]

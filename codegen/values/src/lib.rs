@@ -27,6 +27,7 @@
 
 #![warn(missing_docs)]
 
+pub mod bodies;
 pub mod build;
 mod cases;
 pub mod fault;

@@ -1,10 +1,13 @@
 //! What all unions have in common, with or without a discriminator.
 
-use counterpart_model::{Literal, Shape, UnionVariant};
+use counterpart_model::{Literal, Shape, Type, UnionVariant};
 use serde_json::Value;
 
 use crate::Validator;
 use crate::json::literal;
+
+/// Maximum number of unions within each other that are followed.
+const MAX_DEPTH: usize = 12;
 
 /// Empty unless the shape is a union.
 pub fn variants(shape: &Shape) -> &[UnionVariant] {
@@ -37,6 +40,17 @@ pub fn variant_of<'s>(
     tagged.or_else(|| {
         variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok())
     })
+}
+
+/// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can
+/// be its own variant.
+pub fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
+    let types = validator.types();
+    let inner = |ty: &&'t Type| {
+        let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
+        Some(types.behind(&variant_of(validator, &types.get(*id).shape, value)?.ty))
+    };
+    std::iter::successors(Some(types.behind(ty)), inner).take(MAX_DEPTH).last().unwrap_or(ty)
 }
 
 /// The value of a discriminator as the model lists it: the content of a string, or the JSON text of

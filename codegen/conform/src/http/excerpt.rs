@@ -1,5 +1,7 @@
-//! The start of a response, which a report shows as the server's own words.
+//! The start of a response, or its wrong part, which a report shows as the server's own words.
 
+use counterpart_formats::json_pointer::unescape;
+use counterpart_values::bodies::WrongPart;
 use counterpart_values::names::is_secret;
 use serde_json::{Value, json};
 
@@ -13,49 +15,72 @@ pub(super) struct Excerpt {
     status: u16,
     /// One line without secrets. Other control characters are escaped when it is printed.
     body: String,
+    /// The pointer to a wrong part of the body, and its value in the same form.
+    part: Option<(String, String)>,
 }
 
 impl Excerpt {
-    pub(super) fn new(response: &Response, client: &Client) -> Self {
+    pub(super) fn new(response: &Response, part: Option<&WrongPart>, client: &Client) -> Self {
+        let mask = Mask { client, is_error: response.status >= 400 };
         // Secrets are removed first, since a part of one would not be recognised.
-        let text = without_secrets(response, client);
+        let body = shortened(&without_secrets(response, &mask));
 
-        let words = text.split_whitespace().flat_map(|word| " ".chars().chain(word.chars()));
-        let mut characters = words.skip(1);
-        let mut body: String = characters.by_ref().take(LENGTH).collect();
-        if characters.next().is_some() {
-            body.push('…');
-        }
-        Self { status: response.status, body }
+        let part = part.map(|WrongPart { pointer, value }| {
+            let secret = pointer.split('/').map(unescape).find(|name| is_secret(name));
+            let mut value = value.clone();
+            mask.apply(&mut value, &secret.unwrap_or_default());
+            (client.redact(pointer), shortened(&mask.text(&value.to_string())))
+        });
+        Self { status: response.status, body, part }
     }
 
-    /// `response 400: {"name": "letters only"}`
+    /// `response 400: {"name": "letters only"}`, or ``response 200 at `/3/state`: "archived"``
     pub(super) fn line(&self) -> String {
-        match self.body.as_str() {
-            "" => format!("response {} without a body", self.status),
-            body => format!("response {}: {body}", self.status),
+        match (&self.part, self.body.as_str()) {
+            (Some((pointer, value)), _) => {
+                format!("response {} at `{pointer}`: {value}", self.status)
+            }
+            (None, "") => format!("response {} without a body", self.status),
+            (None, body) => format!("response {}: {body}", self.status),
         }
     }
 
     pub(super) fn json(&self) -> Value {
-        json!({ "status": self.status, "body": self.body })
+        let Self { status, body, part } = self;
+        match part {
+            Some((pointer, value)) => {
+                json!({ "status": status, "body": body, "pointer": pointer, "value": value })
+            }
+            None => json!({ "status": status, "body": body }),
+        }
     }
 }
 
-fn without_secrets(response: &Response, client: &Client) -> String {
+/// The start of a text, on one line.
+fn shortened(text: &str) -> String {
+    let words = text.split_whitespace().flat_map(|word| " ".chars().chain(word.chars()));
+    let mut characters = words.skip(1);
+    let mut start: String = characters.by_ref().take(LENGTH).collect();
+    if characters.next().is_some() {
+        start.push('…');
+    }
+    start
+}
+
+fn without_secrets(response: &Response, mask: &Mask<'_>) -> String {
     if let Some(original) = response.json() {
         let mut masked = original.clone();
-        Mask { client, is_error: response.status >= 400 }.apply(&mut masked, "");
+        mask.apply(&mut masked, "");
         // Otherwise the text stays as the server has written it, with its order of properties.
         if masked != original {
-            return without_secret_pairs(&client.redact(&masked.to_string()));
+            return mask.text(&masked.to_string());
         }
     }
 
     if response.body.iter().take(LENGTH).any(|byte| *byte == 0) {
         return format!("({} bytes that are not text)", response.body.len());
     }
-    without_secret_pairs(&client.redact(&String::from_utf8_lossy(&response.body)))
+    mask.text(&String::from_utf8_lossy(&response.body))
 }
 
 /// Hides the values in a form or a URL such as `access_token=123&scope=all`.
@@ -79,6 +104,10 @@ struct Mask<'c> {
 }
 
 impl Mask<'_> {
+    fn text(&self, text: &str) -> String {
+        without_secret_pairs(&self.client.redact(text))
+    }
+
     /// `name` is that of the closest property, or of a secret one around it.
     fn apply(&self, value: &mut Value, name: &str) {
         match value {

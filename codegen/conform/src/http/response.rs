@@ -2,11 +2,11 @@
 
 use counterpart_formats::media_type::lowercase_essence;
 use counterpart_model::{
-    Content, Contract, ErrorKind, HeaderField, JsonType, Kind, Media, MemberSource, Method,
-    Operation, Presence, Problem, Status,
+    Content, Contract, ErrorKind, HeaderField, Kind, Media, Method, Operation, Presence, Problem,
+    Status,
 };
+use counterpart_values::bodies::{Faults, WrongPart, check_json, check_problem};
 use counterpart_values::fault::{Fault, Rule};
-use serde_json::Value;
 
 use super::client::Response;
 use super::content_coding::is_undecodable;
@@ -32,11 +32,13 @@ pub(super) struct KindedMismatch {
     pub(super) kind: symptom::Kind,
     pub(super) key: Key,
     pub(super) mismatch: Mismatch,
+    /// `None` unless the mismatch is in a part of a JSON body.
+    pub(super) part: Option<WrongPart>,
 }
 
 impl KindedMismatch {
     fn new(kind: symptom::Kind, key: Key, cause: String, message: String) -> Self {
-        Self { kind, key, mismatch: Mismatch { cause, message, is_forbidden: true } }
+        Self { kind, key, mismatch: Mismatch { cause, message, is_forbidden: true }, part: None }
     }
 }
 
@@ -64,12 +66,12 @@ pub fn check_response(
 ) -> Result<(), Mismatch> {
     let mut first = None;
     for candidate in candidates(contract, operation, response).map_err(|one| one.mismatch)? {
-        match check_headers(&candidate, response)
-            .and_then(|()| check_body(validator, operation, &candidate, response))
-        {
-            Ok(()) => return Ok(()),
-            Err(one) => first = first.or(Some(one.mismatch)),
-        }
+        let mut mismatches = check_headers(&candidate, response)
+            .err()
+            .into_iter()
+            .chain(check_body(validator, operation, &candidate, response));
+        let Some(one) = mismatches.next() else { return Ok(()) };
+        first = first.or(Some(one.mismatch));
     }
     first.map_or(Ok(()), Err)
 }
@@ -102,8 +104,10 @@ pub(super) fn compare<'c>(
         })
     };
     let comparisons = candidates.iter().map(|candidate| {
-        let body = check_body(validator, operation, candidate, response);
-        let body = body.and_then(|()| check_text(validator, operation, candidate, response));
+        let mut body = check_body(validator, operation, candidate, response);
+        if body.is_empty() {
+            body.extend(check_text(validator, operation, candidate, response).err());
+        }
         let values = candidate
             .headers
             .iter()
@@ -112,7 +116,7 @@ pub(super) fn compare<'c>(
             .err()
             .into_iter()
             .chain(values)
-            .chain(body.err())
+            .chain(body)
             .collect();
         let problem = if let Body::Problem(problem) = candidate.body {
             Some(problem).filter(has_code)
@@ -299,14 +303,14 @@ fn check_body(
     operation: &Operation,
     declared: &Declared<'_>,
     response: &Response,
-) -> Result<(), KindedMismatch> {
+) -> Vec<KindedMismatch> {
     let status = response.status;
     if !has_body(operation, response) || is_undecodable(response) {
-        return Ok(());
+        return Vec::new();
     }
     let media_type = response.header("content-type").unwrap_or_default();
-    let checked = match &declared.body {
-        Body::None if response.body.is_empty() => return Ok(()),
+    let faults = match &declared.body {
+        Body::None if response.body.is_empty() => return Vec::new(),
         Body::None => {
             let message = format!(
                 "the response with status {status} has a body, and the document declares none"
@@ -314,34 +318,34 @@ fn check_body(
             let cause = format!("no body {status}");
             let mismatch = Mismatch { cause, message, is_forbidden: false };
             let key = Key::UndeclaredBody(status);
-            return Err(KindedMismatch { kind: symptom::Kind::Body, key, mismatch });
+            return vec![KindedMismatch { kind: symptom::Kind::Body, key, mismatch, part: None }];
         }
         Body::Media(media) => {
             let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type))
             else {
                 let known: Vec<&str> =
                     media.iter().map(|media| media.media_type.as_str()).collect();
-                return Err(other_media_type(status, media_type, &known.join(" and ")));
+                return vec![other_media_type(status, media_type, &known.join(" and "))];
             };
             check_content(validator, &found.content, &response.body)
         }
         Body::Problem(problem) if !is_in_range(media_type, &problem.media_type) => {
-            return Err(other_media_type(status, media_type, &problem.media_type));
+            return vec![other_media_type(status, media_type, &problem.media_type)];
         }
-        Body::Problem(problem) => {
-            parse(&response.body).and_then(|value| check_problem(validator, problem, &value))
-        }
+        Body::Problem(problem) => check_problem(validator, problem, &response.body),
     };
-    checked.map_err(|fault| {
+    let mismatch = |(fault, part): (Fault, _)| {
         let violation = fault.violation();
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
-        KindedMismatch::new(
+        let mismatch = KindedMismatch::new(
             symptom::Kind::Body,
             Key::InvalidBody(status, fault),
             format!("body {status} {place}"),
             format!("in the response with status {status}, {violation}"),
-        )
-    })
+        );
+        KindedMismatch { part, ..mismatch }
+    };
+    faults.into_iter().map(mismatch).collect()
 }
 
 fn other_media_type(status: u16, found: &str, known: &str) -> KindedMismatch {
@@ -368,27 +372,19 @@ pub(super) fn is_in_range(found: &str, declared: &str) -> bool {
     }
 }
 
-fn parse(body: &[u8]) -> Result<Value, Fault> {
-    serde_json::from_slice(body).map_err(|error| Fault::new(Rule::Json(error.to_string())))
-}
-
-fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Result<(), Fault> {
+fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Faults {
     match content {
-        Content::Json(ty) => {
-            let mut value = parse(body)?;
-            let Err(fault) = validator.find_fault(ty, &value) else { return Ok(()) };
-            let is_only_large =
-                shrink_large_integers(&mut value) && validator.check(ty, &value).is_ok();
-            if is_only_large { Ok(()) } else { Err(fault) }
-        }
+        Content::Json(ty) => check_json(validator, ty, body),
         Content::JsonLines(ty) => {
             let lines = body
                 .split(|byte| *byte == b'\n')
                 .map(<[u8]>::trim_ascii)
                 .filter(|line| !line.is_empty());
-            lines.map(parse).try_for_each(|value| validator.find_fault(ty, &value?))
+            lines.flat_map(|line| check_json(validator, ty, line)).collect()
         }
-        Content::Text(_) if std::str::from_utf8(body).is_err() => Err(Fault::new(Rule::Utf8)),
+        Content::Text(_) if std::str::from_utf8(body).is_err() => {
+            vec![(Fault::new(Rule::Utf8), None)]
+        }
         // Text can be a number or an enumeration, whose conversion is not checked here.
         Content::Text(_)
         | Content::Form { .. }
@@ -396,61 +392,6 @@ fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> R
         | Content::Multipart(_)
         | Content::Bytes
         | Content::EventStream(_)
-        | Content::Empty => Ok(()),
-    }
-}
-
-/// Replaces integers beyond 64 bits, and returns true if there were any. The model limits each
-/// integer to 64 bits, but `type: integer` does not, and a server may add up the large values that
-/// it was sent.
-fn shrink_large_integers(value: &mut Value) -> bool {
-    let any = |found: bool, part: &mut Value| shrink_large_integers(part) || found;
-    match value {
-        Value::Array(items) => items.iter_mut().fold(false, any),
-        Value::Object(members) => members.values_mut().fold(false, any),
-        Value::Number(number) if !number.is_i64() => {
-            let Some(large) = number.as_f64().filter(|number| number.abs() > 9e18) else {
-                return false;
-            };
-            *value = if large > 0.0 { i64::MAX } else { i64::MIN }.into();
-            true
-        }
-        _ => false,
-    }
-}
-
-/// Checks an error with a code. Fixed values other than the code may be missing.
-fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) -> Result<(), Fault> {
-    let wrong_type = |ty| Fault::new(Rule::Type { expected: vec![ty], found: None });
-    let members = value.as_object().ok_or_else(|| wrong_type(JsonType::Object))?;
-    if members.get(&problem.discriminator).and_then(Value::as_str) != Some(&problem.code) {
-        let code = Rule::Enum(vec![format!("\"{}\"", problem.code)]);
-        return Err(Fault::new(code).below(&problem.discriminator));
-    }
-    for member in &problem.members {
-        match (&member.source, members.get(&member.wire)) {
-            (MemberSource::Field(field), None) if validator.requires(field) => {
-                return Err(Fault::new(Rule::Required(vec![member.wire.clone()])));
-            }
-            (MemberSource::Field(field), Some(value)) => {
-                validator
-                    .find_fault(&field.ty, value)
-                    .map_err(|fault| fault.below(&member.wire))?;
-            }
-            (MemberSource::Pinned(literal), Some(value)) => {
-                let ty = counterpart_model::Type::Literal(literal.clone());
-                validator.find_fault(&ty, value).map_err(|fault| fault.below(&member.wire))?;
-            }
-            (MemberSource::Instance, Some(value)) if !value.is_string() => {
-                return Err(wrong_type(JsonType::String).below(&member.wire));
-            }
-            (MemberSource::Instance, _) | (_, None) => {}
-        }
-    }
-    let unknown =
-        members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));
-    match unknown.filter(|_| problem.closed) {
-        Some(name) => Err(Fault::new(Rule::Unknown(vec![name.clone()]))),
-        None => Ok(()),
+        | Content::Empty => Vec::new(),
     }
 }

@@ -16,7 +16,7 @@ use counterpart_values::numerals::digits;
 use counterpart_values::resources::{
     Address, ItemPath, fits_in_path, is_reading, item_paths, template,
 };
-use counterpart_values::union::variant_of;
+use counterpart_values::union::actual_type;
 use serde_json::{Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
@@ -381,15 +381,4 @@ pub(super) fn collect_leaves<'t>(
         }
         _ => {}
     }
-}
-
-/// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can
-/// be its own variant.
-pub(super) fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
-    let types = validator.types();
-    let inner = |ty: &&'t Type| {
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-        Some(types.behind(&variant_of(validator, &types.get(*id).shape, value)?.ty))
-    };
-    std::iter::successors(Some(types.behind(ty)), inner).take(MAX_DEPTH).last().unwrap_or(ty)
 }

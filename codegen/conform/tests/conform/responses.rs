@@ -2,10 +2,10 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_conform::http::{Plan, Report};
+use counterpart_conform::http::{Outcome, Plan, Report};
 use serde_json::{Value, json};
 
-use crate::support::{Reply, all, document, json_of, listen, operation, run};
+use crate::support::{Reply, all, complaints, document, json_of, listen, object, operation, run};
 
 const TOKEN: &str = "open/sesame";
 
@@ -90,4 +90,97 @@ fn a_type_that_is_not_checked_under_any_name_is_one_cause() {
     assert_eq!(causes.len(), 1, "{causes:#?}");
     assert_eq!(causes[0]["operations"], json!(["GET /a", "GET /b", "GET /c"]));
     assert_eq!(causes[0]["differences"].as_array().unwrap().len(), 3);
+}
+
+/// The server responds to `GET /a` with a body, for which the document has a schema.
+fn check_body(schema: &Value, body: Value, plan: Plan) -> Report {
+    let url = listen(move |request| match (request.method.as_str(), request.target.as_str()) {
+        ("GET", "/a") => Reply::json(200, &body),
+        _ => Reply::empty(404),
+    });
+    let mut get = operation(200);
+    get["responses"]["200"]["content"]["application/json"]["schema"] = schema.clone();
+    run(&url, &document(&json!({ "/a": { "get": get } })), &[("X-Api-Key", TOKEN)], plan)
+}
+
+/// The pointer and the value of each wrong part.
+fn wrong_parts(report: &Report) -> Vec<String> {
+    let report = json_of(report);
+    let responses = report["checks"].as_array().unwrap().iter().map(|check| &check["response"]);
+    let part =
+        |one: &Value| Some(format!("{} {}", one["pointer"].as_str()?, one["value"].as_str()?));
+    responses.filter_map(part).collect()
+}
+
+/// A list of 30 items with three kinds of mistakes, of which the first occurs twice.
+fn check_items(plan: Plan) -> Report {
+    let properties = json!({
+        "name": { "type": "string" },
+        "size": { "type": "integer", "maximum": 9 },
+        "state": { "enum": ["open", "closed"] },
+    });
+    let mut items = json!(vec![json!({ "name": "an item", "size": 1, "state": "open" }); 30]);
+    items[20]["state"] = json!("archived");
+    items[21]["state"] = json!("lost");
+    items[25]["size"] = json!(10);
+    items[27]["name"] = Value::Null;
+    check_body(&json!({ "type": "array", "items": object(&properties, &[]) }), items, plan)
+}
+
+#[test]
+fn each_kind_of_mistake_is_shown_once_with_its_value() {
+    let report = check_items(Plan::new(all()));
+    assert_eq!(wrong_parts(&report), [r#"/20/state "archived""#, "/25/size 10", "/27/name null"]);
+    assert_eq!(report.count(Outcome::Fail), 3);
+    assert!(report.junit("Test").contains("response 200 at `/20/state`: &quot;archived&quot;"));
+}
+
+#[test]
+fn mistakes_are_found_in_maps_in_variants_and_next_to_each_other() {
+    let text = json!({ "type": "string" });
+    let mut closed = object(&json!({ "id": text, "pin": { "writeOnly": true } }), &["id"]);
+    closed["additionalProperties"] = json!(false);
+    let variant =
+        |tag| object(&json!({ "kind": { "const": tag }, "x": text, "y": text }), &["kind"]);
+    let properties = json!({
+        "a": { "type": "object", "additionalProperties": text },
+        "b": closed,
+        "c": { "oneOf": [variant("one"), variant("two")] },
+    });
+    let body = json!({
+        "a": { "ann": 1, "bob": 2, "eve": null },
+        "b": { "other": 3, "pin": 4 },
+        "c": { "kind": "two", "x": 5, "y": 6 },
+    });
+
+    let report = check_body(&object(&properties, &[]), body, Plan::new(all()));
+    let closed = r#"/b {"other":3,"pin":4}"#;
+    let expected = ["/a/ann 1", "/a/eve null", closed, closed, "/b/pin 4", "/c/x 5", "/c/y 6"];
+    assert_eq!(wrong_parts(&report), expected);
+}
+
+#[test]
+fn a_wrong_value_is_shown_without_secrets() {
+    let number = json!({ "type": "integer" });
+    let session = object(&json!({ "id": number }), &[]);
+    let properties = json!({ "echo": number, "page": object(&json!({ "session": session }), &[]) });
+    let body = json!({ "echo": format!("got {TOKEN}"), "page": { "session": { "id": "abc" } } });
+
+    let report = check_body(&object(&properties, &[]), body, Plan::new(all()));
+    assert_eq!(wrong_parts(&report), [r#"/echo "got ***""#, r#"/page/session/id "***""#]);
+}
+
+#[test]
+fn mistakes_after_an_accepted_one_do_not_fail_the_run() {
+    let differences = check_items(Plan::new(all())).differences();
+    let accepting = |indices: &[usize]| {
+        let ids = indices.iter().map(|index| differences[*index].id.as_str());
+        check_items(ids.fold(Plan::new(all()), Plan::accept))
+    };
+
+    let report = accepting(&[0]);
+    assert_eq!((report.count(Outcome::Fail), report.count(Outcome::Warn)), (0, 2));
+    assert_eq!(report.differences(), differences[1..]);
+    assert_eq!(accepting(&[1]).count(Outcome::Fail), 2);
+    assert_eq!(complaints(&accepting(&[0, 1, 2])), "");
 }

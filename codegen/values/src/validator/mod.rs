@@ -1,6 +1,7 @@
 //! Checks JSON values against types of the model, and explains the first violation.
 
 mod assertion;
+mod kinds;
 mod memory;
 mod scalar;
 mod union;
@@ -240,16 +241,18 @@ impl<'c> Validator<'c> {
         if !missing.is_empty() {
             return Err(Fault::missing(&missing));
         }
-        let unknown: Vec<String> =
-            members.names().filter(|name| !accepts_name(self, object, name)).cloned().collect();
-        if !unknown.is_empty() {
-            return Err(Fault::new(Rule::Unknown(unknown)));
-        }
+        self.known_names(object, members)?;
         within(members.len(), object.min_members, object.max_members, Unit::Property)?;
         for (name, value) in members.entries() {
             self.member(object, name, value).map_err(|fault| fault.below(name))?;
         }
         Ok(())
+    }
+
+    fn known_names(&self, object: &Object, members: &Members<'_>) -> Checked {
+        let unknown: Vec<String> =
+            members.names().filter(|name| !accepts_name(self, object, name)).cloned().collect();
+        if unknown.is_empty() { Ok(()) } else { Err(Fault::new(Rule::Unknown(unknown))) }
     }
 
     /// Whether a property belongs into the messages of this side.
@@ -280,17 +283,17 @@ impl<'c> Validator<'c> {
             return one_of([&pin.value], value);
         }
         match (object.members.iter().find(|member| member.name.wire == name), &object.additional) {
-            (Some(Member { one_way: Some(OneWay::WriteOnly { .. }), .. }), _)
-                if self.side == Side::Response =>
-            {
-                Err(Fault::new(Rule::WriteOnly))
-            }
+            (Some(member), _) if self.is_forbidden(member) => Err(Fault::new(Rule::WriteOnly)),
             (Some(member), _) => self.ty(&member.ty, value),
             (None, Additional::Kept { values, .. }) if !self.is_patterned(object, name) => {
                 self.ty(values, value)
             }
             (None, _) => Ok(()),
         }
+    }
+
+    fn is_forbidden(&self, member: &Member) -> bool {
+        self.side == Side::Response && !self.is_sent(member)
     }
 
     fn is_patterned(&self, object: &Object, name: &str) -> bool {

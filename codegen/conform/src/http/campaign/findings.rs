@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use counterpart_model::{Contract, Operation};
+use counterpart_values::bodies::WrongPart;
 use counterpart_values::resources::title;
 
 use super::probe::{Exchange, Sent};
@@ -14,6 +15,7 @@ use crate::http::coverage::Reach;
 use crate::http::excerpt::Excerpt;
 use crate::http::id::{Case, Gist, Key};
 use crate::http::report::{Check, Level, Outcome};
+use crate::http::response::KindedMismatch;
 use crate::http::symptom::{Heading, Kind};
 
 /// The results of the requests to an operation.
@@ -43,6 +45,9 @@ pub(super) struct Finding {
     pub(super) case: Option<String>,
     pub(super) sent: Sent,
     pub(super) response: Option<Excerpt>,
+    /// Set if each body with this mistake begins with another one that the user has accepted. It
+    /// is only a warning then, since a file of accepted differences need only have the first.
+    pub(super) follows_accepted: bool,
 }
 
 /// The rule that the server has broken.
@@ -124,8 +129,8 @@ impl Findings {
         self.0.extract_if(positions, is_server_error).for_each(drop);
     }
 
-    fn has_same(&self, finding: &Finding) -> bool {
-        self.0.iter().any(|other| {
+    fn same_as(&mut self, finding: &Finding) -> Option<&mut Finding> {
+        self.0.iter_mut().find(|other| {
             other.cause == finding.cause && other.case == finding.case && other.gist == finding.gist
         })
     }
@@ -146,7 +151,30 @@ impl Session<'_> {
         exchange: &Exchange,
     ) {
         let finding = self.finding((cause, key), (outcome, message), &exchange.sent);
-        self.add_finding(at, finding, Some(exchange));
+        self.add_finding(at, finding, Some(exchange), None);
+    }
+
+    /// Adds the differences between a response and its declaration.
+    pub(super) fn report_response(
+        &mut self,
+        at: usize,
+        mismatches: Vec<KindedMismatch>,
+        exchange: &Exchange,
+    ) {
+        let mut is_first_accepted = None;
+        for KindedMismatch { kind, key, mismatch, part } in mismatches {
+            let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
+            let cause = (Cause::Response(kind, mismatch.cause), key);
+            let mut finding = self.finding(cause, (outcome, &mismatch.message), &exchange.sent);
+
+            if kind == Kind::Body {
+                finding.follows_accepted = is_first_accepted == Some(true);
+                is_first_accepted.get_or_insert_with(|| {
+                    self.plan.accepted.contains(&self.id(at, kind, outcome, &finding.gist))
+                });
+            }
+            self.add_finding(at, finding, Some(exchange), part.as_ref());
+        }
     }
 
     /// Adds a request with this description to the list below a heading.
@@ -160,13 +188,13 @@ impl Session<'_> {
         let mut finding = self.finding((Cause::List(heading), key), (outcome, ""), &exchange.sent);
         heading.text().clone_into(&mut finding.message);
         finding.case = Some(self.one_line(description));
-        self.add_finding(at, finding, Some(exchange));
+        self.add_finding(at, finding, Some(exchange), None);
     }
 
     pub(super) fn report_no_response(&mut self, at: usize, message: &str, sent: &Sent) {
         let cause = (Cause::NoResponse, Key::NoResponse);
         let finding = self.finding(cause, (Outcome::Fail, message), sent);
-        self.add_finding(at, finding, None);
+        self.add_finding(at, finding, None, None);
     }
 
     fn finding(
@@ -177,15 +205,32 @@ impl Session<'_> {
     ) -> Finding {
         let gist = self.gist(&key);
         let message = self.one_line(message);
-        Finding { cause, gist, outcome, message, case: None, sent: sent.clone(), response: None }
+        Finding {
+            cause,
+            gist,
+            outcome,
+            message,
+            case: None,
+            sent: sent.clone(),
+            response: None,
+            follows_accepted: false,
+        }
     }
 
-    fn add_finding(&mut self, at: usize, finding: Finding, exchange: Option<&Exchange>) {
+    fn add_finding(
+        &mut self,
+        at: usize,
+        finding: Finding,
+        exchange: Option<&Exchange>,
+        part: Option<&WrongPart>,
+    ) {
         let findings = &mut self.records[at].findings;
-        if !findings.has_same(&finding) {
-            let response = exchange.map(|one| Excerpt::new(&one.response, &self.sender.client));
-            findings.0.push(Finding { response, ..finding });
+        if let Some(same) = findings.same_as(&finding) {
+            same.follows_accepted &= finding.follows_accepted;
+            return;
         }
+        let response = exchange.map(|one| Excerpt::new(&one.response, part, &self.sender.client));
+        findings.0.push(Finding { response, ..finding });
     }
 
     /// Keeps the id that [`Self::report_case`] would give a case from being called stale.
@@ -195,14 +240,14 @@ impl Session<'_> {
         (outcome, heading): (Outcome, Heading),
         case: &Case,
     ) {
-        let check = check(&title(self.known.operation(at)), outcome, String::new());
-        let has_succeeded = self.records[at].reach.has_succeeded;
         let gist = self.gist(&Key::List(heading, case.clone()));
-        self.records[at].untested.insert(gist.id(
-            Cause::List(heading).kind(),
-            &check,
-            has_succeeded,
-        ));
+        let id = self.id(at, Cause::List(heading).kind(), outcome, &gist);
+        self.records[at].untested.insert(id);
+    }
+
+    fn id(&self, at: usize, kind: Kind, outcome: Outcome, gist: &Gist) -> String {
+        let check = check(&title(self.known.operation(at)), outcome, String::new());
+        gist.id(kind, &check, self.records[at].reach.has_succeeded)
     }
 
     fn gist(&self, key: &Key) -> Gist {

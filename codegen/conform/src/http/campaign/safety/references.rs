@@ -10,6 +10,7 @@ use counterpart_model::{Format, Method, Place, Presence, Shape, Text, Type};
 use counterpart_values::json::{constant, scalar};
 use counterpart_values::names::{is_id, is_name, stem, words};
 use counterpart_values::resources::{Address, ItemPath, last_segment, match_path};
+use counterpart_values::union::actual_type;
 use serde_json::{Map, Value};
 
 use super::fields::Kind;
@@ -17,7 +18,6 @@ use crate::http::campaign::knowledge::Knowledge;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot};
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::State;
-use crate::http::values::actual_type;
 
 /// Words that may follow the name of a kind: `noteIds`, `note_url`, `note_set`.
 const SUFFIXES: [&str; 22] = [

@@ -6,7 +6,6 @@ use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use counterpart_values::resources::{is_reading, resource_in};
 
 use super::Session;
-use crate::http::campaign::findings::Cause;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, Sent, has_string};
 use crate::http::campaign::safety::guard::Risk;
 use crate::http::campaign::sender::{Delivery, is_postponement};
@@ -14,7 +13,7 @@ use crate::http::client::{Failure, Response};
 use crate::http::id::{Case, Key};
 use crate::http::overlay::Observation;
 use crate::http::report::Outcome;
-use crate::http::response::{Comparison, KindedMismatch, compare};
+use crate::http::response::{Comparison, compare};
 use crate::http::success::Success;
 use crate::http::symptom::Heading;
 use crate::http::trial_count::Hindrance;
@@ -244,11 +243,7 @@ impl<'c> Session<'c> {
             return;
         }
 
-        for KindedMismatch { kind, key, mismatch } in comparison.mismatches {
-            let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
-            let cause = Cause::Response(kind, mismatch.cause);
-            self.report(at, (cause, key), (outcome, &mismatch.message), exchange);
-        }
+        self.report_response(at, comparison.mismatches, exchange);
     }
 
     /// A declared 503 may be the response to all requests, such as for a feature that is turned

@@ -13,7 +13,7 @@ use crate::http::campaign::probe::Sent;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::coverage::Coverage;
-use crate::http::report::{Check, Outcome, Report};
+use crate::http::report::{Check, Level, Outcome, Report};
 use crate::http::results::Results;
 use crate::http::shell::quoted;
 use crate::http::symptom::{Kind, Symptom};
@@ -76,13 +76,19 @@ impl<'s, 'c> Conclusion<'s, 'c> {
 
         // A command line may write a file, so there is only one for each heading and cause.
         let mut lines = HashMap::new();
-        for Finding { cause, gist, outcome, message, case, sent, response } in &record.findings.0 {
+        for finding in &record.findings.0 {
+            let Finding { cause, gist, outcome, message, case, sent, response, .. } = finding;
             let check = check(&title(self.known.operation(at)), *outcome, message.clone());
             let mut symptom =
                 Symptom::difference(cause.kind(), check, case.clone(), gist, has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;
+            }
+
+            if finding.follows_accepted {
+                symptom.check.outcome = Outcome::Warn;
+                symptom.check.level = Level::Should;
             }
 
             let key = (message, case.is_some().then(|| symptom.cause.clone()));

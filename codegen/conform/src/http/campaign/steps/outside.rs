@@ -296,7 +296,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                     ..check(outcome, message)
                 };
                 let response =
-                    response.as_ref().ok().map(|one| Excerpt::new(one, &self.sender.client));
+                    response.as_ref().ok().map(|one| Excerpt::new(one, None, &self.sender.client));
                 let gist = key.gist(&str::to_owned);
                 Symptom { response, ..Symptom::difference(kind, check, None, &gist, true) }
             }

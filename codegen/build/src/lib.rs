@@ -60,6 +60,7 @@ mod build;
 #[doc(hidden)]
 pub mod config;
 pub mod coverage;
+mod declared;
 mod dependencies;
 mod dialect;
 mod diff;
@@ -106,6 +107,8 @@ pub use counterpart_progenitor::{
     TypeImpl, TypePatch, UnknownPolicy,
 };
 pub use counterpart_proto::{Include, Role};
+#[doc(hidden)]
+pub use declared::{DeclaredOperation, UnreadOperation};
 pub use diff::{Compared, Diff, Verdict};
 pub use document::{DocumentInput, LoadedDocument};
 pub use language::Language;

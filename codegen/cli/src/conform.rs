@@ -179,8 +179,9 @@ pub(crate) struct Conform {
     /// Fail if an operation has not succeeded, or if some of its trials did not take place.
     ///
     /// The flag ignores the operations that `--skip` or `--only` exclude, those that need a missing
-    /// `--all`, and those whose body cannot be generated. Trials that could change existing data
-    /// are never sent, so they count as `withheld` and cause no warning.
+    /// `--all`, and those whose body cannot be generated. An operation that cannot be read only
+    /// counts if a broken reference is the reason. Trials that could change existing data are never
+    /// sent, so they count as `withheld` and cause no warning.
     ///
     /// JSON names the reason for missing trials. For `time` and `requests`, raise that flag, or
     /// select fewer operations. `busy` means that the server responded with 429, 408, or a declared

@@ -52,7 +52,7 @@ impl Document {
         }
         let diagnostics = &loaded.diagnostics;
         let sources = &loaded.sources;
-        let gaps = gaps::find(&loaded.resolver(), &loaded.contract, diagnostics, sources);
+        let gaps = gaps::find(&loaded);
         let omissions = gaps::omissions(&gaps, diagnostics, sources);
         let mut seen = HashSet::new();
         let broken = diagnostics

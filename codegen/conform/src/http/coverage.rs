@@ -19,7 +19,7 @@ pub(super) struct Coverage {
 }
 
 /// The responses of one operation.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Reach {
     id: String,
     /// Whether a valid request has succeeded.
@@ -32,7 +32,7 @@ pub(super) struct Reach {
 }
 
 /// Declared statuses or codes.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 struct Tally {
     reached: BTreeSet<String>,
     missed: BTreeSet<String>,
@@ -62,14 +62,12 @@ impl Reach {
         });
         let statuses = Tally::new(statuses.map(status_name));
         let codes = Tally::new(codes);
-        Self {
-            id: title(operation),
-            has_succeeded: false,
-            responses: BTreeMap::new(),
-            trials: TrialCount::default(),
-            statuses,
-            codes,
-        }
+        Self { statuses, codes, ..Self::titled(title(operation)) }
+    }
+
+    /// An operation of which no status is known.
+    pub(super) fn titled(id: String) -> Self {
+        Self { id, ..Self::default() }
     }
 
     pub(super) fn record(&mut self, status: u16, declared: Option<Status>, code: Option<&str>) {

@@ -48,6 +48,7 @@ fn hints(loaded: &LoadedDocument) -> Hints {
     let idle = loaded.diagnostics.iter().filter(|found| found.code == codes::load::OVERLAY_TARGET);
     hints.warnings =
         idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
+    hints.unread = loaded.unread_operations();
     hints.is_from_protos = loaded.is_from_protos();
     hints.texts = super::overlay::Texts::of(loaded);
     hints

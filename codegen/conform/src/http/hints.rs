@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
@@ -26,6 +27,7 @@ pub struct Hints {
     pub(super) links: Vec<Link>,
     /// By the index of an operation. The model only has the first tag.
     pub(super) tags: Vec<Vec<String>>,
+    pub(super) unread: Vec<UnreadOperation>,
     /// About the actions of overlays that have no effect.
     pub(super) warnings: Vec<String>,
     pub(super) is_from_protos: bool,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Operation, Served, wildcard};
@@ -36,26 +37,26 @@ impl Selection {
     ) -> Result<Self, String> {
         let wanted = matching(document, hints, only)?;
         let unwanted = matching(document, hints, skip)?;
-        let is_selected = |operation: &Operation| {
-            (only.is_empty() || wanted.contains(handler(operation)))
-                && !unwanted.contains(handler(operation))
+        let is_selected = |handler: &str| {
+            (only.is_empty() || wanted.contains(handler)) && !unwanted.contains(handler)
         };
         let operations = &document.contract.operations;
-        if !skip.is_empty() && !operations.iter().any(is_selected) {
+        if !skip.is_empty() && !operations.iter().map(handler).any(is_selected) {
             return Err("the patterns leave no operation to call".to_owned());
         }
-        Ok(Self {
-            excluded: operations
-                .iter()
-                .filter(|operation| !is_selected(operation))
-                .map(title)
-                .collect(),
-        })
+
+        let read = operations.iter().filter(|one| !is_selected(handler(one))).map(title);
+        let unread = hints.unread.iter().map(|one| one.title.clone());
+        Ok(Self { excluded: read.chain(unread.filter(|title| !is_selected(title))).collect() })
     }
 
     /// Returns true if a run may request the operation.
     pub fn contains(&self, operation: &Operation) -> bool {
         self.excluded.is_empty() || !self.excluded.contains(&title(operation))
+    }
+
+    pub(super) fn contains_unread(&self, operation: &UnreadOperation) -> bool {
+        !self.excluded.contains(&operation.title)
     }
 }
 
@@ -67,30 +68,27 @@ fn handler(operation: &Operation) -> &str {
     }
 }
 
-/// The handlers of the operations that match one of the patterns.
+/// The handlers of the operations that match one of the patterns. An operation that was not read
+/// has its title in place of one.
 fn matching<'d>(
     document: &'d Document,
-    hints: &Hints,
+    hints: &'d Hints,
     patterns: &[String],
 ) -> Result<BTreeSet<&'d str>, String> {
     let mut known: Vec<(String, &str)> = Vec::new();
-    for (at, operation) in document.contract.operations.iter().enumerate() {
-        let tags = hints
-            .tags
-            .get(at)
-            .into_iter()
-            .flatten()
-            .flat_map(|tag| [tag.clone(), format!("tag:{tag}")]);
-        let names = [&operation.names.wire, &operation.names.method, &operation.path.text]
-            .map(String::clone);
-        known.extend(
-            names
-                .into_iter()
-                .chain([title(operation)])
-                .chain(tags)
-                .map(|name| (name, handler(operation))),
-        );
+    let mut add = |handler: &'d str, names: &[String], tags: &[String]| {
+        let tags = tags.iter().flat_map(|tag| [tag.clone(), format!("tag:{tag}")]);
+        known.extend(names.iter().cloned().chain(tags).map(|name| (name, handler)));
+    };
+    for (index, operation) in document.contract.operations.iter().enumerate() {
+        let Operation { names, path, .. } = operation;
+        let names = [&names.wire, &names.method, &path.text, &title(operation)].map(String::clone);
+        add(handler(operation), &names, hints.tags.get(index).map_or(&[], Vec::as_slice));
     }
+    for operation in &hints.unread {
+        add(&operation.title, &operation.names, &operation.tags);
+    }
+
     let mut handlers = BTreeSet::new();
     for pattern in patterns {
         let route = pattern

@@ -1,16 +1,19 @@
 //! An operation only passes if its trials have taken place.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use counterpart_conform::http::{Options, Outcome, Plan, Report};
+use counterpart_conform::http::{Document, Options, Outcome, Plan, Report, Selection};
 use counterpart_test_support::random::{is_soak_run, sample_or_all};
 use serde_json::{Value, json};
 
 use crate::support::{
-    Received, Reply, all, complaints, document, item, listen, object, reach, run, writing_operation,
+    Received, Reply, all, complaints, document, item, json_of, listen, object, reach, run,
+    writing_operation,
 };
 
 /// The operations `GET /r00`, `GET /r01` and so on, which take a `limit` of at most 50.
@@ -220,4 +223,69 @@ fn a_slow_server_has_no_pass_and_each_operation_gets_time() {
         );
         assert!(text.contains("fail GET /r11: requests cause a server error"), "{text}");
     }
+}
+
+/// Only `GET /ping` can be read.
+const UNREADABLE: &str = "
+openapi: 3.1.0
+info: { title: Tasks, version: 1.0.0 }
+paths:
+  /ping:
+    get: { responses: &done { '204': { description: Done. } } }
+    trace: { tags: [debug], parameters: [{ $ref: '#/components/parameters/total' }], responses: *done }
+  /tasks:
+    get: { operationId: listTasks, parameters: [{ $ref: '#/components/parameters/total' }], responses: *done }
+    post: { requestBody: { $ref: '#/components/requestBodies/Task' }, responses: *done }
+  /notes: { $ref: '#/components/pathItems/notes' }
+  /search:
+    query: { responses: *done }
+";
+
+fn visit_unreadable(options: Options, skip: &[&str]) -> Report {
+    let url = listen(|request| Reply::empty(if request.target == "/ping" { 204 } else { 404 }));
+    let (document, hints) = Document::parse_with_hints(UNREADABLE).unwrap();
+    let skip: Vec<String> = skip.iter().map(|pattern| (*pattern).to_owned()).collect();
+    let selection = Selection::new(&document, &hints, &[], &skip).unwrap();
+    run(&url, UNREADABLE, &[], Plan::new(options).select(selection).fail_on_untested())
+}
+
+#[test]
+fn an_operation_that_cannot_be_read_is_named_and_counted() {
+    let report = visit_unreadable(all(), &[]);
+    let skipped = report.checks().iter().filter(|check| check.outcome == Outcome::Skip);
+    let skipped: Vec<&str> = skipped.map(|check| check.id.as_str()).collect();
+    assert_eq!(skipped, ["TRACE /ping", "GET /tasks", "POST /tasks", "/notes", "QUERY /search"]);
+    assert_eq!(report.count(Outcome::Warn), 0, "{}", complaints(&report));
+
+    let expected = "skip GET /tasks: not called, because it cannot be read: target \
+                    `#/components/parameters/total` does not exist";
+    assert!(complaints(&report).contains(expected), "{}", complaints(&report));
+    let totals = &json_of(&report)["coverage"]["totals"];
+    assert_eq!(totals["operations"], json!({ "reached": 1, "declared": 6 }));
+}
+
+#[test]
+fn only_a_broken_reference_in_an_operation_to_call_fails_the_run() {
+    let reading = || Options { time: all().time, ..Options::default() };
+    let others = ["listTasks", "debug", "/notes"];
+    for (options, skip, failure) in [
+        (all(), vec![], Some("4 operations were not tested")),
+        (reading(), vec![], Some("3 operations were not tested")),
+        (all(), others.to_vec(), Some("1 operation was not tested")),
+        (reading(), others.to_vec(), None),
+        (all(), vec!["/tasks", "TRACE /*", "/notes"], None),
+    ] {
+        let report = visit_unreadable(options, &skip);
+        let text = complaints(&report);
+        assert_eq!(report.count(Outcome::Fail), usize::from(failure.is_some()), "{text}");
+        assert!(text.contains(failure.unwrap_or("QUERY /search")), "{text}");
+    }
+}
+
+#[test]
+fn a_late_run_that_has_only_read_does_not_warn_of_test_data() {
+    let report =
+        visit(Plan::new(Options { time: Duration::ZERO, ..Options::default() }), |_, _| None);
+    let expected = "warn run: the time limit was reached, so some requests were not sent";
+    assert!(complaints(&report).ends_with(expected), "{}", complaints(&report));
 }

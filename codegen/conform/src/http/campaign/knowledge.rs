@@ -6,6 +6,7 @@ use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 use std::rc::Rc;
 
+use counterpart_build::UnreadOperation;
 use counterpart_model::{
     Alternative, ApiKeyPlace, Contract, Method, Operation, Scheme, SchemeKind,
 };
@@ -231,19 +232,27 @@ impl<'c> Knowledge<'c> {
     pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
         let intended = self.operation(at);
         self.unselected(request).any(|other| {
-            other.method != intended.method
-                || match_path(&template(other), &template(intended)).is_none()
+            request.method != intended.method.as_str()
+                || match_path(&other, &template(intended)).is_none()
         })
     }
 
-    /// The operations that are not selected, and have the method and the path of a request.
-    pub(super) fn unselected(&self, request: &Request) -> impl Iterator<Item = &Operation> {
+    /// The templates of the operations that are not selected, and have the method and the path of a
+    /// request.
+    pub(super) fn unselected(&self, request: &Request) -> impl Iterator<Item = String> {
         let path = request.path.split('?').next().unwrap_or_default();
-        self.contract.operations.iter().filter(move |operation| {
-            operation.method.as_str() == request.method
-                && !self.plan.selection.contains(operation)
-                && match_path(&template(operation), path).is_some()
-        })
+        let selection = &self.plan.selection;
+        let read = self.contract.operations.iter().filter(move |operation| {
+            operation.method.as_str() == request.method && !selection.contains(operation)
+        });
+        let unread = self.unread(request).filter(|one| !selection.contains_unread(one));
+        let templates = read.map(template).chain(unread.map(|one| one.template.clone()));
+        templates.filter(|template| match_path(template, path).is_some())
+    }
+
+    /// The operations that could not be read, and may have the method of a request.
+    pub(super) fn unread(&self, request: &Request) -> impl Iterator<Item = &UnreadOperation> {
+        self.plan.hints.unread.iter().filter(|one| one.may_have_method(&request.method))
     }
 
     /// Adds the user's API keys for the query.

@@ -69,6 +69,7 @@ mod sender;
 mod session;
 mod steps;
 
+use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Presence};
 use counterpart_values::names::is_id;
 use counterpart_values::resources::item_paths;
@@ -129,15 +130,18 @@ impl Plan {
             report.add(check("run", Outcome::Fail, message.to_owned()));
         }
         if is_late {
-            let message = "the time limit was reached, so some requests were not sent, and test \
-                           data may be left";
-            report.add(check("run", Outcome::Warn, message.to_owned()));
+            let end = if session.existing.has_written { ", and test data may be left" } else { "" };
+            let message =
+                format!("the time limit was reached, so some requests were not sent{end}");
+            report.add(check("run", Outcome::Warn, message));
         }
         for warning in &self.hints.warnings {
             report.add(check("document", Outcome::Warn, warning.trim_end().to_owned()));
         }
-        for reason in &document.skipped {
-            let message = format!("an operation is not checked: {reason}");
+        let is_named =
+            |reason: &String| self.hints.unread.iter().any(|one| escape(one.reason()) == *reason);
+        for reason in document.skipped.iter().filter(|reason| !is_named(reason)) {
+            let message = format!("a part is not checked: {reason}");
             report.add(check("document", Outcome::Skip, message));
         }
         Ok(())

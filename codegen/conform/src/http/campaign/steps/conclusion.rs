@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use counterpart_build::UnreadOperation;
+use counterpart_diagnostic::render::escape;
 use counterpart_model::{Method, Operation};
 use counterpart_values::resources::title;
 
@@ -12,7 +14,7 @@ use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::probe::Sent;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
-use crate::http::coverage::Coverage;
+use crate::http::coverage::{Coverage, Reach};
 use crate::http::report::{Check, Level, Outcome, Report};
 use crate::http::results::Results;
 use crate::http::shell::quoted;
@@ -43,9 +45,16 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             .or_else(|| conclusion.untested_operations(&selected));
         results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
 
-        let operations = selected.iter().map(|at| records[*at].reach.clone()).collect();
-        report.set_coverage(Coverage { operations });
+        let read = selected.iter().map(|at| records[*at].reach.clone());
+        let unread = conclusion.unread().map(|one| Reach::titled(one.title.clone()));
+        report.set_coverage(Coverage { operations: read.chain(unread).collect() });
         report.add_results(results);
+    }
+
+    /// The selected operations that could not be read.
+    fn unread(&self) -> impl Iterator<Item = &UnreadOperation> {
+        let plan = self.known.plan;
+        plan.hints.unread.iter().filter(|one| plan.selection.contains_unread(one))
     }
 
     fn results(&self, selected: &[usize], outside: Vec<Symptom>) -> Results {
@@ -59,6 +68,13 @@ impl<'s, 'c> Conclusion<'s, 'c> {
 
         for at in selected {
             self.add_results(*at, &mut results);
+        }
+        results.incomplete.extend(self.known.plan.hints.unread.iter().map(|one| one.title.clone()));
+        for operation in self.unread() {
+            let reason =
+                format!("not called, because it cannot be read: {}", escape(operation.reason()));
+            let check = check(&operation.title, Outcome::Skip, reason.clone());
+            results.open.push(Symptom::note(check, &reason));
         }
         for symptom in outside {
             if self.is_accepted(&symptom) {
@@ -122,7 +138,15 @@ impl<'s, 'c> Conclusion<'s, 'c> {
             let was_to_be_called = self.known.operations[**at].skip.is_none();
             was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
         };
-        let subject = match selected.iter().filter(is_untested).count() {
+        // The user can correct a broken reference, but cannot add a missing feature.
+        let calls_all = self.known.plan.options.calls == Calls::All;
+        let broken = self.unread().filter(|one| {
+            let is_reading =
+                ["GET", "HEAD", "OPTIONS", "TRACE"].iter().any(|safe| one.may_have_method(safe));
+            one.is_broken_reference && (calls_all || is_reading)
+        });
+
+        let subject = match selected.iter().filter(is_untested).count() + broken.count() {
             count if count == 0 || !self.known.plan.fails_untested => return None,
             1 => "1 operation was".to_owned(),
             count => format!("{count} operations were"),

@@ -211,6 +211,10 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             .iter()
             .filter(|operation| operation.method.as_str() == request.method);
         operations.any(|operation| match_path(&template(operation), &request.path).is_some())
+            || self
+                .known
+                .unread(request)
+                .any(|one| match_path(&one.template, &request.path).is_some())
     }
 
     /// Whether a pass-through operation may take a request that no other operation takes.

@@ -14,6 +14,8 @@ pub(super) struct Leftovers {
     paths: BTreeMap<String, Vec<String>>,
     /// For resources without a path. The text only counts them.
     descriptions: BTreeMap<String, Vec<String>>,
+    /// The number of new items by the request for their list. They may include the other entries.
+    growth: BTreeMap<String, usize>,
 }
 
 impl Leftovers {
@@ -25,10 +27,14 @@ impl Leftovers {
         self.descriptions.entry(reason).or_default().push(description);
     }
 
+    pub(super) fn add_growth(&mut self, list: String, count: usize) {
+        self.growth.insert(list, count);
+    }
+
     /// Empty if nothing is left.
     pub(super) fn text(&self) -> String {
         let mut text = match self.entries().count() {
-            0 => return String::new(),
+            0 => String::new(),
             count => format!("\nleft behind {}\n", counted(count)),
         };
         for (reason, paths) in &self.paths {
@@ -46,18 +52,33 @@ impl Leftovers {
             let count = counted(descriptions.len());
             text += &format!("        - {count}, which `--format json` describes\n");
         }
+
+        if !self.growth.is_empty() {
+            text += "\nlists have grown, through this run or another user of the server\n";
+        }
+        for (list, count) in &self.growth {
+            let noun = if *count == 1 { "item" } else { "items" };
+            text += &format!("        - `{}` has {count} new {noun}\n", escape(list));
+        }
         text
     }
 
-    pub(super) fn json(&self) -> Value {
-        self.entries()
-            .map(|(resource, reason)| json!({ "resource": resource, "reason": reason }))
-            .collect()
+    /// The properties `leftovers` and `new_items` of the report.
+    pub(super) fn json(&self) -> [(String, Value); 2] {
+        let entry = |(resource, reason)| json!({ "resource": resource, "reason": reason });
+        [
+            ("leftovers".to_owned(), self.entries().map(entry).collect()),
+            ("new_items".to_owned(), json!(self.growth)),
+        ]
     }
 
     /// Names and values for the `properties` of a JUnit test suite.
     pub(super) fn properties(&self) -> impl Iterator<Item = (String, String)> {
-        self.entries().map(|(resource, reason)| (format!("left behind {resource}"), reason.clone()))
+        let entry =
+            |(resource, reason): (_, &String)| (format!("left behind {resource}"), reason.clone());
+        let growth = self.growth.iter();
+        let growth = growth.map(|(list, count)| (format!("{list} new items"), count.to_string()));
+        self.entries().map(entry).chain(growth)
     }
 
     fn entries(&self) -> impl Iterator<Item = (&String, &String)> {

@@ -97,7 +97,8 @@ pub enum Format {
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
     /// [`Plan::check_server`](super::Plan::check_server) adds the properties `causes`, `accepted`,
-    /// `coverage`, `leftovers` and `changes`, and gives a check the start of its `response`.
+    /// `coverage`, `leftovers`, `new_items` and `changes`, and gives a check the start of its
+    /// `response`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -297,9 +298,7 @@ impl Report {
         report.extend(
             self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())),
         );
-        report.extend(
-            self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())),
-        );
+        report.extend(self.leftovers.iter().flat_map(Leftovers::json));
         report.extend(self.changes.as_ref().map(|changes| ("changes".to_owned(), changes.json())));
         format!("{:#}\n", serde_json::Value::Object(report))
     }

@@ -1,5 +1,5 @@
 //! A model test: an operation that can change or remove a whole collection leaves its existing
-//! items as they were.
+//! items as they were, and the report counts the new ones.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -11,7 +11,8 @@ use counterpart_test_support::random::{Random, sample_or_all, seed};
 use serde_json::{Value, json};
 
 use crate::support::{
-    Received, Reply, all, body, document, has_succeeded, item, listen, object, operation, run,
+    Received, Reply, all, body, document, has_succeeded, item, json_of, listen, object, operation,
+    run,
 };
 
 /// An API for movies, with one operation on the whole collection.
@@ -24,6 +25,25 @@ struct Model {
     result: Outcome,
     /// Whether the document repeats the schema of a movie instead of referring to it.
     is_inline: bool,
+    addition: Option<Addition>,
+    order: Order,
+}
+
+/// An operation that adds movies, and does not respond with one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Addition {
+    /// `POST /movies/batch` responds with 200 and a list.
+    Batch,
+    /// `PATCH /movies/{id}/settings` adds an unknown movie, and responds with 202.
+    Settings,
+}
+
+/// The items that the list shows without a `limit`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Order {
+    All,
+    OldestThree,
+    NewestThree,
 }
 
 /// The response of the operation on the collection.
@@ -44,6 +64,8 @@ impl Model {
         filter: None,
         result: Outcome::Movie,
         is_inline: false,
+        addition: None,
+        order: Order::All,
     };
 
     fn random(random: &mut Random) -> Self {
@@ -67,6 +89,8 @@ impl Model {
                 Outcome::Nothing,
             ]),
             is_inline: random.percent(30),
+            addition: *random.one(&[None, Some(Addition::Batch), Some(Addition::Settings)]),
+            order: *random.one(&[Order::All, Order::OldestThree, Order::NewestThree]),
         }
     }
 
@@ -106,6 +130,23 @@ impl Model {
         paths["/movies"]["post"]["requestBody"] = body("application/json", movie);
         paths["/movies/{id}"]["get"] = responding(200, movie);
         paths[self.path][self.method.to_lowercase()] = bulk;
+        if self.order != Order::All {
+            let schema = json!({ "type": "integer", "minimum": 1, "maximum": 10_000 });
+            paths["/movies"]["get"]["parameters"] =
+                json!([{ "name": "limit", "in": "query", "schema": schema }]);
+        }
+        match self.addition {
+            Some(Addition::Batch) => {
+                paths["/movies/batch"]["post"] = responding(200, &movies);
+                paths["/movies/batch"]["post"]["requestBody"] = body("application/json", &movies);
+            }
+            Some(Addition::Settings) => {
+                let mut patch = operation(202);
+                patch["parameters"] = item("id", "integer")["parameters"].take();
+                paths["/movies/{id}/settings"]["patch"] = patch;
+            }
+            None => {}
+        }
 
         let mut document: Value = document(&paths).parse().unwrap();
         document["components"] = json!({ "schemas": { "Movie": schema } });
@@ -143,8 +184,15 @@ impl Server {
             (method, ..) if (method, path) == (self.model.method, self.model.path) => {
                 self.change_many(request)
             }
-            ("GET", "/movies", _) => {
-                Reply::json(200, &self.movies.keys().map(|id| self.movie(*id)).collect())
+            ("GET", "/movies", _) => Reply::json(200, &self.list(request)),
+            ("POST", "/movies/batch", _) if body.is_array() => {
+                let movies = body.as_array().unwrap().iter();
+                Reply::json(200, &movies.map(|movie| self.add(movie)).collect())
+            }
+            ("PATCH", ..) if path.ends_with("/settings") => {
+                let Ok(id) = request.segments()[1].parse() else { return Reply::empty(400) };
+                self.movies.entry(id).or_insert(Value::Null);
+                Reply::json(202, &json!({}))
             }
             ("POST", "/movies", _) if body["title"].is_string() => {
                 Reply::json(201, &self.add(&body))
@@ -152,6 +200,16 @@ impl Server {
             ("GET", _, Some(id)) => Reply::json(200, &self.movie(id)),
             ("DELETE", _, Some(id)) => Reply::json(200, &self.movies.remove(&id).unwrap()),
             _ => Reply::json(404, &json!({})),
+        }
+    }
+
+    fn list(&self, request: &Received) -> Value {
+        let limit = request.query("limit").and_then(|limit| limit.parse().ok()).unwrap_or(3);
+        let movies = self.movies.keys().map(|id| self.movie(*id));
+        match self.model.order {
+            Order::All => movies.collect(),
+            Order::OldestThree => movies.take(limit).collect(),
+            Order::NewestThree => movies.rev().take(limit).collect(),
         }
     }
 
@@ -201,8 +259,10 @@ fn check(model: Model, seed: u64) -> Report {
 
     let context = format!("{model:?}, seed {seed}");
     let mut movies = server.lock().unwrap().movies.clone();
-    movies.retain(|id, _| *id <= 3);
+    let new = movies.extract_if(.., |id, _| !(1..=3).contains(id)).count();
     assert_eq!(movies, Server::existing(), "{context}");
+    let expected = if new == 0 { json!({}) } else { json!({ "GET /movies": new }) };
+    assert_eq!(json_of(&report)["new_items"], expected, "{context}");
     assert!(has_succeeded(&report, "POST /movies"), "{context}");
     report
 }
@@ -237,6 +297,17 @@ fn an_update_of_one_movie_is_tested_at_the_path_of_the_collection() {
         Model { filter: Some("id"), result: Outcome::List, ..Model::SINGLE },
     ] {
         assert!(has_succeeded(&check(model, 1), "PUT /movies"), "{model:?}");
+    }
+}
+
+#[test]
+fn a_list_is_named_whatever_has_added_to_it() {
+    for addition in [Addition::Batch, Addition::Settings] {
+        for order in [Order::All, Order::OldestThree, Order::NewestThree] {
+            let report = check(Model { addition: Some(addition), order, ..Model::SINGLE }, 1);
+            assert!(report.remarks().contains("- `GET /movies` has "), "{addition:?}, {order:?}");
+            assert!(report.junit("Test").contains("\"GET /movies new items\""));
+        }
     }
 }
 

@@ -4,18 +4,17 @@
 //! run keeps the request that first showed each existing resource, and the module `damage` repeats
 //! it. A list may have another form of a resource than its own `GET`, so the two are kept apart.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
-use counterpart_model::{Method, Operation};
+use counterpart_model::Method;
 use counterpart_values::json::scalar;
-use counterpart_values::names::has_word;
 use counterpart_values::resources::{Address, items_in, last_segment, lists_in};
 use serde_json::Value;
 
 use super::Calls;
 use super::knowledge::Knowledge;
+use super::lists::{Lists, has_pages};
 use super::safety::keys::{Listing, distinct_properties};
-use super::sender::Sender;
 use crate::http::client::Request;
 use crate::http::names::is_removal;
 use crate::http::resources::State;
@@ -25,9 +24,6 @@ use crate::http::success::Success;
 const MAX_READS: usize = 500;
 /// Maximum number of resources whose values are kept.
 const MAX_RECORDED: usize = 10_000;
-/// Words in the name of a parameter by which a list shows only a part of its items.
-const PAGING: [&str; 9] =
-    ["page", "limit", "offset", "cursor", "size", "top", "after", "max", "count"];
 
 #[derive(Default)]
 pub(super) struct ExistingData {
@@ -42,10 +38,7 @@ pub(super) struct ExistingData {
     /// Resources that the server has added to those of the run, such as the first team of a new
     /// organisation.
     side_effects: Vec<Address>,
-    /// By the operation that lists them.
-    whole_lists: HashMap<usize, WholeList>,
-    /// Whether the run has sent a request that may change data.
-    pub(super) has_written: bool,
+    pub(super) lists: Lists,
 }
 
 /// A `GET`, and the existing resources that it was the first to show.
@@ -66,12 +59,6 @@ pub(super) struct Seen {
     /// The properties by which the resource is recognised in its list, the most reliable first.
     pub(super) keys: Vec<String>,
     pub(super) value: Value,
-}
-
-/// A list without pages, as it was before the run had written anything.
-struct WholeList {
-    request: Request,
-    length: usize,
 }
 
 impl ExistingData {
@@ -99,6 +86,9 @@ impl ExistingData {
         }
 
         let single = success.draft.target();
+        if single.is_none() && !target.is_some_and(|parent| known.has_own_ancestor(&parent)) {
+            self.lists.note(known, at, request, success);
+        }
         let length = single.is_none().then(|| items_in(&success.body).count());
         let mut resources = match single {
             Some(address) => {
@@ -114,7 +104,7 @@ impl ExistingData {
         };
 
         // What appears after the first write may be a result of it.
-        let follows_write = self.has_written;
+        let follows_write = known.has_written;
         resources.retain(|seen| known.is_existing(seen));
         if follows_write {
             resources.retain(|seen| !self.note_side_effect(known, seen));
@@ -139,31 +129,6 @@ impl ExistingData {
         self.add(Read { at, request: request.clone(), length, follows_write, resources });
     }
 
-    /// Keeps the length of a list, if its growth can show how many resources a `POST` has added.
-    pub(super) fn note_whole_list(
-        &mut self,
-        at: usize,
-        request: &Request,
-        success: &Success<'_, '_>,
-    ) {
-        let operation = success.draft.layout.operation;
-        let is_whole = operation.method == Method::Get && !has_pages(operation);
-        if let Some(items) = success.body.as_array().filter(|_| is_whole && !self.has_written) {
-            let list = WholeList { request: request.clone(), length: items.len() };
-            self.whole_lists.entry(at).or_insert(list);
-        }
-    }
-
-    /// The number of items that the list of an operation has gained. `None` if that is not known,
-    /// or if the list shows no new item at all, and so may hide them.
-    pub(super) fn growth_of_list(&self, sender: &mut Sender, at: usize) -> Option<usize> {
-        let list = self.whole_lists.get(&at)?;
-        let response = sender.read(at, &list.request)?;
-
-        let body = response.json().filter(|_| response.status == 200)?;
-        items_in(&body).count().checked_sub(list.length).filter(|growth| *growth > 0)
-    }
-
     /// Returns true if a resource shows test data, or is below one that came with test data.
     fn note_side_effect(&mut self, known: &Knowledge<'_>, seen: &Seen) -> bool {
         let has_test_data = known.has_made_up_text(&seen.value);
@@ -186,7 +151,7 @@ impl ExistingData {
         success: &Success<'_, '_>,
     ) -> Vec<Seen> {
         let path = request.path.split('?').next().unwrap_or_default();
-        let is_first = self.paths.insert(path.to_owned()) || !self.has_written;
+        let is_first = self.paths.insert(path.to_owned()) || !known.has_written;
         let resources = &known.resources;
         let kind = resources.kinds.collected_by(success.draft.layout.operation);
         let parents = success.draft.ids();
@@ -268,10 +233,6 @@ impl Knowledge<'_> {
             && !self.has_own_ancestor(address)
             && !is_named
     }
-}
-
-fn has_pages(operation: &Operation) -> bool {
-    operation.parameters.iter().any(|one| has_word(&one.name.wire, &PAGING))
 }
 
 /// `id`, or else the property of an item whose value is in its path.

@@ -42,6 +42,8 @@ pub(super) struct Knowledge<'c> {
     pub(super) creators: HashMap<String, usize>,
     /// The results of the lookups that the guard has asked for.
     pub(super) lookups: HashMap<Lookup, Existence>,
+    /// Whether the run has sent a request that may change data.
+    pub(super) has_written: bool,
 }
 
 /// What is known about one operation.
@@ -146,6 +148,7 @@ impl<'c> Knowledge<'c> {
             operations,
             creators: HashMap::new(),
             lookups: HashMap::new(),
+            has_written: false,
         }
     }
 

@@ -18,6 +18,7 @@
 //! | `POST /folders {"name": "text04711815", "notes": [1]}` | Not sent. | `guard` |
 //! | `DELETE /folders/9`, `DELETE /notes/4` | The test data is removed. | `clean_up` |
 //! | `GET /notes` | The notes 1 to 3 are as they were. | `damage` |
+//! | `GET /notes`, `GET /folders` | No list has new items. | `lists` |
 //!
 //! # Whose data it is
 //!
@@ -61,6 +62,7 @@ mod existing_data;
 mod findings;
 mod knowledge;
 mod learning;
+mod lists;
 mod options;
 mod peek;
 mod probe;
@@ -113,10 +115,15 @@ impl Plan {
 
         session.sender.begin_clean_up();
         report.progress(&session.sender.progress("removing the test data"));
-        report.set_leftovers(CleanUp::run(session));
-        let is_late = !has_finished || session.sender.now() > self.options.time;
+        let mut leftovers = CleanUp::run(session);
         report.progress(&session.sender.progress("reading the existing data again"));
         let changes = DamageCheck::run(session);
+        if session.known.has_written {
+            let Session { existing, known, sender, .. } = session;
+            existing.lists.count_new_items(known, sender, &mut leftovers);
+        }
+        report.set_leftovers(leftovers);
+        let is_late = !has_finished || session.sender.now() > self.options.time;
 
         unfinished.count_unfinished(session);
         Conclusion::run(session, outside, report);
@@ -130,7 +137,7 @@ impl Plan {
             report.add(check("run", Outcome::Fail, message.to_owned()));
         }
         if is_late {
-            let end = if session.existing.has_written { ", and test data may be left" } else { "" };
+            let end = if session.known.has_written { ", and test data may be left" } else { "" };
             let message =
                 format!("the time limit was reached, so some requests were not sent{end}");
             report.add(check("run", Outcome::Warn, message));

@@ -74,7 +74,7 @@ impl<'c> Session<'c> {
         self.known.query_keys(at).iter().chain(&probe.edits).for_each(|edit| sent.apply(edit));
         self.sender.count(at);
         if !is_reading(probe.draft.layout.operation) {
-            self.existing.has_written = true;
+            self.known.has_written = true;
             probe.draft.present().for_each(|(_, value)| self.known.provenance.note_written(value));
         }
 
@@ -174,7 +174,6 @@ impl<'c> Session<'c> {
         self.known.provenance.note_response(&success.body);
         if probe.purpose == Purpose::Valid && probe.edits.is_empty() {
             self.existing.note_existing(&mut self.known, at, &exchange.sent.request, &success);
-            self.existing.note_whole_list(at, &exchange.sent.request, &success);
         }
 
         if self.known.operation(at).method == Method::Delete {

@@ -86,7 +86,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
 
         let Session { known, existing, sender, .. } = session;
         let reader = known.find(Method::Get, &known.operations[at].template);
-        let growth = || existing.growth_of_list(sender, reader?);
+        let growth = || existing.lists.exact_growth(sender, reader?);
         for description in creations.into_pathless(&known.resources, growth) {
             let reason = format!("the responses of {creator} lead to no path");
             self.leftovers.add_pathless(reason, sender.client.redact(&description));

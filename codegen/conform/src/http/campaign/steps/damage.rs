@@ -76,7 +76,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 
     fn find_changes(&mut self, existing: &mut ExistingData) -> Changes {
         let mut changes = Changes::default();
-        if !existing.has_written {
+        if !self.known.has_written {
             return changes;
         }
 

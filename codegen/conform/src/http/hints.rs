@@ -13,6 +13,8 @@ use counterpart_values::numerals::is_number_format;
 use counterpart_values::resources::percent_decoded;
 use serde_json::Value;
 
+use super::operation_index::{OperationIndex, indexed};
+
 /// The examples, links and `readOnly` properties of a document, from
 /// [`Document::open`](super::Document::open).
 #[derive(Debug, Clone, Default)]
@@ -39,11 +41,11 @@ pub struct Hints {
 /// multipart body have no position in the model.
 type PartKey = (Span, String, String);
 
-/// An entry of `links`. Operations are indices into those of the contract.
+/// An entry of `links`.
 #[derive(Debug, Clone)]
 pub(super) struct Link {
-    pub(super) source: usize,
-    pub(super) target: usize,
+    pub(super) source: OperationIndex,
+    pub(super) target: OperationIndex,
     /// Names of parameters and of properties of the request body, each with a runtime expression or
     /// a constant.
     pub(super) values: Vec<(String, Value)>,
@@ -53,7 +55,7 @@ impl Hints {
     pub(super) fn collect(resolver: &Resolver<'_>, contract: &Contract) -> Self {
         let reader = Reader { resolver, contract };
         let mut hints = Self::default();
-        for (source, operation) in contract.operations.iter().enumerate() {
+        for (source, operation) in indexed(contract) {
             let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
             for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {
                 let Some(node) = reader.node(origin).and_then(|node| reader.follow(node)) else {
@@ -226,7 +228,7 @@ impl<'w> Reader<'_, 'w> {
         direct.chain(schemas.into_iter().flat_map(schema_examples)).collect()
     }
 
-    fn links(&self, source: usize, operation: &Operation) -> Vec<Link> {
+    fn links(&self, source: OperationIndex, operation: &Operation) -> Vec<Link> {
         let responses = operation
             .responses
             .iter()
@@ -235,11 +237,11 @@ impl<'w> Reader<'_, 'w> {
         links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
     }
 
-    fn link(&self, source: usize, link: Node<'w>) -> Option<Link> {
+    fn link(&self, source: OperationIndex, link: Node<'w>) -> Option<Link> {
         let text = |name: &str| link.get(name).and_then(Node::as_str);
         let pointer = text("operationRef").and_then(|reference| reference.split_once('#'));
         let pointer = pointer.map(|(_, pointer)| percent_decoded(pointer));
-        let target = self.contract.operations.iter().position(|operation| {
+        let (target, _) = indexed(self.contract).find(|(_, operation)| {
             text("operationId") == Some(&operation.names.wire)
                 || pointer.as_ref() == Some(&operation.origin.pointer)
         })?;

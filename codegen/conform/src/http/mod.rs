@@ -13,6 +13,7 @@ mod id;
 mod leftovers;
 mod legacy;
 mod names;
+mod operation_index;
 mod overlay;
 mod pages;
 mod provenance;

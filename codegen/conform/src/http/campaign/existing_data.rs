@@ -17,6 +17,7 @@ use super::lists::{Lists, has_pages};
 use super::safety::keys::{Listing, distinct_properties};
 use crate::http::client::Request;
 use crate::http::names::is_removal;
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 use crate::http::success::Success;
 
@@ -43,7 +44,7 @@ pub(super) struct ExistingData {
 
 /// A `GET`, and the existing resources that it was the first to show.
 pub(super) struct Read {
-    pub(super) at: usize,
+    pub(super) at: OperationIndex,
     pub(super) request: Request,
     /// The number of all items. `None` if the response is one resource.
     pub(super) length: Option<usize>,
@@ -66,7 +67,7 @@ impl ExistingData {
     pub(super) fn note_existing(
         &mut self,
         known: &mut Knowledge<'_>,
-        at: usize,
+        at: OperationIndex,
         request: &Request,
         success: &Success<'_, '_>,
     ) {

@@ -14,6 +14,7 @@ use super::session::Session;
 use crate::http::coverage::Reach;
 use crate::http::excerpt::Excerpt;
 use crate::http::id::{Case, Gist, Key};
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::response::KindedMismatch;
 use crate::http::symptom::{Heading, Kind};
@@ -63,7 +64,7 @@ pub(super) enum Cause {
     LocationIsUnreadable,
     NewIsNotFound,
     /// With the operation that finds the deleted resource.
-    DeletedIsFound(usize),
+    DeletedIsFound(OperationIndex),
 }
 
 impl Record {
@@ -145,7 +146,7 @@ impl Session<'_> {
     /// Adds a finding, unless there is one with the same cause and gist.
     pub(super) fn report(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         (cause, key): (Cause, Key),
         (outcome, message): (Outcome, &str),
         exchange: &Exchange,
@@ -157,7 +158,7 @@ impl Session<'_> {
     /// Adds the differences between a response and its declaration.
     pub(super) fn report_response(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         mismatches: Vec<KindedMismatch>,
         exchange: &Exchange,
     ) {
@@ -180,7 +181,7 @@ impl Session<'_> {
     /// Adds a request with this description to the list below a heading.
     pub(super) fn report_case(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         (outcome, heading): (Outcome, Heading),
         (description, key): (&str, Key),
         exchange: &Exchange,
@@ -191,7 +192,7 @@ impl Session<'_> {
         self.add_finding(at, finding, Some(exchange), None);
     }
 
-    pub(super) fn report_no_response(&mut self, at: usize, message: &str, sent: &Sent) {
+    pub(super) fn report_no_response(&mut self, at: OperationIndex, message: &str, sent: &Sent) {
         let cause = (Cause::NoResponse, Key::NoResponse);
         let finding = self.finding(cause, (Outcome::Fail, message), sent);
         self.add_finding(at, finding, None, None);
@@ -219,7 +220,7 @@ impl Session<'_> {
 
     fn add_finding(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         finding: Finding,
         exchange: Option<&Exchange>,
         part: Option<&WrongPart>,
@@ -236,7 +237,7 @@ impl Session<'_> {
     /// Keeps the id that [`Self::report_case`] would give a case from being called stale.
     pub(super) fn note_untested_case(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         (outcome, heading): (Outcome, Heading),
         case: &Case,
     ) {
@@ -245,7 +246,7 @@ impl Session<'_> {
         self.records[at].untested.insert(id);
     }
 
-    fn id(&self, at: usize, kind: Kind, outcome: Outcome, gist: &Gist) -> String {
+    fn id(&self, at: OperationIndex, kind: Kind, outcome: Outcome, gist: &Gist) -> String {
         let check = check(&title(self.known.operation(at)), outcome, String::new());
         gist.id(kind, &check, self.records[at].reach.has_succeeded)
     }

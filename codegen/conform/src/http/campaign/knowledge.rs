@@ -22,6 +22,7 @@ use super::safety::keys::Keys;
 use super::safety::path_keys::PathKey;
 use crate::http::client::Request;
 use crate::http::draft::{Draft, Input, Layout, Spot};
+use crate::http::operation_index::{OperationIndex, PerOperation};
 use crate::http::provenance::Provenance;
 use crate::http::resources::{Resources, State};
 use crate::http::values::{Leaf, Recipe, collect_leaves};
@@ -36,10 +37,9 @@ pub(super) struct Knowledge<'c> {
     pub(super) resources: Resources,
     pub(super) provenance: Provenance,
     pub(super) keys: Keys,
-    /// One for each operation of the contract.
-    pub(super) operations: Vec<Facts<'c>>,
+    pub(super) operations: PerOperation<Facts<'c>>,
     /// The operation that has created resources, by the template of their path.
-    pub(super) creators: HashMap<String, usize>,
+    pub(super) creators: HashMap<String, OperationIndex>,
     /// The results of the lookups that the guard has asked for.
     pub(super) lookups: HashMap<Lookup, Existence>,
     /// Whether the run has sent a request that may change data.
@@ -135,7 +135,7 @@ impl<'c> Knowledge<'c> {
             has_failed_to_create: false,
             needed_references: HashSet::new(),
         };
-        let operations = contract.operations.iter().map(facts).collect();
+        let operations = PerOperation::new(contract, facts);
 
         Self {
             plan,
@@ -152,22 +152,23 @@ impl<'c> Knowledge<'c> {
         }
     }
 
-    pub(super) fn operation(&self, at: usize) -> &'c Operation {
+    pub(super) fn operation(&self, at: OperationIndex) -> &'c Operation {
         self.operations[at].operation
     }
 
-    pub(super) fn baseline(&self, at: usize) -> Option<&Baseline<'c>> {
+    pub(super) fn baseline(&self, at: OperationIndex) -> Option<&Baseline<'c>> {
         self.operations[at].baseline.as_ref()
     }
 
     /// Returns true if the baseline of an operation has succeeded.
-    pub(super) fn is_established(&self, at: usize) -> bool {
+    pub(super) fn is_established(&self, at: OperationIndex) -> bool {
         self.baseline(at).is_some_and(|baseline| baseline.has_succeeded)
     }
 
     /// The operation that is called with this method and path template.
-    pub(super) fn find(&self, method: Method, wanted: &str) -> Option<usize> {
-        self.operations.iter().position(|Facts { operation, template, skip, .. }| {
+    pub(super) fn find(&self, method: Method, wanted: &str) -> Option<OperationIndex> {
+        self.operations.indices().find(|at| {
+            let Facts { operation, template, skip, .. } = &self.operations[*at];
             skip.is_none() && operation.method == method && template == wanted
         })
     }
@@ -232,7 +233,7 @@ impl<'c> Knowledge<'c> {
     /// Returns true if the server may route a request to an operation that is not selected, as
     /// `GET /users/{name}` with the name `export` reaches `GET /users/export`. In the opposite
     /// case, the path without the parameter has priority.
-    pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
+    pub(super) fn reaches_unselected(&self, at: OperationIndex, request: &Request) -> bool {
         let intended = self.operation(at);
         self.unselected(request).any(|other| {
             request.method != intended.method.as_str()
@@ -259,7 +260,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Adds the user's API keys for the query.
-    pub(super) fn query_keys(&self, at: usize) -> Vec<Edit> {
+    pub(super) fn query_keys(&self, at: OperationIndex) -> Vec<Edit> {
         let alternatives = &self.operation(at).security.alternatives;
         let key = |scheme: &Scheme| {
             let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };

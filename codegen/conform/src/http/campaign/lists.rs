@@ -17,6 +17,7 @@ use super::safety::keys::distinct_properties;
 use super::sender::Sender;
 use crate::http::client::Request;
 use crate::http::leftovers::Leftovers;
+use crate::http::operation_index::OperationIndex;
 use crate::http::success::Success;
 
 /// Maximum number of lists that are read again.
@@ -30,7 +31,7 @@ const PAGING: [&str; 9] =
 pub(super) struct Lists(BTreeMap<String, List>);
 
 struct List {
-    at: usize,
+    at: OperationIndex,
     first: Page,
     largest: Option<Page>,
     /// The names and values that tell the existing items of the first response apart.
@@ -52,7 +53,7 @@ impl Lists {
     pub(super) fn note(
         &mut self,
         known: &Knowledge<'_>,
-        at: usize,
+        at: OperationIndex,
         request: &Request,
         success: &Success<'_, '_>,
     ) {
@@ -86,7 +87,7 @@ impl Lists {
 
     /// The number of items that the list of an operation has gained. `None` if that is not known,
     /// or if the list shows no new item at all, and so may hide them.
-    pub(super) fn exact_growth(&self, sender: &mut Sender, at: usize) -> Option<usize> {
+    pub(super) fn exact_growth(&self, sender: &mut Sender, at: OperationIndex) -> Option<usize> {
         let list = self.0.values().find(|list| list.at == at && list.is_whole)?;
         let body = list.read_again(sender, &list.first)?;
         items_in(&body).count().checked_sub(list.first.length).filter(|growth| *growth > 0)

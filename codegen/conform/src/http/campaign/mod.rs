@@ -51,8 +51,6 @@
 //! | [`RequestBuilder`] | has the random numbers, and makes up values | none |
 //! | [`Knowledge`] | has what responses have shown, and the guard in [`safety`] | none |
 //!
-//! A parameter or field named `at` is the index of an operation in the contract.
-//!
 //! [`Learner`]: learning::Learner
 //! [`Sender`]: sender::Sender
 //! [`RequestBuilder`]: builder::RequestBuilder
@@ -78,6 +76,7 @@ use counterpart_values::resources::item_paths;
 
 use super::client::{Client, SendError};
 use super::document::Document;
+use super::operation_index::OperationIndex;
 use super::report::{Outcome, Report};
 use super::symptom::Symptom;
 use findings::check;
@@ -162,12 +161,12 @@ fn check_operations<'c>(
     report: &mut Report,
 ) -> Trials<'c> {
     let known = &session.known;
-    let is_removal = |at: &usize| known.operation(*at).method == Method::Delete;
+    let is_removal = |at: &OperationIndex| known.operation(*at).method == Method::Delete;
     let (removals, others): (Vec<_>, Vec<_>) = schedule(known).into_iter().partition(is_removal);
 
     // Each operation gets its first success before the time runs out in the details of others.
     let early = removals.iter().filter(|at| only_removes_own(known, **at));
-    let first: Vec<usize> = others.iter().chain(early).copied().collect();
+    let first: Vec<OperationIndex> = others.iter().chain(early).copied().collect();
     BaselineSearch::run(session, &first, report);
     let life_cycles = session.known.creators.len();
 
@@ -194,7 +193,7 @@ fn check_operations<'c>(
 /// Sends the variants of some baselines, and leaves `later` shares of the time for other work.
 fn vary<'c>(
     session: &mut Session<'c>,
-    operations: &[usize],
+    operations: &[OperationIndex],
     later: usize,
     report: &mut Report,
 ) -> Trials<'c> {
@@ -209,9 +208,9 @@ fn vary<'c>(
 
 /// The operations to call. Lists come first, since they show the existing resources; parents
 /// precede children.
-fn schedule(known: &Knowledge<'_>) -> Vec<usize> {
-    let mut order: Vec<usize> =
-        (0..known.operations.len()).filter(|at| known.operations[*at].skip.is_none()).collect();
+fn schedule(known: &Knowledge<'_>) -> Vec<OperationIndex> {
+    let mut order: Vec<OperationIndex> =
+        known.operations.indices().filter(|at| known.operations[*at].skip.is_none()).collect();
     order.sort_by_cached_key(|at| {
         let operation = known.operation(*at);
         let needs_values =
@@ -234,7 +233,7 @@ fn schedule(known: &Knowledge<'_>) -> Vec<usize> {
 }
 
 /// Returns false if the user has named something that a `DELETE` may remove.
-fn only_removes_own(known: &Knowledge<'_>, at: usize) -> bool {
+fn only_removes_own(known: &Knowledge<'_>, at: OperationIndex) -> bool {
     let operation = known.operation(at);
     let takes_named =
         operation.parameters.iter().any(|one| known.plan.value(&one.name.wire).is_some());

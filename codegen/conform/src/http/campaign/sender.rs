@@ -15,6 +15,7 @@ use std::time::{Duration, Instant, SystemTime};
 
 use super::{Calls, Plan};
 use crate::http::client::{Client, Failure, Request, Response, SendError};
+use crate::http::operation_index::OperationIndex;
 use crate::http::trial_count::Hindrance;
 
 /// An operation is given up after this many requests without a response, since each may take until
@@ -44,7 +45,7 @@ pub(crate) struct Sender {
     /// Set once no operation can get another request.
     stop: Option<Hindrance>,
     /// `None` is the key for undeclared paths and methods.
-    states: HashMap<Option<usize>, OperationState>,
+    states: HashMap<Option<OperationIndex>, OperationState>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -120,12 +121,12 @@ impl Sender {
     }
 
     /// Whether the next request to an operation would have to wait.
-    pub(crate) fn is_paused(&self, at: usize) -> bool {
+    pub(crate) fn is_paused(&self, at: OperationIndex) -> bool {
         self.state(Some(at)).resumes > self.now() && self.hindrance(Some(at)).is_none()
     }
 
     /// The reason for which an operation can get no request at all, not even to clean up.
-    pub(crate) fn hindrance(&self, at: Option<usize>) -> Option<Hindrance> {
+    pub(crate) fn hindrance(&self, at: Option<OperationIndex>) -> Option<Hindrance> {
         let state = self.state(at);
         if self.stop.is_some() {
             self.stop
@@ -139,7 +140,7 @@ impl Sender {
     }
 
     /// The reason for which an operation can get no further trial.
-    pub(crate) fn hindrance_to_trial(&self, at: usize) -> Option<Hindrance> {
+    pub(crate) fn hindrance_to_trial(&self, at: OperationIndex) -> Option<Hindrance> {
         match self.hindrance(Some(at)) {
             None if self.is_interrupted() => Some(Hindrance::Interruption),
             None if self.have_tests_ended() => Some(Hindrance::Time),
@@ -150,25 +151,25 @@ impl Sender {
 
     /// Returns true if an operation may get a request that does not count towards its limit: one
     /// that finds or removes test data, or reads existing data again.
-    pub(crate) fn may_send_uncounted(&self, at: usize) -> bool {
+    pub(crate) fn may_send_uncounted(&self, at: OperationIndex) -> bool {
         self.hindrance(Some(at)).is_none()
     }
 
     /// Counts a request towards the limit of its operation.
-    pub(crate) fn count(&mut self, at: usize) {
+    pub(crate) fn count(&mut self, at: OperationIndex) {
         self.states.entry(Some(at)).or_default().counted += 1;
     }
 
-    pub(crate) fn counted(&self, at: usize) -> usize {
+    pub(crate) fn counted(&self, at: OperationIndex) -> usize {
         self.state(Some(at)).counted
     }
 
     /// Holds back some requests of an operation, until this is called with 0.
-    pub(crate) fn keep(&mut self, at: usize, count: usize) {
+    pub(crate) fn keep(&mut self, at: OperationIndex, count: usize) {
         self.states.entry(Some(at)).or_default().kept = count;
     }
 
-    pub(crate) fn requests_left(&self, at: usize) -> usize {
+    pub(crate) fn requests_left(&self, at: OperationIndex) -> usize {
         let state = self.state(Some(at));
         self.limit.saturating_sub(state.counted + state.kept)
     }
@@ -177,7 +178,7 @@ impl Sender {
     /// asks for a pause. The caller has checked that there is no [hindrance](Self::hindrance).
     pub(crate) fn send(
         &mut self,
-        at: Option<usize>,
+        at: Option<OperationIndex>,
         request: &Request,
         without: &[String],
     ) -> Result<Delivery, Failure> {
@@ -216,7 +217,7 @@ impl Sender {
     }
 
     /// Sends a request whose failure is no finding, unless there is a hindrance.
-    pub(crate) fn read(&mut self, at: usize, request: &Request) -> Option<Response> {
+    pub(crate) fn read(&mut self, at: OperationIndex, request: &Request) -> Option<Response> {
         if self.hindrance(Some(at)).is_some() {
             return None;
         }
@@ -225,7 +226,7 @@ impl Sender {
 
     fn send_once(
         &mut self,
-        at: Option<usize>,
+        at: Option<OperationIndex>,
         request: &Request,
         without: &[String],
     ) -> Result<Response, Failure> {
@@ -241,7 +242,7 @@ impl Sender {
         result
     }
 
-    fn state(&self, at: Option<usize>) -> OperationState {
+    fn state(&self, at: Option<OperationIndex>) -> OperationState {
         self.states.get(&at).copied().unwrap_or_default()
     }
 

@@ -14,6 +14,7 @@ use counterpart_values::resources::Address;
 use super::knowledge::{Knowledge, Renewal};
 use crate::http::client::Client;
 use crate::http::draft::{Draft, Input, Layout, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
 use crate::http::values::{Builder, Recipe};
 use crate::http::wire;
@@ -56,7 +57,7 @@ impl<'c> RequestBuilder<'c> {
     pub(super) fn values<'b>(
         &'b mut self,
         known: &'b Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
         recipe: Recipe,
     ) -> Builder<'b, 'c> {
         Builder {
@@ -75,7 +76,7 @@ impl<'c> RequestBuilder<'c> {
     pub(super) fn draft(
         &mut self,
         known: &Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
         layout: &Rc<Layout<'c>>,
         recipe: Recipe,
     ) -> Option<Draft<'c>> {
@@ -97,7 +98,7 @@ impl<'c> RequestBuilder<'c> {
     pub(super) fn draft_for(
         &mut self,
         known: &Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
         address: &Address,
     ) -> Option<Draft<'c>> {
         let mut draft = match known.baseline(at) {
@@ -121,7 +122,7 @@ impl<'c> RequestBuilder<'c> {
     pub(super) fn invent_target(
         &mut self,
         known: &Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
         draft: &mut Draft<'c>,
     ) {
         let layout = Rc::clone(&draft.layout);
@@ -137,7 +138,7 @@ impl<'c> RequestBuilder<'c> {
     pub(super) fn renew_texts(
         &mut self,
         known: &Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
 
         draft: &mut Draft<'c>,
         changed: Option<&Spot>,

@@ -13,6 +13,7 @@ use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::safety::fields::{Field, Kind};
 use crate::http::campaign::safety::keys::Clash;
 use crate::http::draft::{Draft, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::{is_unguessable, is_varied};
 
 /// The number of random characters that make a text unique.
@@ -34,7 +35,7 @@ impl<'c> RequestBuilder<'c> {
     pub(in crate::http::campaign) fn rewritten(
         &mut self,
         known: &mut Knowledge<'c>,
-        at: usize,
+        at: OperationIndex,
         original: &Draft<'c>,
         kept: &[String],
     ) -> Rewritten<'c> {
@@ -198,7 +199,12 @@ impl<'c> RequestBuilder<'c> {
 
 /// Keeps the number that a request now has in a field, or takes the smallest that the guard allows.
 /// An invalid one is the point of its request, and stays.
-fn avoid_listed_number<'c>(known: &Knowledge<'c>, at: usize, draft: &mut Draft<'c>, field: &Field) {
+fn avoid_listed_number<'c>(
+    known: &Knowledge<'c>,
+    at: OperationIndex,
+    draft: &mut Draft<'c>,
+    field: &Field,
+) {
     let fits = |value: &Value| field.ty.iter().all(|ty| known.validator.check(ty, value).is_ok());
     let is_free = |value: &Value| {
         let other = Field { value: value.clone(), ..field.clone() };

@@ -20,6 +20,7 @@ use super::knowledge::Knowledge;
 use super::peek::peek;
 use super::sender::Sender;
 use crate::http::client::Response;
+use crate::http::operation_index::OperationIndex;
 use pathless::Pathless;
 use survey::Survey;
 
@@ -28,7 +29,7 @@ pub(super) struct Learner<'l, 'c> {
     pub(super) known: &'l mut Knowledge<'c>,
     pub(super) builder: &'l mut RequestBuilder<'c>,
     pub(super) sender: &'l mut Sender,
-    pub(super) at: usize,
+    pub(super) at: OperationIndex,
     pub(super) creations: &'l mut Creations,
 }
 

@@ -17,6 +17,7 @@ use super::distant::says_it_creates;
 use crate::http::campaign::probe::has_string;
 use crate::http::campaign::safety::keys::Listing;
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 
 /// The search for a vacant number gives up at this distance, since a mock finds every number.
 const MAX_STEP: u32 = 1 << 20;
@@ -39,7 +40,7 @@ pub(super) struct Survey {
 
 #[derive(Debug)]
 struct List {
-    reader: usize,
+    reader: OperationIndex,
     kind: ItemPath,
     items: Vec<Value>,
 }
@@ -175,7 +176,7 @@ impl<'c> Learner<'_, 'c> {
         Some(List { reader, kind: kind.clone(), items })
     }
 
-    fn read_items(&mut self, reader: usize, parents: &[String]) -> Option<Vec<Value>> {
+    fn read_items(&mut self, reader: OperationIndex, parents: &[String]) -> Option<Vec<Value>> {
         let template = self.known.operations[reader].template.clone();
         let ids = parents.get(..template.matches("{}").count())?.to_vec();
         let body = self.peek_body(&Address { template, ids })?;

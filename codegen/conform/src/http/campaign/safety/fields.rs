@@ -16,6 +16,7 @@ use serde_json::Value;
 use crate::http::campaign::builder::free_part;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::{default_text, is_varied};
 use crate::http::resources::Resources;
 
@@ -110,7 +111,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// The strings, ids and names of a request. It need not be valid.
-    pub(crate) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
+    pub(crate) fn fields(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<Field> {
         let mut fields = self.scalars(draft);
         let present = fields.len();
         fields.extend(self.defaults(draft));
@@ -147,7 +148,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// The kind of a field by its name and its place.
-    pub(super) fn guess_kind(&self, at: usize, field: &Field) -> Kind {
+    pub(super) fn guess_kind(&self, at: OperationIndex, field: &Field) -> Kind {
         let target = &self.operations[at].target;
         let name = stem(&field.name);
         // True for `name`, `metadata/name` and `job/name`, but not for `owner/name`.
@@ -234,7 +235,12 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Returns true if sending this name could overwrite an existing resource.
-    pub(crate) fn is_risky_name(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
+    pub(crate) fn is_risky_name(
+        &self,
+        at: OperationIndex,
+        draft: &Draft<'c>,
+        field: &Field,
+    ) -> bool {
         field.kind == Kind::Name
             && !self.is_intended(draft, field)
             && self.role(at, field) != Some(Role::DoesNotSelect)
@@ -243,7 +249,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true for an id that an existing resource may have, unless the server is known to
     /// refuse a duplicate.
-    pub(crate) fn is_risky_id(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
+    pub(crate) fn is_risky_id(&self, at: OperationIndex, draft: &Draft<'c>, field: &Field) -> bool {
         field.kind == Kind::Id
             && self.role(at, field) != Some(Role::DoesNotSelect)
             && !self.is_unique(draft, field)
@@ -269,7 +275,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// An update is taken to treat a field like the operation that creates its resource.
-    fn role(&self, at: usize, field: &Field) -> Option<Role> {
+    fn role(&self, at: OperationIndex, field: &Field) -> Option<Role> {
         let operation = self.operations[at].operation;
         let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
         let creator = path.and_then(|path| self.creators.get(&path.template).copied());
@@ -279,7 +285,7 @@ impl<'c> Knowledge<'c> {
 
     /// Whether the request lacks a field that selects the resource, so that the server may choose
     /// one by itself.
-    pub(crate) fn lacks_selector(&self, at: usize, fields: &[Field]) -> bool {
+    pub(crate) fn lacks_selector(&self, at: OperationIndex, fields: &[Field]) -> bool {
         let mut selectors =
             self.operations[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
         selectors.any(|(place, _)| fields.iter().all(|field| field.place != *place))

@@ -32,6 +32,7 @@ use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
 use crate::http::campaign::probe::{Edit, Probe};
 use crate::http::draft::Draft;
 use crate::http::names::{is_destructive, is_removal, is_update};
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::State;
 
@@ -60,11 +61,11 @@ pub(crate) enum Risk {
 pub(crate) type Step<T = ()> = ControlFlow<Decision, T>;
 
 impl<'c> Knowledge<'c> {
-    pub(crate) fn decide(&self, at: usize, probe: &Probe<'c>) -> Decision {
+    pub(crate) fn decide(&self, at: OperationIndex, probe: &Probe<'c>) -> Decision {
         self.check_request(at, probe).break_value().unwrap_or(Decision::Send)
     }
 
-    fn check_request(&self, at: usize, probe: &Probe<'c>) -> Step {
+    fn check_request(&self, at: OperationIndex, probe: &Probe<'c>) -> Step {
         let draft = &probe.draft;
         let operation = draft.layout.operation;
         require(!self.has_ambiguous_path(at, draft), Risk::AmbiguousPath)?;
@@ -89,7 +90,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Returns true if the resource that a request addresses is new, or belongs to the run.
-    fn writes_only_own(&self, at: usize, probe: &Probe<'c>) -> Step<bool> {
+    fn writes_only_own(&self, at: OperationIndex, probe: &Probe<'c>) -> Step<bool> {
         let draft = &probe.draft;
         let operation = draft.layout.operation;
         let name = last_segment(operation);
@@ -153,7 +154,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Returns true if the user has allowed a request that the guard would have refused.
-    pub(crate) fn may_have_replaced(&self, at: usize, probe: &Probe<'c>) -> bool {
+    pub(crate) fn may_have_replaced(&self, at: OperationIndex, probe: &Probe<'c>) -> bool {
         let draft = &probe.draft;
         let operation = draft.layout.operation;
         match operation.method {
@@ -178,7 +179,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if a request has the name or the key of a resource that may exist, or lets the
     /// server choose the name.
-    fn may_select_others(&self, at: usize, probe: &Probe<'c>) -> bool {
+    fn may_select_others(&self, at: OperationIndex, probe: &Probe<'c>) -> bool {
         let is_risky = |draft: &Draft<'c>| {
             let fields = self.fields(at, draft);
             self.lacks_selector(at, &fields)
@@ -192,7 +193,11 @@ impl<'c> Knowledge<'c> {
     ///
     /// The same seed yields the same names, so a resource that an earlier run has left may have
     /// one. It is not a resource of this run, and may have been put to use since.
-    pub(crate) fn addresses_of_made_up_names(&self, at: usize, draft: &Draft<'c>) -> Vec<Address> {
+    pub(crate) fn addresses_of_made_up_names(
+        &self,
+        at: OperationIndex,
+        draft: &Draft<'c>,
+    ) -> Vec<Address> {
         let Some(path) = &self.operations[at].target.path else { return Vec::new() };
         let ids = draft.ids();
         let takes_names = self.resources.is_addressed_by_name(path)
@@ -238,7 +243,7 @@ impl<'c> Knowledge<'c> {
 
     /// A new resource only gets an existing parent if the run can create neither one nor a resource
     /// around it.
-    fn has_allowed_parent(&self, at: usize, draft: &Draft<'c>) -> Step<bool> {
+    fn has_allowed_parent(&self, at: OperationIndex, draft: &Draft<'c>) -> Step<bool> {
         let operation = draft.layout.operation;
         let ids = draft.ids();
         let paths = item_paths(operation);
@@ -343,7 +348,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if the start of a request's path leads to a resource of the run, to one that
     /// the user has named, or to none.
-    fn has_own_target(&self, at: usize, draft: &Draft<'c>, path: &ItemPath) -> Step<bool> {
+    fn has_own_target(&self, at: OperationIndex, draft: &Draft<'c>, path: &ItemPath) -> Step<bool> {
         let operation = draft.layout.operation;
         let ids = draft.ids();
         let address = Address::new(path, &ids);

@@ -20,13 +20,14 @@ use super::fields::{Field, Kind, fields_in};
 use super::references::{Referent, readings};
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::{folded, is_unguessable};
 use crate::http::resources::{Resources, State};
 
 #[derive(Default)]
 pub(crate) struct Keys {
     /// By the stem of a name, and then by the operation that lists the items and the place in them.
-    listed: HashMap<String, HashMap<(usize, String), Property>>,
+    listed: HashMap<String, HashMap<(OperationIndex, String), Property>>,
     /// The latest resource of the run with a name and a value, by the template of its path.
     holders: HashMap<(String, String, String), Address>,
     /// The templates and names for which two resources of the run have had the same value.
@@ -47,7 +48,7 @@ struct Property {
 
 /// The items that an operation has shown.
 pub(crate) struct Listing<'l> {
-    pub(crate) at: usize,
+    pub(crate) at: OperationIndex,
     pub(crate) noun: Option<String>,
     pub(crate) items: &'l [&'l Value],
     /// Those that the run cannot have created.
@@ -136,7 +137,7 @@ impl Keys {
 
 impl<'c> Knowledge<'c> {
     /// The fields of a request with which it may save over an existing item. It need not be valid.
-    pub(crate) fn clashes(&self, at: usize, draft: &Draft<'c>) -> Vec<(Field, Clash)> {
+    pub(crate) fn clashes(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<(Field, Clash)> {
         let clash = |field: Field| self.clash(at, &field).map(|clash| (field, clash));
         let mut clashes: Vec<_> = self.scalars(draft).into_iter().filter_map(clash).collect();
         if clashes.is_empty() {
@@ -164,14 +165,14 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if the guard has to refuse a request. A valid number that is only a possible
     /// clash is left in it after a unique one has failed.
-    pub(crate) fn has_existing_key(&self, at: usize, draft: &Draft<'c>) -> bool {
+    pub(crate) fn has_existing_key(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         self.clashes(at, draft).iter().any(|(field, clash)| {
             let is_invalid = |ty| self.validator.check(ty, &field.value).is_err();
             *clash > Clash::Possible || field.ty.as_ref().is_some_and(is_invalid)
         })
     }
 
-    pub(crate) fn clash(&self, at: usize, field: &Field) -> Option<Clash> {
+    pub(crate) fn clash(&self, at: OperationIndex, field: &Field) -> Option<Clash> {
         let name = stem(&field.name);
         let properties = self.keys.listed.get(&name)?.values();
         let facts = &self.operations[at];

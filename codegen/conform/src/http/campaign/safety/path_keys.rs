@@ -13,6 +13,7 @@ use counterpart_values::resources::{
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::client::Request;
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::State;
 use crate::http::wire;
@@ -30,14 +31,14 @@ pub(crate) struct PathKey {
 enum Level {
     /// The last one, in a request to this operation.
     Target {
-        at: usize,
+        at: OperationIndex,
     },
     Parent,
 }
 
 impl<'c> Knowledge<'c> {
     /// Writes a request with the values in its path that the operation takes.
-    pub(crate) fn write_request(&self, at: usize, draft: &Draft<'c>) -> Option<Request> {
+    pub(crate) fn write_request(&self, at: OperationIndex, draft: &Draft<'c>) -> Option<Request> {
         let key = self.operations[at].path_key.as_ref();
         let Some(address) = key.and_then(|key| self.address_by(key, draft)) else {
             return wire::request(draft);
@@ -49,7 +50,7 @@ impl<'c> Knowledge<'c> {
     }
 
     /// Returns true if a request is meant for a resource of the run, and may reach another one.
-    pub(crate) fn has_ambiguous_path(&self, at: usize, draft: &Draft<'c>) -> bool {
+    pub(crate) fn has_ambiguous_path(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         if is_reading(draft.layout.operation) {
             return false;
         }
@@ -99,7 +100,7 @@ impl<'c> Knowledge<'c> {
 
     /// Returns true if nothing has shown that `DELETE /teams/{team}` takes the id 3, rather than
     /// the name of a team `3`.
-    pub(crate) fn may_misread_id(&self, at: usize, draft: &Draft<'c>) -> bool {
+    pub(crate) fn may_misread_id(&self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         let last = item_paths(draft.layout.operation).pop();
         last.is_some_and(|path| self.is_ambiguous(draft, &path, Level::Target { at }))
     }

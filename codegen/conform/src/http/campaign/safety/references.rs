@@ -16,6 +16,7 @@ use serde_json::{Map, Value};
 use super::fields::Kind;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::State;
 
@@ -94,7 +95,7 @@ struct Search<'k, 'c> {
 impl<'c> Knowledge<'c> {
     /// The references in the query, the header fields and the body of a request, from first to
     /// last. The request need not be valid.
-    pub(crate) fn references(&self, at: usize, draft: &Draft<'c>) -> Vec<Reference> {
+    pub(crate) fn references(&self, at: OperationIndex, draft: &Draft<'c>) -> Vec<Reference> {
         let operation = draft.layout.operation;
         let applies_defaults = operation.method != Method::Patch;
         let mut search = Search { known: self, applies_defaults, found: Vec::new() };
@@ -140,7 +141,7 @@ impl<'c> Knowledge<'c> {
     /// rules.
     fn without_own_keys(
         &self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         mut references: Vec<Reference>,
     ) -> Vec<Reference> {

@@ -24,12 +24,13 @@ use super::guard::Step;
 use super::references::{Reference, Referent, readings};
 use crate::http::campaign::knowledge::{Knowledge, Lookup};
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 use crate::http::provenance::is_unguessable;
 use crate::http::resources::State;
 use crate::http::wire::is_valid_text;
 
 impl<'c> Knowledge<'c> {
-    pub(crate) fn refers_to_others(&self, at: usize, draft: &Draft<'c>) -> Step<bool> {
+    pub(crate) fn refers_to_others(&self, at: OperationIndex, draft: &Draft<'c>) -> Step<bool> {
         for reference in self.references(at, draft) {
             if self.is_forbidden(at, draft, &reference)? {
                 return Continue(true);
@@ -41,7 +42,7 @@ impl<'c> Knowledge<'c> {
     /// Returns true if a request must not have this reference.
     pub(crate) fn is_forbidden(
         &self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
     ) -> Step<bool> {

@@ -10,6 +10,7 @@ use counterpart_values::resources::{Address, ItemPath, is_reading};
 use super::Session;
 use crate::http::campaign::safety::references::Reference;
 use crate::http::draft::{Draft, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 
 /// Maximum number of the run's resources that are read in search of one that still exists. One
@@ -18,7 +19,7 @@ const MAX_CANDIDATES: usize = 100;
 
 impl<'c> Session<'c> {
     /// Marks the resource in the path of an operation's baseline as gone, if it is.
-    pub(super) fn check_target_of_baseline(&mut self, at: usize) {
+    pub(super) fn check_target_of_baseline(&mut self, at: OperationIndex) {
         let baseline = self.known.baseline(at);
         if let Some(address) = baseline.and_then(|baseline| baseline.draft.last_address()) {
             self.forget_if_deleted(&address);
@@ -26,7 +27,7 @@ impl<'c> Session<'c> {
     }
 
     /// Points the path of a request at a resource that no removal has taken with it.
-    pub(super) fn aim_at_survivor(&mut self, at: usize, draft: &mut Draft<'c>) {
+    pub(super) fn aim_at_survivor(&mut self, at: OperationIndex, draft: &mut Draft<'c>) {
         for _ in 0..MAX_CANDIDATES {
             self.aim(at, draft, 0);
             let Some(address) = draft.last_address() else { return };
@@ -42,7 +43,7 @@ impl<'c> Session<'c> {
     /// Points the references to deleted resources at others, except within the `changed` part.
     pub(super) fn replace_deleted_referents(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         mut draft: Draft<'c>,
         changed: Option<&Spot>,
     ) -> Draft<'c> {

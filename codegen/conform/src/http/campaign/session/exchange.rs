@@ -11,6 +11,7 @@ use crate::http::campaign::safety::guard::Risk;
 use crate::http::campaign::sender::{Delivery, is_postponement};
 use crate::http::client::{Failure, Response};
 use crate::http::id::{Case, Key};
+use crate::http::operation_index::OperationIndex;
 use crate::http::overlay::Observation;
 use crate::http::report::Outcome;
 use crate::http::response::{Comparison, compare};
@@ -23,7 +24,7 @@ impl<'c> Session<'c> {
     /// response says something about the request.
     pub(crate) fn count_trial(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         send: impl FnOnce(&mut Self) -> Option<Exchange>,
     ) -> Option<Exchange> {
         let requests_before = self.sender.counted(at);
@@ -44,7 +45,11 @@ impl<'c> Session<'c> {
 
     /// Sends a request if the limits and the guard allow it. Returns `None` if it is not sent, or
     /// gets no response.
-    pub(super) fn send_unchanged(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+    pub(super) fn send_unchanged(
+        &mut self,
+        at: OperationIndex,
+        probe: &Probe<'c>,
+    ) -> Option<Exchange> {
         let is_over_limit = match probe.purpose {
             Purpose::CleanUp => !self.sender.may_send_uncounted(at),
             _ => self.sender.hindrance_to_trial(at).is_some(),
@@ -98,7 +103,7 @@ impl<'c> Session<'c> {
     /// Compares a response with the document, and learns from it if it is a success.
     fn receive(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
         mut sent: Sent,
         response: Response,
@@ -150,11 +155,14 @@ impl<'c> Session<'c> {
         exchange
     }
 
-    fn learn_from_success(&mut self, at: usize, probe: &Probe<'c>, exchange: &mut Exchange) {
+    fn learn_from_success(
+        &mut self,
+        at: OperationIndex,
+        probe: &Probe<'c>,
+        exchange: &mut Exchange,
+    ) {
         let links = self.plan.hints.links.iter().filter(|link| link.source == at);
-        let links: Vec<_> = links
-            .filter_map(|link| Some((link, self.known.contract.operations.get(link.target)?)))
-            .collect();
+        let links: Vec<_> = links.map(|link| (link, self.known.operation(link.target))).collect();
         let success = Success {
             draft: &probe.draft,
             response: &exchange.response,
@@ -194,7 +202,7 @@ impl<'c> Session<'c> {
 
     fn report_mismatches(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
         exchange: &Exchange,
         comparison: Comparison<'_>,
@@ -249,7 +257,7 @@ impl<'c> Session<'c> {
     /// off.
     fn is_expected_server_error(
         &self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
         response: &Response,
         comparison: &Comparison<'_>,

@@ -11,10 +11,11 @@ use crate::http::campaign::probe::{Probe, READ_BY_ID};
 use crate::http::campaign::safety::guard::{Decision, Risk};
 use crate::http::client::Response;
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 
 impl<'c> Session<'c> {
     /// The reason for which the guard refuses a request, after the lookups that it has asked for.
-    pub(super) fn risk(&mut self, at: usize, probe: &Probe<'c>) -> Option<Risk> {
+    pub(super) fn risk(&mut self, at: OperationIndex, probe: &Probe<'c>) -> Option<Risk> {
         let mut targets = Vec::new();
         let risk = loop {
             match self.known.decide(at, probe) {
@@ -37,7 +38,7 @@ impl<'c> Session<'c> {
     }
 
     /// Returns true if the server has a resource under a made-up name in a request.
-    pub(super) fn has_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
+    pub(super) fn has_taken_name(&mut self, at: OperationIndex, draft: &Draft<'c>) -> bool {
         let mut addresses = self.known.addresses_of_made_up_names(at, draft).into_iter();
         addresses.any(|address| self.look_up(&Lookup::Name(address)) == Possible)
     }

@@ -39,6 +39,7 @@ use super::learning::{Creations, Learner};
 use super::sender::Sender;
 use crate::http::Plan;
 use crate::http::client::{Client, Request};
+use crate::http::operation_index::{OperationIndex, PerOperation};
 
 pub(super) struct Session<'c> {
     pub(super) plan: &'c Plan,
@@ -46,34 +47,31 @@ pub(super) struct Session<'c> {
     pub(super) builder: RequestBuilder<'c>,
     pub(super) known: Knowledge<'c>,
     pub(super) existing: ExistingData,
-    /// One for each operation of the contract.
-    pub(super) records: Vec<Record>,
-    /// One for each operation of the contract.
-    pub(super) creations: Vec<Creations>,
+    pub(super) records: PerOperation<Record>,
+    pub(super) creations: PerOperation<Creations>,
     /// The operations whose requests have needed a resource that the run has yet to create.
-    pub(super) waiting: HashSet<usize>,
+    pub(super) waiting: HashSet<OperationIndex>,
 
     /// The number of creations in progress. Resources may refer to each other in a cycle.
     nesting: usize,
     /// The resource that was created for an operation to change.
-    reserved: HashMap<usize, Address>,
+    reserved: HashMap<OperationIndex, Address>,
     /// The resources that were read since the last removal. `None` before the first removal.
     survivors: Option<HashSet<Address>>,
     /// The last `POST` to an operation that has succeeded.
-    last_posted: HashMap<usize, Request>,
+    last_posted: HashMap<OperationIndex, Request>,
 }
 
 impl<'c> Session<'c> {
     pub(super) fn new(plan: &'c Plan, client: Client, contract: &'c Contract) -> Self {
-        let operations = &contract.operations;
         Self {
             plan,
             builder: RequestBuilder::new(contract, plan.options.seed, &client),
             sender: Sender::new(client, plan),
             known: Knowledge::new(plan, contract),
             existing: ExistingData::default(),
-            records: operations.iter().map(|one| Record::new(contract, one)).collect(),
-            creations: operations.iter().map(|_| Creations::default()).collect(),
+            records: PerOperation::new(contract, |one| Record::new(contract, one)),
+            creations: PerOperation::new(contract, |_| Creations::default()),
             waiting: HashSet::new(),
             nesting: 0,
             reserved: HashMap::new(),
@@ -82,7 +80,7 @@ impl<'c> Session<'c> {
         }
     }
 
-    fn learner(&mut self, at: usize) -> Learner<'_, 'c> {
+    fn learner(&mut self, at: OperationIndex) -> Learner<'_, 'c> {
         let Self { known, builder, sender, creations, .. } = self;
         Learner { known, builder, sender, at, creations: &mut creations[at] }
     }

@@ -18,6 +18,7 @@ use crate::http::campaign::probe::{Exchange, Probe, Purpose};
 use crate::http::campaign::safety::guard::{Decision, Risk};
 use crate::http::campaign::safety::references::{Reference, Referent};
 use crate::http::draft::{Draft, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::{self, typed};
@@ -35,7 +36,7 @@ enum Replacement {
 impl<'c> Session<'c> {
     /// Sends a request, with the run's own references and with unique values if it writes. Returns
     /// `None` if it is not sent, or gets no response.
-    pub(crate) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+    pub(crate) fn send(&mut self, at: OperationIndex, probe: &Probe<'c>) -> Option<Exchange> {
         if self.known.is_unrestricted(probe.draft.layout.operation) {
             return self.send_with_unique_values(at, probe);
         }
@@ -67,7 +68,7 @@ impl<'c> Session<'c> {
     /// Remembers the name for the report, unless the guard has refused the request for its target.
     fn note_missing_reference(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         forbidden: &[Reference],
         failure: Option<&Exchange>,
     ) {
@@ -83,7 +84,7 @@ impl<'c> Session<'c> {
     /// that type: `"4"` for `"1"`. There is one for each kind that the reference may mean.
     pub(crate) fn with_own_id_in_wrong_type(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
     ) -> Vec<Draft<'c>> {
@@ -126,7 +127,7 @@ impl<'c> Session<'c> {
     /// The reference at a spot, if the guard would refuse it.
     pub(crate) fn look_up_forbidden_at(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         spot: &Spot,
     ) -> Option<Reference> {
@@ -139,7 +140,7 @@ impl<'c> Session<'c> {
         })
     }
 
-    fn look_up_all_forbidden(&mut self, at: usize, draft: &Draft<'c>) -> Vec<Reference> {
+    fn look_up_all_forbidden(&mut self, at: OperationIndex, draft: &Draft<'c>) -> Vec<Reference> {
         let mut references = self.known.references(at, draft);
         references.retain(|reference| self.look_up_is_forbidden(at, draft, reference));
         references
@@ -147,7 +148,7 @@ impl<'c> Session<'c> {
 
     fn look_up_is_forbidden(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
     ) -> bool {
@@ -162,7 +163,7 @@ impl<'c> Session<'c> {
 
     fn send_without_references(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
         references: &[Reference],
     ) -> Option<Exchange> {
@@ -194,7 +195,7 @@ impl<'c> Session<'c> {
 
     fn without_reference(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
     ) -> Option<Draft<'c>> {
@@ -218,7 +219,7 @@ impl<'c> Session<'c> {
     /// The ways to get rid of a reference, the best first.
     fn replacements(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
     ) -> Vec<Replacement> {
@@ -303,7 +304,7 @@ impl<'c> Session<'c> {
 
     pub(super) fn with_value(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         reference: &Reference,
         value: Value,

@@ -9,6 +9,7 @@ use counterpart_values::resources::{Address, find};
 use super::Session;
 use crate::http::campaign::probe::{Exchange, Probe};
 use crate::http::campaign::safety::path_keys::PathKey;
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 
 /// A resource before its removal.
@@ -24,7 +25,7 @@ impl<'c> Session<'c> {
     /// in its path, and the operation keeps the key with which it finds the resource.
     pub(crate) fn send_with_any_path_key(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
     ) -> Option<Exchange> {
         let former = self.known.operations[at].path_key.clone();

@@ -13,25 +13,26 @@ use super::Session;
 use crate::http::campaign::knowledge::Renewal;
 use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::draft::{Draft, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 use crate::http::values::Recipe;
 use crate::http::wire::typed;
 
 impl<'c> Session<'c> {
     /// The baseline, ready to be sent again.
-    pub(crate) fn usual(&mut self, at: usize) -> Option<Draft<'c>> {
+    pub(crate) fn usual(&mut self, at: OperationIndex) -> Option<Draft<'c>> {
         let draft = self.known.baseline(at)?.draft.clone();
         Some(self.renewed(at, draft, None))
     }
 
-    pub(crate) fn send_usual(&mut self, at: usize) -> Option<Exchange> {
+    pub(crate) fn send_usual(&mut self, at: OperationIndex) -> Option<Exchange> {
         let draft = self.usual(at)?;
         self.send(at, &Probe::valid(draft, USUAL))
     }
 
     pub(crate) fn send_renewed(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: Probe<'c>,
         changed: Option<&Spot>,
     ) -> Option<Exchange> {
@@ -43,7 +44,7 @@ impl<'c> Session<'c> {
     /// kept.
     pub(crate) fn renewed(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         mut draft: Draft<'c>,
         changed: Option<&Spot>,
     ) -> Draft<'c> {
@@ -73,7 +74,7 @@ impl<'c> Session<'c> {
     }
 
     /// Points the baseline at other resources, if its own are deleted or can only be used once.
-    fn renew_resources(&mut self, at: usize) {
+    fn renew_resources(&mut self, at: OperationIndex) {
         let Some(mut baseline) = self.known.operations[at].baseline.clone() else { return };
         let operation = self.known.operation(at);
         let paths = item_paths(operation);
@@ -112,7 +113,7 @@ impl<'c> Session<'c> {
     }
 
     /// Creates a resource for each id in the query and the body, and returns the new ids.
-    fn create_referents(&mut self, at: usize, draft: &Draft<'c>) -> Vec<(Spot, Value)> {
+    fn create_referents(&mut self, at: OperationIndex, draft: &Draft<'c>) -> Vec<(Spot, Value)> {
         let mut references = Vec::new();
         for (spot, leaf) in self.known.leaves(draft) {
             if draft.layout.path.contains(&spot.input)

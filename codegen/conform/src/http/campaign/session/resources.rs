@@ -10,6 +10,7 @@ use crate::http::campaign::Topic;
 use crate::http::campaign::findings::Cause;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose, READ_BY_ID, USUAL};
 use crate::http::id::Key;
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
 
 /// The time that a server gets to show a change, since it may read from a replica.
@@ -23,7 +24,7 @@ impl<'c> Session<'c> {
 
     pub(crate) fn call(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         address: &Address,
         description: &str,
     ) -> Option<Exchange> {
@@ -33,7 +34,7 @@ impl<'c> Session<'c> {
 
     /// Reads a resource that a request has written. If the request was invalid, the resource is
     /// deleted instead, since it would spoil other responses.
-    pub(super) fn follow_up(&mut self, at: usize, probe: &Probe<'c>, exchange: &Exchange) {
+    pub(super) fn follow_up(&mut self, at: OperationIndex, probe: &Probe<'c>, exchange: &Exchange) {
         let operation = probe.draft.layout.operation;
         if !exchange.is_success || is_reading(operation) || operation.method == Method::Delete {
             return;
@@ -91,7 +92,7 @@ impl<'c> Session<'c> {
     /// Reports a new resource that still cannot be read after a pause.
     fn confirm_absence(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         address: &Address,
         (cause, key): (Cause, Key),
         (outcome, fault): (Outcome, &str),
@@ -150,7 +151,7 @@ impl<'c> Session<'c> {
 
     /// Takes note of the first operation that creates a kind of resource. Some of `--requests` are
     /// kept for the shortest life cycle, unless that would be more than half of them.
-    pub(crate) fn note_creator(&mut self, at: usize, created: Option<&Address>) {
+    pub(crate) fn note_creator(&mut self, at: OperationIndex, created: Option<&Address>) {
         let Some(Address { template, .. }) = created else { return };
         if self.known.creators.contains_key(template) {
             return;

@@ -8,6 +8,7 @@ use super::Session;
 use crate::http::campaign::probe::{Probe, USUAL};
 use crate::http::campaign::safety::fields::WRAPPERS;
 use crate::http::draft::{Draft, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 use crate::http::wire::typed;
 
@@ -19,7 +20,7 @@ const MAX_NESTING: usize = 5;
 impl<'c> Session<'c> {
     /// Points the path at a resource. An operation that changes one gets a new one, so that it
     /// disturbs no other. `choice` selects among the known resources.
-    pub(crate) fn aim(&mut self, at: usize, draft: &mut Draft<'c>, choice: usize) {
+    pub(crate) fn aim(&mut self, at: OperationIndex, draft: &mut Draft<'c>, choice: usize) {
         let operation = self.known.operation(at);
         let paths = item_paths(operation);
         let changes = !is_reading(operation) && !self.known.resources.kinds.is_creator(operation);
@@ -80,7 +81,7 @@ impl<'c> Session<'c> {
     }
 
     /// A new resource for an operation. Attempts that fail leave it as it is, so they share one.
-    fn reserve(&mut self, at: usize, path: &ItemPath) -> Option<Address> {
+    fn reserve(&mut self, at: OperationIndex, path: &ItemPath) -> Option<Address> {
         let is_unused = |one: &Address| {
             one.template == path.template
                 && self.known.is_own(one)
@@ -114,14 +115,18 @@ impl<'c> Session<'c> {
     }
 
     /// A valid request to a resource. There is none if the operation does not allow its id.
-    pub(crate) fn valid_draft_for(&mut self, at: usize, address: &Address) -> Option<Draft<'c>> {
+    pub(crate) fn valid_draft_for(
+        &mut self,
+        at: OperationIndex,
+        address: &Address,
+    ) -> Option<Draft<'c>> {
         self.draft_for(at, address)
             .filter(|draft| draft.allows_ids(&self.known.validator, &address.ids))
     }
 
     /// A request to a resource, whatever its id is, so that the run can delete all that it has
     /// created.
-    pub(super) fn draft_for(&mut self, at: usize, address: &Address) -> Option<Draft<'c>> {
+    pub(super) fn draft_for(&mut self, at: OperationIndex, address: &Address) -> Option<Draft<'c>> {
         let mut draft = self.builder.draft_for(&self.known, at, address)?;
         self.align(at, &mut draft, None);
         Some(draft)
@@ -129,7 +134,12 @@ impl<'c> Session<'c> {
 
     /// Makes the other parts of a request agree with its path: the id in the body, and `If-Match`.
     /// The `changed` part is kept.
-    pub(crate) fn align(&mut self, at: usize, draft: &mut Draft<'c>, changed: Option<&Spot>) {
+    pub(crate) fn align(
+        &mut self,
+        at: OperationIndex,
+        draft: &mut Draft<'c>,
+        changed: Option<&Spot>,
+    ) {
         let operation = self.known.operation(at);
         let path = item_paths(operation).pop().filter(|path| path.template == template(operation));
         let Some(path) = path.filter(|_| !is_reading(operation)) else { return };

@@ -11,6 +11,7 @@ use crate::http::campaign::builder::Rewritten;
 use crate::http::campaign::probe::{Exchange, Probe, Purpose};
 use crate::http::campaign::safety::guard::{Risk, stores_values};
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 
 /// Maximum number of requests that keep one or two borrowed values, before a request keeps all of
 /// them.
@@ -24,7 +25,7 @@ impl<'c> Session<'c> {
     /// no response.
     pub(super) fn send_with_unique_values(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         probe: &Probe<'c>,
     ) -> Option<Exchange> {
         let operation = probe.draft.layout.operation;
@@ -73,7 +74,12 @@ impl<'c> Session<'c> {
     }
 
     /// Sends a probe with other values.
-    fn send_instead(&mut self, at: usize, probe: &Probe<'c>, draft: Draft<'c>) -> Option<Exchange> {
+    fn send_instead(
+        &mut self,
+        at: OperationIndex,
+        probe: &Probe<'c>,
+        draft: Draft<'c>,
+    ) -> Option<Exchange> {
         if draft.values == probe.draft.values {
             return self.send_unchanged(at, probe);
         }
@@ -85,7 +91,7 @@ impl<'c> Session<'c> {
     /// Returns `None` if each name that the run tries is taken.
     fn with_free_names(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         original: &Draft<'c>,
         kept: &[String],
     ) -> Option<Rewritten<'c>> {

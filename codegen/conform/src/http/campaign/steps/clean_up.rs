@@ -7,6 +7,7 @@ use counterpart_values::resources::{Address, title};
 
 use crate::http::campaign::session::Session;
 use crate::http::leftovers::Leftovers;
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 
 pub(crate) struct CleanUp<'s, 'c> {
@@ -18,7 +19,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
     pub(crate) fn run(session: &'s mut Session<'c>) -> Leftovers {
         let mut clean_up = Self { session, leftovers: Leftovers::default() };
         clean_up.delete_own();
-        (0..clean_up.session.creations.len()).for_each(|at| clean_up.list_untouched(at));
+        clean_up.session.creations.indices().for_each(|at| clean_up.list_untouched(at));
         clean_up.leftovers
     }
 
@@ -67,7 +68,7 @@ impl<'s, 'c> CleanUp<'s, 'c> {
     }
 
     /// Adds what an operation may have created, and the run could not take for its own.
-    fn list_untouched(&mut self, at: usize) {
+    fn list_untouched(&mut self, at: OperationIndex) {
         let session = &mut *self.session;
         let creator = title(session.known.operation(at));
         let creations = std::mem::take(&mut session.creations[at]);

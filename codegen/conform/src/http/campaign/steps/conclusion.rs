@@ -15,6 +15,7 @@ use crate::http::campaign::probe::Sent;
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::coverage::{Coverage, Reach};
+use crate::http::operation_index::{OperationIndex, PerOperation};
 use crate::http::report::{Check, Level, Outcome, Report};
 use crate::http::results::Results;
 use crate::http::shell::quoted;
@@ -23,14 +24,14 @@ use crate::http::symptom::{Kind, Symptom};
 pub(crate) struct Conclusion<'s, 'c> {
     known: &'s Knowledge<'c>,
     sender: &'s Sender,
-    records: &'s [Record],
+    records: &'s PerOperation<Record>,
 }
 
 impl<'s, 'c> Conclusion<'s, 'c> {
     /// `outside` has the findings for undeclared paths and methods.
     pub(crate) fn run(session: &'s Session<'c>, outside: Vec<Symptom>, report: &mut Report) {
         let Session { known, sender, records, plan, .. } = session;
-        let mut selected: Vec<usize> = (0..records.len()).collect();
+        let mut selected: Vec<OperationIndex> = records.indices().collect();
         selected.retain(|at| {
             let operation = known.operation(*at);
             operation.is_served() && plan.selection.contains(operation)
@@ -57,9 +58,10 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         plan.hints.unread.iter().filter(|one| plan.selection.contains_unread(one))
     }
 
-    fn results(&self, selected: &[usize], outside: Vec<Symptom>) -> Results {
+    fn results(&self, selected: &[OperationIndex], outside: Vec<Symptom>) -> Results {
         let mut results = Results::default();
-        for (at, record) in self.records.iter().enumerate() {
+        for at in self.records.indices() {
+            let record = &self.records[at];
             results.untested.extend(record.untested.iter().cloned());
             if self.sender.counted(at) == 0 || record.reach.trials.missing() > 0 {
                 results.incomplete.push(title(self.known.operation(at)));
@@ -86,7 +88,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
         results
     }
 
-    fn add_results(&self, at: usize, results: &mut Results) {
+    fn add_results(&self, at: OperationIndex, results: &mut Results) {
         let record = &self.records[at];
         let has_succeeded = record.reach.has_succeeded;
 
@@ -132,8 +134,8 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// The failure that the user has asked for, if an operation is not tested completely.
-    fn untested_operations(&self, selected: &[usize]) -> Option<Check> {
-        let is_untested = |at: &&usize| {
+    fn untested_operations(&self, selected: &[OperationIndex]) -> Option<Check> {
+        let is_untested = |at: &&OperationIndex| {
             let reach = &self.records[**at].reach;
             let was_to_be_called = self.known.operations[**at].skip.is_none();
             was_to_be_called && (!reach.has_succeeded || reach.trials.missing() > 0)
@@ -190,7 +192,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
                 "the server refuses the generated values, so pass better ones with `--value`"
                     .to_owned()
             }
-            None if (0..self.records.len()).any(|at| self.sender.counted(at) > 0) => {
+            None if self.records.indices().any(|at| self.sender.counted(at) > 0) => {
                 "the server did not respond".to_owned()
             }
             None if self.known.plan.options.calls == Calls::Reading => {
@@ -207,7 +209,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// The note for an operation without findings, or without a success.
-    fn summary(&self, at: usize) -> Symptom {
+    fn summary(&self, at: OperationIndex) -> Symptom {
         let record = &self.records[at];
         let facts = &self.known.operations[at];
         let responses = counted(&record.reach.responses);
@@ -274,7 +276,7 @@ impl<'s, 'c> Conclusion<'s, 'c> {
     }
 
     /// The warning for an operation that has succeeded, and lacks some of its trials.
-    fn shortfall(&self, at: usize) -> Symptom {
+    fn shortfall(&self, at: OperationIndex) -> Symptom {
         let trials = &self.records[at].reach.trials;
         let message = format!("{}, {}", trials.shortfall(), trials.reasons());
         let check = check(&title(self.known.operation(at)), Outcome::Warn, message);

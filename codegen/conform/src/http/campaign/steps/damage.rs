@@ -28,6 +28,7 @@ use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::changes::{Change, Changes, Obstacle};
 use crate::http::draft::step;
+use crate::http::operation_index::PerOperation;
 use crate::http::resources::State;
 
 /// A clock that counts seconds shows another value after this time.
@@ -64,7 +65,7 @@ pub(crate) struct DamageCheck<'s, 'c> {
     known: &'s Knowledge<'c>,
     builder: &'s mut RequestBuilder<'c>,
     sender: &'s mut Sender,
-    records: &'s [Record],
+    records: &'s PerOperation<Record>,
 }
 
 impl<'s, 'c> DamageCheck<'s, 'c> {

@@ -14,6 +14,7 @@ use crate::http::campaign::probe::{Exchange, Probe};
 use crate::http::campaign::session::Session;
 use crate::http::campaign::session::resources::SETTLING;
 use crate::http::id::{Key, Survivor};
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
 use crate::http::resources::State;
 use crate::http::wire::typed;
@@ -25,9 +26,9 @@ const DELETED: &str = "the resource was deleted";
 pub(crate) struct LifeCycle<'s, 'c> {
     session: &'s mut Session<'c>,
     kind: &'s ItemPath,
-    creator: usize,
-    reader: Option<usize>,
-    remover: Option<usize>,
+    creator: OperationIndex,
+    reader: Option<OperationIndex>,
+    remover: Option<OperationIndex>,
 }
 
 impl LifeCycle<'_, '_> {
@@ -71,15 +72,15 @@ impl LifeCycle<'_, '_> {
     /// operations again.
     fn follow_resources(&mut self) {
         let known = &self.session.known;
-        let is_on_path = |at: &usize| {
+        let is_on_path = |at: &OperationIndex| {
             let last = item_paths(known.operation(*at)).pop();
             Some(*at) != self.remover
                 && known.baseline(*at).is_some()
                 && last.is_some_and(|last| last.template == self.kind.template)
         };
 
-        let forward: Vec<usize> = (0..known.operations.len()).filter(is_on_path).collect();
-        let backward: Vec<usize> = forward.iter().rev().copied().collect();
+        let forward: Vec<OperationIndex> = known.operations.indices().filter(is_on_path).collect();
+        let backward: Vec<OperationIndex> = forward.iter().rev().copied().collect();
         for steps in [&[], forward.as_slice(), &backward] {
             let Some(address) = self.session.create(self.kind) else { break };
             if !steps.is_empty() {
@@ -101,8 +102,8 @@ impl LifeCycle<'_, '_> {
     /// come first.
     fn refer_to(&mut self, address: &Address) {
         let known = &self.session.known;
-        let mut order: Vec<usize> =
-            (0..known.operations.len()).filter(|at| known.is_established(*at)).collect();
+        let mut order: Vec<OperationIndex> =
+            known.operations.indices().filter(|at| known.is_established(*at)).collect();
         order.retain(|at| known.operation(*at).method != Method::Delete);
         order.sort_by_key(|at| is_reading(known.operation(*at)));
 
@@ -132,7 +133,12 @@ impl LifeCycle<'_, '_> {
     }
 
     /// Deletes a resource, and checks that the operations in `users` no longer find it.
-    fn check_removal(&mut self, remover: usize, address: &Address, users: &[usize]) {
+    fn check_removal(
+        &mut self,
+        remover: OperationIndex,
+        address: &Address,
+        users: &[OperationIndex],
+    ) {
         let before = self.session.read(address).map(|read| read.response.body);
         let removal = self.session.call(remover, address, USED);
         if !removal.is_some_and(|removal| matches!(removal.response.status, 200 | 204)) {
@@ -141,9 +147,10 @@ impl LifeCycle<'_, '_> {
 
         // `PUT` and `POST` may create the resource again, so they come last, and their success is
         // no fault.
-        let (mut ordered, creating): (Vec<usize>, Vec<usize>) = users.iter().partition(|at| {
-            matches!(self.session.known.operation(**at).method, Method::Get | Method::Patch)
-        });
+        let (mut ordered, creating): (Vec<OperationIndex>, Vec<OperationIndex>) =
+            users.iter().partition(|at| {
+                matches!(self.session.known.operation(**at).method, Method::Get | Method::Patch)
+            });
         ordered.sort_by_key(|at| Some(*at) != self.reader);
 
         for at in ordered {

@@ -17,6 +17,7 @@ use crate::http::client::{Failure, Request, Response, SendError};
 use crate::http::excerpt::Excerpt;
 use crate::http::id::Key;
 use crate::http::names::is_removal;
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Check, Outcome};
 use crate::http::response::compare;
 use crate::http::symptom::{Kind, Symptom};
@@ -56,7 +57,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
             return Ok(());
         }
 
-        let mut order: Vec<usize> = (0..self.known.operations.len()).collect();
+        let mut order: Vec<OperationIndex> = self.known.operations.indices().collect();
         order.sort_by_key(|at| {
             (
                 self.known.operation(*at).method != Method::Get,
@@ -97,7 +98,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
 
     /// A score for the responses that come from the operations, rather than from a router or a page
     /// for all paths.
-    fn count_found(&mut self, samples: &[(usize, Request)]) -> Result<usize, SendError> {
+    fn count_found(&mut self, samples: &[(OperationIndex, Request)]) -> Result<usize, SendError> {
         let mut count = 0;
         for (at, request) in samples {
             let response = match self.send_outside(request) {
@@ -155,7 +156,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
     pub(crate) fn undeclared_methods(&mut self) -> Vec<Symptom> {
         let mut symptoms = Vec::new();
         let mut seen = HashSet::new();
-        for facts in &self.known.operations {
+        for facts in self.known.operations.iter() {
             let text = &facts.operation.path.text;
             let Some(baseline) = facts.baseline.as_ref().filter(|baseline| baseline.has_succeeded)
             else {

@@ -11,6 +11,7 @@ use crate::http::campaign::probe::{Edit, Exchange, Probe, Purpose};
 use crate::http::campaign::session::Session;
 use crate::http::client::Client;
 use crate::http::id::{Case, Key};
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Check, Outcome};
 use crate::http::symptom::Heading;
 
@@ -50,11 +51,11 @@ enum Flaw {
 
 pub(crate) struct SecurityCheck<'s, 'c> {
     session: &'s mut Session<'c>,
-    at: usize,
+    at: OperationIndex,
 }
 
 impl<'s, 'c> SecurityCheck<'s, 'c> {
-    pub(crate) fn run(session: &'s mut Session<'c>, at: usize) {
+    pub(crate) fn run(session: &'s mut Session<'c>, at: OperationIndex) {
         Self { session, at }.check();
     }
 
@@ -162,7 +163,7 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
             |alternative: &Alternative| self.session.known.schemes(alternative).contains(&scheme);
         let known = &self.session.known;
         let mut established =
-            (0..known.operations.len()).filter(|other| known.is_established(*other));
+            known.operations.indices().filter(|other| known.is_established(*other));
         is_given(self.session, scheme)
             && established.any(|other| {
                 let alternatives = &known.operation(other).security.alternatives;
@@ -264,14 +265,16 @@ impl<'s, 'c> SecurityCheck<'s, 'c> {
 /// The failure of a run whose credentials are never accepted. The public operations would let
 /// it pass.
 pub(crate) fn refused_credentials(session: &Session<'_>) -> Option<Check> {
-    let needs_them = |at: &usize| {
+    let needs_them = |at: &OperationIndex| {
         let alternatives = &session.known.operation(*at).security.alternatives;
         alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
             && alternatives.iter().any(|one| {
                 session.known.schemes(one).iter().all(|scheme| is_given(session, scheme))
             })
     };
-    let statuses: Vec<&u16> = (0..session.records.len())
+    let statuses: Vec<&u16> = session
+        .records
+        .indices()
         .filter(needs_them)
         .flat_map(|at| session.records[at].reach.responses.keys())
         .collect();

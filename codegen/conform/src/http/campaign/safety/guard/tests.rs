@@ -7,6 +7,7 @@ use super::{Decision, Risk};
 use crate::http::campaign::knowledge::{Existence, Knowledge, Lookup};
 use crate::http::campaign::probe::{Edit, Probe};
 use crate::http::draft::{Draft, Layout};
+use crate::http::operation_index::OperationIndex;
 use crate::http::resources::State;
 use crate::http::{Calls, Document, Options, Plan};
 
@@ -89,8 +90,13 @@ fn with_knowledge(values: &[(&str, &str)], test: impl FnOnce(&mut Knowledge<'_>)
 }
 
 /// `values` has the parameters by their names, and the body under the empty name.
-fn request<'c>(known: &Knowledge<'c>, operation: &str, values: &Value) -> (usize, Probe<'c>) {
-    let at = known.operations.iter().position(|one| title(one.operation) == operation).unwrap();
+fn request<'c>(
+    known: &Knowledge<'c>,
+    operation: &str,
+    values: &Value,
+) -> (OperationIndex, Probe<'c>) {
+    let at =
+        known.operations.indices().find(|at| title(known.operation(*at)) == operation).unwrap();
     let layout = Layout::all(known.operations[at].operation, &known.plan.hints).remove(0);
     let values = layout.inputs.iter().map(|input| values.get(input.name).cloned()).collect();
     (at, Probe::valid(Draft { layout, values }, ""))

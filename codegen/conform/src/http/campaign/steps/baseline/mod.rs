@@ -19,6 +19,7 @@ use crate::http::campaign::session::Session;
 use crate::http::campaign::session::targets::MAX_TARGETS;
 use crate::http::draft::{Draft, Layout};
 use crate::http::id::Key;
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Outcome, Report};
 use crate::http::resources::State;
 use crate::http::values::{Fill, Recipe};
@@ -35,12 +36,16 @@ const TWICE: &str = "the same request is sent twice";
 
 pub(crate) struct BaselineSearch<'s, 'c> {
     session: &'s mut Session<'c>,
-    operations: &'s [usize],
+    operations: &'s [OperationIndex],
 }
 
 impl<'s, 'c> BaselineSearch<'s, 'c> {
     /// Calls the operations in their order, until no more of them succeed.
-    pub(crate) fn run(session: &'s mut Session<'c>, operations: &'s [usize], report: &mut Report) {
+    pub(crate) fn run(
+        session: &'s mut Session<'c>,
+        operations: &'s [OperationIndex],
+        report: &mut Report,
+    ) {
         let mut search = Self { session, operations };
         search.establish_in_rounds(report);
         while search.give_up_failed_creators() {
@@ -84,7 +89,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
         }
 
         let mut has_given_up = false;
-        for at in (0..records.len()).filter(|at| !waiting.contains(at)) {
+        for at in records.indices().filter(|at| !waiting.contains(at)) {
             // A `PUT` that has succeeded without creating anything only updates.
             let has_failed = match known.operation(at).method {
                 Method::Post => !known.is_established(at),
@@ -99,7 +104,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
     }
 
     /// Tries requests to an operation until one succeeds, and keeps that as its baseline.
-    fn establish(&mut self, at: usize) {
+    fn establish(&mut self, at: OperationIndex) {
         let mut tried = HashSet::new();
         let mut last_failure = None;
         self.session.waiting.remove(&at);
@@ -148,7 +153,12 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
         }
     }
 
-    fn keep_success(&mut self, at: usize, mut baseline: Baseline<'c>, exchange: &Exchange) {
+    fn keep_success(
+        &mut self,
+        at: OperationIndex,
+        mut baseline: Baseline<'c>,
+        exchange: &Exchange,
+    ) {
         baseline.has_succeeded = true;
         if let Some(values) = &exchange.rewritten {
             baseline.draft.values.clone_from(values);
@@ -162,7 +172,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
 
     /// Calls a list such as `GET /pets/{id}/visits` for existing pets too. Those of the run have
     /// few visits, or none if visits cannot be created.
-    fn list_below_existing(&mut self, at: usize) {
+    fn list_below_existing(&mut self, at: OperationIndex) {
         let known = &self.session.known;
         let operation = known.operation(at);
         let is_list = operation.method == Method::Get
@@ -180,7 +190,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
 
     /// Finds out which parts of a successful request have to be new each time. `first` is the
     /// resource in its response.
-    fn learn_renewal(&mut self, at: usize, first: Option<&Address>) {
+    fn learn_renewal(&mut self, at: OperationIndex, first: Option<&Address>) {
         let Some(baseline) = self.session.known.baseline(at) else { return };
         let mut draft = baseline.draft.clone();
         if is_reading(draft.layout.operation) {
@@ -213,7 +223,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
     }
 
     /// The ways to build a request, the likeliest to succeed first.
-    fn attempts(&self, at: usize) -> Vec<(Rc<Layout<'c>>, Recipe)> {
+    fn attempts(&self, at: OperationIndex) -> Vec<(Rc<Layout<'c>>, Recipe)> {
         let recipe = |fill, uses_examples| Recipe { fill, uses_examples, choice: 0 };
         let first = [
             recipe(Fill::Least, false),
@@ -236,7 +246,7 @@ impl<'s, 'c> BaselineSearch<'s, 'c> {
 
     /// Reports an update or a removal that does not find a resource which the run has created and
     /// can read.
-    fn check_own_is_found(&mut self, at: usize, draft: &Draft<'c>, exchange: &Exchange) {
+    fn check_own_is_found(&mut self, at: OperationIndex, draft: &Draft<'c>, exchange: &Exchange) {
         let Some(address) = draft.target() else { return };
         let leaves = self.session.known.leaves(draft);
         let has_other_ids = leaves

@@ -10,6 +10,7 @@ use super::{BaselineSearch, TWICE};
 use crate::http::campaign::probe::{Exchange, Probe, USUAL};
 use crate::http::campaign::safety::fields::{Kind, Role};
 use crate::http::draft::Draft;
+use crate::http::operation_index::OperationIndex;
 
 /// Maximum number of fields whose role is tested, with one request each.
 const MAX_TESTED: usize = 12;
@@ -18,7 +19,7 @@ impl<'c> BaselineSearch<'_, 'c> {
     /// `first` is the resource in the response to `draft`, and `again` the second exchange.
     pub(super) fn learn_roles(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         first: Option<&Address>,
         again: &Exchange,
@@ -39,7 +40,7 @@ impl<'c> BaselineSearch<'_, 'c> {
 
     fn compare_repetition(
         &mut self,
-        at: usize,
+        at: OperationIndex,
         draft: &Draft<'c>,
         first: Option<&Address>,
         again: &Exchange,

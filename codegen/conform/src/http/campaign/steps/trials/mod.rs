@@ -27,6 +27,7 @@ use crate::http::campaign::probe::{Exchange, Probe, Purpose};
 use crate::http::campaign::sender::Sender;
 use crate::http::campaign::session::Session;
 use crate::http::draft::{Layout, Spot};
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::{Outcome, Report};
 use crate::http::trial_count::Hindrance;
 use combination::{Combination, Transition};
@@ -43,7 +44,7 @@ pub(crate) struct Trials<'c> {
 
 /// The work that is left for an operation.
 struct Agenda<'c> {
-    at: usize,
+    at: OperationIndex,
     tasks: VecDeque<Task<'c>>,
     baseline: Control<'c>,
     /// For the media type whose tasks come next.
@@ -53,7 +54,7 @@ struct Agenda<'c> {
 /// Sends and judges the trials of one operation in one media type.
 struct Tester<'t, 'c> {
     session: &'t mut Session<'c>,
-    at: usize,
+    at: OperationIndex,
     series: &'t mut Series<'c>,
 }
 
@@ -81,7 +82,7 @@ enum Task<'c> {
 
 impl<'c> Trials<'c> {
     /// The trials of those operations that have let the caller in.
-    pub(crate) fn new(session: &mut Session<'c>, operations: &[usize]) -> Self {
+    pub(crate) fn new(session: &mut Session<'c>, operations: &[OperationIndex]) -> Self {
         // An operation without a baseline can still succeed, as a `DELETE` does in the clean-up.
         for at in operations {
             if session.sender.have_tests_ended() && session.known.baseline(*at).is_none() {
@@ -158,7 +159,7 @@ impl<'c> Trials<'c> {
 }
 
 impl<'c> Agenda<'c> {
-    fn new(session: &Session<'c>, at: usize) -> Option<Self> {
+    fn new(session: &Session<'c>, at: OperationIndex) -> Option<Self> {
         let record = &session.records[at];
         if record.reach.responses.is_empty() || record.refuses_caller() {
             return None;
@@ -315,7 +316,7 @@ impl<'c> Tester<'_, 'c> {
 }
 
 /// Records that an operation lacks an unknown number of trials.
-fn miss_unlisted_trials(session: &mut Session<'_>, at: usize) {
+fn miss_unlisted_trials(session: &mut Session<'_>, at: OperationIndex) {
     let hindrance = session.sender.hindrance_to_trial(at);
     let trials = &mut session.records[at].reach.trials;
     trials.miss(1, hindrance.unwrap_or(Hindrance::Time));

@@ -20,6 +20,7 @@ use crate::http::campaign::probe::{Exchange, Probe, Purpose, USUAL};
 use crate::http::campaign::session::Session;
 use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::id::{Case, Key};
+use crate::http::operation_index::OperationIndex;
 use crate::http::report::Outcome;
 use crate::http::symptom::Heading;
 use crate::http::trial_count::Hindrance;
@@ -364,7 +365,11 @@ impl<'c> Tester<'_, 'c> {
 }
 
 /// Returns `None` if no response tells whether the server accepts the value of the trial.
-fn send_trial<'c>(session: &mut Session<'c>, at: usize, trial: &Trial<'c>) -> Option<Exchange> {
+fn send_trial<'c>(
+    session: &mut Session<'c>,
+    at: OperationIndex,
+    trial: &Trial<'c>,
+) -> Option<Exchange> {
     let draft = &trial.probe.draft;
     let spot = trial.spot.as_ref();
     let changed = spot.filter(|_| !trial.is_addition);

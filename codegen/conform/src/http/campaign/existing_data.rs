@@ -46,13 +46,21 @@ pub(super) struct ExistingData {
 pub(super) struct Read {
     pub(super) at: OperationIndex,
     pub(super) request: Request,
-    /// The number of all items. `None` if the response is one resource.
-    pub(super) length: Option<usize>,
+    pub(super) form: Form,
     /// Whether the run had written before, so that the response may show its test data.
     pub(super) follows_write: bool,
     pub(super) resources: Vec<Seen>,
 }
 
+/// What the response of a [`Read`] was.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    Resource,
+    /// With the number of all items, of which the read may keep only some.
+    List(usize),
+}
+
+/// An existing resource, as a response has shown it.
 pub(super) struct Seen {
     /// `/notes/1`, or ``/notes, the item whose `id` is 1`` if it has no path.
     pub(super) label: String,
@@ -71,37 +79,15 @@ impl ExistingData {
         request: &Request,
         success: &Success<'_, '_>,
     ) {
-        let operation = success.draft.layout.operation;
-        if known.plan.options.calls != Calls::All
-            || operation.method != Method::Get
-            || is_removal(last_segment(operation))
-            || success.response.status != 200
-        {
+        if !may_show_existing(known, success) {
             return;
         }
 
-        let target = success.draft.last_address();
-        let state = target.as_ref().and_then(|address| known.resources.state(address));
-        if matches!(state, Some(State::Own | State::Gone)) {
-            return;
-        }
-
-        let single = success.draft.target();
-        if single.is_none() && !target.is_some_and(|parent| known.has_own_ancestor(&parent)) {
-            self.lists.note(known, at, request, success);
-        }
-        let length = single.is_none().then(|| items_in(&success.body).count());
-        let mut resources = match single {
-            Some(address) => {
-                let value = success.body.clone();
-                vec![Seen {
-                    label: address.path(),
-                    address: Some(address),
-                    keys: Vec::new(),
-                    value,
-                }]
+        let (form, mut resources) = match success.draft.target() {
+            Some(address) => (Form::Resource, vec![Seen::at(address, &success.body)]),
+            None => {
+                (Form::List(items_in(&success.body).count()), self.items(known, request, success))
             }
-            None => self.items(known, request, success),
         };
 
         // What appears after the first write may be a result of it.
@@ -111,23 +97,11 @@ impl ExistingData {
             resources.retain(|seen| !self.note_side_effect(known, seen));
         }
 
-        if length.is_some() {
-            let kind = known.resources.kinds.collected_by(operation);
-            let existing: HashSet<&Value> = resources.iter().map(|seen| &seen.value).collect();
-            for list in lists_in(&success.body) {
-                let items: Vec<&Value> = list.iter().collect();
-                let mut old = items.clone();
-                old.retain(|item| existing.contains(item));
-                known.keys.note_list(&Listing {
-                    at,
-                    noun: kind.map(|kind| kind.noun.clone()),
-                    items: &items,
-                    existing: &old,
-                    may_have_pages: has_pages(operation) || !success.body.is_array(),
-                });
-            }
+        if form != Form::Resource {
+            note_keys(known, at, success, &resources);
+            self.lists.note(known, at, request, success);
         }
-        self.add(Read { at, request: request.clone(), length, follows_write, resources });
+        self.add(Read { at, request: request.clone(), form, follows_write, resources });
     }
 
     /// Returns true if a resource shows test data, or is below one that came with test data.
@@ -190,10 +164,11 @@ impl ExistingData {
         all
     }
 
+    /// Keeps the resources of a read that no other one of its form has, within the limits.
     fn add(&mut self, mut read: Read) {
-        let (labels, in_other_form) = match read.length {
-            Some(_) => (&mut self.listed, &self.read_singly),
-            None => (&mut self.read_singly, &self.listed),
+        let (labels, in_other_form) = match read.form {
+            Form::List(_) => (&mut self.listed, &self.read_singly),
+            Form::Resource => (&mut self.read_singly, &self.listed),
         };
         read.resources.retain(|seen| labels.insert(seen.label.clone()));
 
@@ -209,7 +184,8 @@ impl ExistingData {
         }
     }
 
-    /// The run may have read the lists below the resource already.
+    /// Takes a resource for one that came with test data, and forgets those below it, which the run
+    /// may have read already.
     fn add_side_effect(&mut self, address: &Address) {
         let is_below = |seen: &Seen| seen.address.as_ref().is_some_and(|one| address.contains(one));
         for read in self.reads.iter_mut().filter(|read| read.follows_write) {
@@ -217,6 +193,18 @@ impl ExistingData {
         }
         self.reads.retain(|read| !read.resources.is_empty());
         self.side_effects.push(address.clone());
+    }
+}
+
+impl Seen {
+    /// A resource that was read at its own path.
+    fn at(address: Address, value: &Value) -> Self {
+        Self {
+            label: address.path(),
+            address: Some(address),
+            keys: Vec::new(),
+            value: value.clone(),
+        }
     }
 }
 
@@ -233,6 +221,42 @@ impl Knowledge<'_> {
         matches!(self.resources.state(address), Some(State::Found) | None)
             && !self.has_own_ancestor(address)
             && !is_named
+    }
+}
+
+/// Returns true for a `GET` that can be repeated, and whose data a run that writes has to protect.
+fn may_show_existing(known: &Knowledge<'_>, success: &Success<'_, '_>) -> bool {
+    let operation = success.draft.layout.operation;
+    let state = success.draft.last_address().and_then(|address| known.resources.state(&address));
+    known.plan.options.calls == Calls::All
+        && operation.method == Method::Get
+        && !is_removal(last_segment(operation))
+        && success.response.status == 200
+        && !matches!(state, Some(State::Own | State::Gone))
+}
+
+/// Tells the guard which values the existing items of the lists in a response have.
+fn note_keys(
+    known: &mut Knowledge<'_>,
+    at: OperationIndex,
+    success: &Success<'_, '_>,
+    existing: &[Seen],
+) {
+    let operation = success.draft.layout.operation;
+    let kind = known.resources.kinds.collected_by(operation);
+    let existing: HashSet<&Value> = existing.iter().map(|seen| &seen.value).collect();
+
+    for list in lists_in(&success.body) {
+        let items: Vec<&Value> = list.iter().collect();
+        let mut old = items.clone();
+        old.retain(|item| existing.contains(item));
+        known.keys.note_list(&Listing {
+            at,
+            noun: kind.map(|kind| kind.noun.clone()),
+            items: &items,
+            existing: &old,
+            may_have_pages: has_pages(operation) || !success.body.is_array(),
+        });
     }
 }
 

@@ -58,6 +58,10 @@ impl Lists {
         success: &Success<'_, '_>,
     ) {
         let Success { draft, body, .. } = success;
+        if draft.last_address().is_some_and(|parent| known.has_own_ancestor(&parent)) {
+            return;
+        }
+
         let sizes = draft.present().filter(|(input, _)| has_word(input.name, &PAGING));
         let size = sizes.filter_map(|(_, value)| value.as_u64()).max();
         let path = request.path.split('?').next().unwrap_or_default();

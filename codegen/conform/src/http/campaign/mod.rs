@@ -20,6 +20,26 @@
 //! | `GET /notes` | The notes 1 to 3 are as they were. | `damage` |
 //! | `GET /notes`, `GET /folders` | No list has new items. | `lists` |
 //!
+//! # One request on its way
+//!
+//! The baseline of `POST /folders` is `{"name": "text04711815", "notes": [4]}`, and `name` has
+//! `minLength: 1`. These types lead from there to the trial of the shortest name:
+//!
+//! | type | what it is | here |
+//! |---|---|---|
+//! | `Draft` | a JSON value for each parameter and the body | `{"name": "a", "notes": [4]}` |
+//! | `Spot` | a position in a draft: an input and a pointer | the body, `/name` |
+//! | `Leaf` | a string or number in a draft that has no `enum` | those at `/name`, `/notes/0` |
+//! | `Probe` | a draft with its purpose and description | valid, `` `/name` is "a" `` |
+//! | `Trial` | a probe with its changed spot, and what to expect | `/name`, must be accepted |
+//! | `Exchange` | the HTTP request as it was sent, and its response | status 400 |
+//!
+//! `variants` copies the baseline's draft, changes one spot, and makes the probe and the trial.
+//! The [`Session`] only gets the probe. It may replace names and references in the draft, asks the
+//! guard, sends the request, and returns the exchange. `verdict` compares that with the trial's
+//! expectation. Before it reports this refusal, `duplicates` sends a probe with `"b"` at the same
+//! spot, since another folder may have the name `a`.
+//!
 //! # Whose data it is
 //!
 //! The run looks at a collection before it first adds to it (`survey`), and takes the resource in

@@ -20,7 +20,7 @@ use counterpart_values::resources::{Address, items_in};
 use serde_json::Value;
 
 use crate::http::campaign::builder::RequestBuilder;
-use crate::http::campaign::existing_data::{ExistingData, Read, Seen};
+use crate::http::campaign::existing_data::{ExistingData, Form, Read, Seen};
 use crate::http::campaign::findings::Record;
 use crate::http::campaign::knowledge::Knowledge;
 use crate::http::campaign::peek::peek;
@@ -203,7 +203,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
         };
         let Some(address) = seen.address.as_ref().filter(is_readable) else {
             // A page with fewer items than before is the last one.
-            let is_shorter = read.length.is_some_and(|before| length < before);
+            let is_shorter = matches!(read.form, Form::List(before) if length < before);
             return Some(if is_shorter {
                 Change::Gone
             } else {
@@ -249,7 +249,7 @@ impl<'s, 'c> DamageCheck<'s, 'c> {
 impl<'b> Index<'b> {
     fn new(read: &'b Read, repetition: &'b Repetition) -> Self {
         let Repetition::Body(body) = repetition else { return Self::default() };
-        if read.length.is_none() {
+        if read.form == Form::Resource {
             return Self { single: Some(body), ..Self::default() };
         }
 

@@ -2,6 +2,10 @@
 //!
 //! Django and Rails respond with 400 or 422 then, and not with 409. The run cannot avoid such
 //! values, since a trial of `minLength: 1` has only a few to choose from.
+//!
+//! If the trial `{"name": "a"}` is refused, the run therefore sends `{"name": "b"}`. A success shows
+//! that the server allows one letter, and that `a` was taken. The [overview](crate::http::campaign)
+//! explains the types with the same request.
 
 use counterpart_values::resources::is_reading;
 use serde_json::Value;
@@ -9,11 +13,13 @@ use serde_json::Value;
 use super::Tester;
 use super::variants::Trial;
 use crate::http::campaign::probe::{Exchange, Probe};
+use crate::http::draft::Spot;
 
-/// Longer random texts are hardly ever equal.
+/// Maximum length of a text that may be taken. Longer random texts are hardly ever equal.
 const LONGEST_TEXT: usize = 3;
 /// Maximum number of other texts that are sent.
 const MAX_ATTEMPTS: usize = 3;
+/// The words with which common frameworks refuse a duplicate.
 const PHRASES: [&str; 7] = [
     "already exist",
     "already been taken",
@@ -27,25 +33,31 @@ const PHRASES: [&str; 7] = [
 impl<'c> Tester<'_, 'c> {
     /// Whether the server accepts the short text of a refused trial with another last letter.
     pub(super) fn accepts_similar_text(&mut self, trial: &Trial<'c>) -> bool {
-        let draft = &trial.probe.draft;
-        let Some(spot) = &trial.spot else { return false };
+        let Trial { probe: refused, spot: Some(spot), .. } = trial else { return false };
+        let draft = &refused.draft;
         let Some(text) = draft.at(spot).and_then(Value::as_str) else { return false };
 
-        // The values of an enumeration are no leaves, and each of them must be accepted.
-        let is_free = self.session.known.leaves(draft).iter().any(|(leaf, _)| leaf == spot);
-        if is_reading(draft.layout.operation) || !is_free {
+        // Only a request that writes can be a duplicate. An enum value, which is no leaf, has to be
+        // accepted whoever else has it.
+        let is_leaf = self.session.known.leaves(draft).iter().any(|(other, _)| other == spot);
+        if is_reading(draft.layout.operation) || !is_leaf {
             return false;
         }
 
-        similar_texts(text).into_iter().any(|text| {
-            let mut other = draft.clone();
-            other.insert(spot, Value::String(text));
-            let Some(draft) = self.with_value_from(&other, spot, draft) else { return false };
+        similar_texts(text).into_iter().any(|text| self.accepts_text(refused, spot, text))
+    }
 
-            let probe = Probe { draft, ..trial.probe.clone() };
-            let exchange = self.send_renewed(probe, Some(spot));
-            exchange.is_some_and(|exchange| exchange.is_success && exchange.rewritten.is_none())
-        })
+    /// Whether a request succeeds with another text at one spot.
+    fn accepts_text(&mut self, refused: &Probe<'c>, spot: &Spot, text: String) -> bool {
+        let mut changed = refused.draft.clone();
+        changed.insert(spot, Value::String(text));
+        let Some(draft) = self.with_value_from(&changed, spot, &refused.draft) else {
+            return false;
+        };
+
+        // A request whose values were made unique on its way proves nothing about this text.
+        let exchange = self.send_renewed(Probe { draft, ..refused.clone() }, Some(spot));
+        exchange.is_some_and(|exchange| exchange.is_success && exchange.rewritten.is_none())
     }
 }
 

@@ -15,6 +15,7 @@ use super::Calls;
 use super::knowledge::Knowledge;
 use super::lists::{Lists, has_pages};
 use super::safety::keys::{Listing, distinct_properties};
+use super::sender::Sender;
 use crate::http::client::Request;
 use crate::http::names::is_removal;
 use crate::http::operation_index::OperationIndex;
@@ -75,8 +76,8 @@ impl ExistingData {
     pub(super) fn note_existing(
         &mut self,
         known: &mut Knowledge<'_>,
-        at: OperationIndex,
-        request: &Request,
+        sender: &mut Sender,
+        (at, request): (OperationIndex, &Request),
         success: &Success<'_, '_>,
     ) {
         if !may_show_existing(known, success) {
@@ -99,7 +100,7 @@ impl ExistingData {
 
         if form != Form::Resource {
             note_keys(known, at, success, &resources);
-            self.lists.note(known, at, request, success);
+            self.lists.note(known, sender, (at, request), success);
         }
         self.add(Read { at, request: request.clone(), form, follows_write, resources });
     }

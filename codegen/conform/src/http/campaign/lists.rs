@@ -1,13 +1,13 @@
 //! Remembers how long the lists of a server were, to count their new items after the run.
 //!
 //! The run does not recognise every creation: `PATCH /indexes/{uid}/settings` may add an index. So
-//! it reads each list again, with its first request and with the largest page size that the server
-//! has accepted. New items are those by which a response has grown. If a full page has only changed
-//! its items, they are those with a text that the run has made up.
+//! it reads each list as early as it can and again at its end, also with a large page size. New
+//! items are those by which a response has grown. If a full page has only changed its items, they
+//! are those with a text that the run has made up.
 
 use std::collections::{BTreeMap, HashSet};
 
-use counterpart_model::Operation;
+use counterpart_model::{Operation, Place, Type};
 use counterpart_values::names::has_word;
 use counterpart_values::resources::items_in;
 use serde_json::Value;
@@ -19,9 +19,12 @@ use crate::http::client::Request;
 use crate::http::leftovers::Leftovers;
 use crate::http::operation_index::OperationIndex;
 use crate::http::success::Success;
+use crate::http::wire;
 
 /// Maximum number of lists that are read again.
 const MAX_LISTS: usize = 500;
+/// The page sizes that are tried, since a server may have a maximum that its document lacks.
+const LARGE_SIZES: [i128; 2] = [1_000, 100];
 /// Words in the name of a parameter by which a list shows only a part of its items.
 const PAGING: [&str; 9] =
     ["page", "limit", "offset", "cursor", "size", "top", "after", "max", "count"];
@@ -33,7 +36,7 @@ pub(super) struct Lists(BTreeMap<String, List>);
 struct List {
     at: OperationIndex,
     first: Page,
-    largest: Option<Page>,
+    large: Vec<Page>,
     /// The names and values that tell the existing items of the first response apart.
     keys: HashSet<(String, Value)>,
     /// Whether the first response had all items, as they were before the run had written anything.
@@ -42,58 +45,48 @@ struct List {
 
 struct Page {
     request: Request,
-    /// The highest value of a parameter for pages.
-    size: Option<u64>,
     /// The number of its items that were no test data.
     length: usize,
 }
 
 impl Lists {
-    /// Takes note of a response that may be a list. An empty one may also be `null` or `{}`.
+    /// Takes note of the first response at a path that may be a list. An empty one may also be
+    /// `null` or `{}`.
     pub(super) fn note(
         &mut self,
         known: &Knowledge<'_>,
-        at: OperationIndex,
-        request: &Request,
+        sender: &mut Sender,
+        (at, request): (OperationIndex, &Request),
         success: &Success<'_, '_>,
     ) {
         let Success { draft, body, .. } = success;
-        if draft.last_address().is_some_and(|parent| known.has_own_ancestor(&parent)) {
+        let path = request.path.split('?').next().unwrap_or_default();
+        if self.0.len() >= MAX_LISTS
+            || self.0.contains_key(path)
+            || draft.last_address().is_some_and(|parent| known.has_own_ancestor(&parent))
+            || success.response.json().is_none()
+        {
             return;
         }
 
-        let sizes = draft.present().filter(|(input, _)| has_word(input.name, &PAGING));
-        let size = sizes.filter_map(|(_, value)| value.as_u64()).max();
-        let path = request.path.split('?').next().unwrap_or_default();
-
-        if let Some(list) = self.0.get_mut(path) {
-            // A large offset shows fewer items.
-            if size > list.largest.as_ref().unwrap_or(&list.first).size
-                && items_in(body).count() >= list.first.length.max(1)
-            {
-                let length = list.count_old(known, body);
-                list.largest = Some(Page { request: request.clone(), size, length });
-            }
-        } else if self.0.len() < MAX_LISTS && success.response.json().is_some() {
-            let old: Vec<&Value> =
-                items_in(body).filter(|one| !known.has_made_up_text(one)).collect();
-            let mut keys = HashSet::new();
-            for name in distinct_properties(&old) {
-                keys.extend(old.iter().map(|item| (name.clone(), item[&name].clone())));
-            }
-
-            let first = Page { request: request.clone(), size, length: old.len() };
-            let is_whole =
-                body.is_array() && !has_pages(draft.layout.operation) && !known.has_written;
-            self.0.insert(path.to_owned(), List { at, first, largest: None, keys, is_whole });
+        let old: Vec<&Value> = items_in(body).filter(|one| !known.has_made_up_text(one)).collect();
+        let mut keys = HashSet::new();
+        for name in distinct_properties(&old) {
+            keys.extend(old.iter().map(|item| (name.clone(), item[&name].clone())));
         }
+
+        let first = Page { request: request.clone(), length: old.len() };
+        let is_whole = body.is_array() && !has_pages(draft.layout.operation) && !known.has_written;
+        let mut list = List { at, first, large: Vec::new(), keys, is_whole };
+        list.read_large_pages(known, sender);
+        self.0.insert(path.to_owned(), list);
     }
 
     /// The number of items that the list of an operation has gained. `None` if that is not known,
     /// or if the list shows no new item at all, and so may hide them.
     pub(super) fn exact_growth(&self, sender: &mut Sender, at: OperationIndex) -> Option<usize> {
         let list = self.0.values().find(|list| list.at == at && list.is_whole)?;
-        let body = list.read_again(sender, &list.first)?;
+        let body = list.read(sender, &list.first.request)?;
         items_in(&body).count().checked_sub(list.first.length).filter(|growth| *growth > 0)
     }
 
@@ -106,10 +99,10 @@ impl Lists {
     ) {
         for (path, list) in &self.0 {
             let new_items = |page: &Page| {
-                let body = list.read_again(sender, page)?;
+                let body = list.read(sender, &page.request)?;
                 Some(items_in(&body).count() - list.count_old(known, &body).min(page.length))
             };
-            let count = [&list.first].into_iter().chain(&list.largest).filter_map(new_items).max();
+            let count = [&list.first].into_iter().chain(&list.large).filter_map(new_items).max();
             if let Some(count @ 1..) = count {
                 leftovers.add_growth(sender.client.redact(&format!("GET {path}")), count);
             }
@@ -118,8 +111,30 @@ impl Lists {
 }
 
 impl List {
-    fn read_again(&self, sender: &mut Sender, page: &Page) -> Option<Value> {
-        sender.read(self.at, &page.request).filter(|response| response.status == 200)?.json()
+    fn read(&self, sender: &mut Sender, request: &Request) -> Option<Value> {
+        sender.read(self.at, request).filter(|response| response.status == 200)?.json()
+    }
+
+    /// Tries a large number in each parameter for pages. One that shows fewer items is no size.
+    fn read_large_pages(&mut self, known: &Knowledge<'_>, sender: &mut Sender) {
+        for parameter in &known.operation(self.at).parameters {
+            let name = &parameter.name.wire;
+            let Type::Integer(limits) = known.contract.types.behind(&parameter.ty) else {
+                continue;
+            };
+            if parameter.place != Place::Query || !has_word(name, &PAGING) {
+                continue;
+            }
+
+            let page = LARGE_SIZES.into_iter().find_map(|size| {
+                let mut request = self.first.request.clone();
+                wire::remove_from_query(&mut request, name);
+                wire::add_to_query(&mut request, name, &size.min(limits.maximum).to_string());
+                let length = self.count_old(known, &self.read(sender, &request)?);
+                Some(Page { request, length })
+            });
+            self.large.extend(page.filter(|page| page.length >= self.first.length));
+        }
     }
 
     /// The number of items that are no test data. An existing one may have got a made-up text.

@@ -181,7 +181,8 @@ impl<'c> Session<'c> {
         self.known.resources.learn(&success, &links);
         self.known.provenance.note_response(&success.body);
         if probe.purpose == Purpose::Valid && probe.edits.is_empty() {
-            self.existing.note_existing(&mut self.known, at, &exchange.sent.request, &success);
+            let read = (at, &exchange.sent.request);
+            self.existing.note_existing(&mut self.known, &mut self.sender, read, &success);
         }
 
         if self.known.operation(at).method == Method::Delete {

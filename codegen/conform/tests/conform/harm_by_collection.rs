@@ -20,7 +20,7 @@ use crate::support::{
 struct Model {
     method: &'static str,
     path: &'static str,
-    /// The name of that operation's query parameter.
+    /// The name of that operation's query parameter, or with `X-` that of a header field.
     filter: Option<&'static str>,
     result: Outcome,
     /// Whether the document repeats the schema of a movie instead of referring to it.
@@ -120,7 +120,10 @@ impl Model {
             Outcome::Nothing => operation(204),
         };
         bulk["requestBody"] = body("application/json", movie);
-        let filter = |name| json!({ "name": name, "in": "query", "schema": integer });
+        let filter = |name: &str| {
+            let place = if name.starts_with("X-") { "header" } else { "query" };
+            json!({ "name": name, "in": place, "schema": integer })
+        };
         bulk["parameters"] = self.filter.into_iter().map(filter).collect();
 
         let mut paths = json!({
@@ -273,6 +276,7 @@ fn an_id_in_the_body_does_not_limit_an_operation_that_may_select_more() {
     for model in [
         Model { filter: Some("fromYear"), result: Outcome::List, ..patch },
         Model { filter: Some("fromYear"), ..patch },
+        Model { filter: Some("X-From-Year"), ..patch },
         Model { result: Outcome::List, ..patch },
         Model { result: Outcome::Envelope, is_inline: true, ..patch },
         Model { result: Outcome::Count, ..patch },

@@ -140,7 +140,7 @@ impl<'c> Knowledge<'c> {
             return true;
         }
 
-        let may_filter = operation.parameters.iter().any(|one| one.place == Place::Query);
+        let may_filter = operation.parameters.iter().any(|one| one.place != Place::Path);
         let kind = self.kind_in_path(operation);
         !may_filter && kind.is_some_and(|kind| kind.is_sole_response_of(self.contract, operation))
     }

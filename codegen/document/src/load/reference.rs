@@ -1,7 +1,7 @@
 //! The parts of a reference: a file or URI, and a fragment.
 
 use super::node::Node;
-use super::{Format, parse};
+use super::{Document, Format, parse};
 use counterpart_diagnostic::{Diagnostics, Sources};
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
@@ -67,7 +67,7 @@ pub fn with_base(name: &str, text: &str, folder: &str) -> String {
         let offset = node.written().find(file).unwrap_or(1);
         (!is_name && !file.starts_with('/')).then_some(node.span().start as usize + offset)
     };
-    let references = document.iter().flat_map(|document| document.nodes());
+    let references = document.iter().flat_map(Document::nodes);
     // An alias has the place of its anchor.
     let starts: BTreeSet<usize> =
         references.filter(|node| is_reference(*node)).filter_map(start).collect();

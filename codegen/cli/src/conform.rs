@@ -213,10 +213,10 @@ pub(crate) struct Conform {
     ///
     /// JSON also has the numbers of trials for each operation in `coverage.operations[].trials`,
     /// and the start of the server's response in `response`, with the `pointer` and the `value` of
-    /// a wrong part. It has the existing data that has
-    /// changed in `changes`, each with `resource`, `properties`, and a `state` of `gone`, `changed`
-    /// or `unknown`. The test data that stays on the server is in `leftovers`, and `new_items` has
-    /// the number of new items for each list that has grown.
+    /// a wrong part. It has the existing data that has changed in `changes`, each with `resource`,
+    /// `properties`, and a `state` of `gone`, `changed` or `unknown`. The test data that stays on
+    /// the server is in `leftovers`, and `new_items` has the number of new items for each list that
+    /// has grown.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }

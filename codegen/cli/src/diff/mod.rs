@@ -91,11 +91,11 @@ pub(crate) struct Diff {
     fail_on: Vec<Party>,
     /// Format of the report, which is on the standard output.
     ///
-    /// With `github`, a change that fails the command is an error, one that is safe for
-    /// callers or was not compared is a warning, and an accepted or exempt one is a notice. A
-    /// compatible change has no annotation. A removed part has no line in the new version, so its
-    /// annotation is at the top of the file. GitHub shows only the first ten errors of a step, and
-    /// the log has all.
+    /// With `github`, a change that fails the command is an error, one that is safe for callers or
+    /// was not compared is a warning, and an accepted or exempt one is a notice. A compatible
+    /// change has no annotation. A removed part has no line in the new version, so its annotation
+    /// is at the top of the file. GitHub shows only the first ten errors of a step, and the log has
+    /// all.
     ///
     /// The Markdown fits into a comment (`gh pr comment --body-file`): it begins with the most
     /// serious changes and ends after 60,000 bytes. It lists compatible changes too, so you can

@@ -33,7 +33,7 @@ pub(super) struct KindedMismatch {
     pub(super) key: Key,
     pub(super) mismatch: Mismatch,
     /// `None` unless the mismatch is in a part of a JSON body.
-    pub(super) part: Option<WrongPart>,
+    pub(super) part: Option<Box<WrongPart>>,
 }
 
 impl KindedMismatch {
@@ -334,7 +334,7 @@ fn check_body(
         }
         Body::Problem(problem) => check_problem(validator, problem, &response.body),
     };
-    let mismatch = |(fault, part): (Fault, _)| {
+    let mismatch = |(fault, part): (Fault, Option<WrongPart>)| {
         let violation = fault.violation();
         let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
         let mismatch = KindedMismatch::new(
@@ -343,7 +343,7 @@ fn check_body(
             format!("body {status} {place}"),
             format!("in the response with status {status}, {violation}"),
         );
-        KindedMismatch { part, ..mismatch }
+        KindedMismatch { part: part.map(Box::new), ..mismatch }
     };
     faults.into_iter().map(mismatch).collect()
 }

@@ -174,7 +174,7 @@ impl Session<'_> {
                     self.plan.accepted.contains(&self.id(at, kind, outcome, &finding.gist))
                 });
             }
-            self.add_finding(at, finding, Some(exchange), part.as_ref());
+            self.add_finding(at, finding, Some(exchange), part.as_deref());
         }
     }
 

@@ -86,6 +86,8 @@ pub struct Definition {
     pub assertions: Vec<Assertion>,
     pub direction: Direction,
     pub choices: Choices,
+    /// Whether the whole value is a secret. Only a string records that in its type too.
+    pub secret: bool,
 }
 
 /// The Rust type of a definition.

@@ -342,6 +342,7 @@ mod tests {
             assertions,
             direction: Direction::default(),
             choices: Choices::default(),
+            secret: false,
         }
     }
 

@@ -36,6 +36,7 @@ paths:
 components:
   schemas:
     Pin: { type: string, x-counterpart: { secret: true } }
+    Code: { type: integer, x-counterpart: { secret: true } }
     Login: { type: object, properties: { word: *password } }
     Key: { oneOf: [*pin, { type: integer }] }
     Few: { type: array, maxItems: 2, items: *pin }
@@ -47,6 +48,7 @@ components:
         list: *pins
         map: { type: object, additionalProperties: *pins }
         words: { type: array, items: *password }
+        codes: { type: array, items: { $ref: '#/components/schemas/Code' } }
         login: *login
         key: { $ref: '#/components/schemas/Key' }
         few: { $ref: '#/components/schemas/Few' }

@@ -173,6 +173,7 @@ impl Lowering {
                     assertions,
                     direction: Direction { request: true, response: false },
                     choices: Choices::default(),
+                    secret: false,
                 }))
             }
         }

@@ -25,6 +25,10 @@ pub(crate) fn shows_secret(types: &Types, ty: &Type) -> bool {
             Type::Map(map) => vec![&map.values],
             Type::Named(id) | Type::Boxed(id) => {
                 let definition = types.get(*id);
+                // Of the schemas that are a secret as a whole, only a string hides itself.
+                if definition.secret && !matches!(definition.shape, Shape::Newtype(Type::Text(_))) {
+                    return true;
+                }
                 is_replaced |= definition.choices.own.is_some();
                 if !(is_replaced || is_alias(definition)) || !seen.insert((*id, is_replaced)) {
                     continue;

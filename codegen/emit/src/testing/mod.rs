@@ -102,6 +102,7 @@ pub(crate) fn define_with(
         assertions,
         direction: Direction { request: true, response: true },
         choices: counterpart_model::Choices::default(),
+        secret: false,
     })
 }
 

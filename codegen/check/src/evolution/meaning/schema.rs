@@ -77,8 +77,16 @@ impl<'c> Builder<'c, '_> {
         let mut id = id;
         for _ in 0..=self.contract.types.len() {
             // The direction follows from the operations that use the definition.
-            let Definition { name, origin, shape, assertions, docs: _, direction: _, choices: _ } =
-                self.contract.types.get(id);
+            let Definition {
+                name,
+                origin,
+                shape,
+                assertions,
+                docs: _,
+                direction: _,
+                choices: _,
+                secret: _,
+            } = self.contract.types.get(id);
             if node.name.is_none() && is_component(&origin.pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));
                 node.origin = Some(origin.span);

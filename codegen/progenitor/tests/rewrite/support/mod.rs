@@ -253,6 +253,7 @@ pub(crate) fn define_id(contract: &mut Contract, wire: &str, shape: Shape) -> Ty
         assertions: Vec::new(),
         direction: Direction { request: true, response: true },
         choices: counterpart_model::Choices::default(),
+        secret: false,
     })
 }
 

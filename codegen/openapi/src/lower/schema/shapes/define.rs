@@ -60,6 +60,7 @@ impl<'a> Schemas<'a> {
             assertions: Vec::new(),
             direction: Direction::default(),
             choices: Choices::default(),
+            secret: false,
         });
         self.slots.insert(node.identity(), id);
         self.waiting.push_back((id, node));
@@ -71,9 +72,12 @@ impl<'a> Schemas<'a> {
         while let Some((id, node)) = self.waiting.pop_front() {
             self.budget.begin_schema();
             let (shape, assertions) = self.shape_of_definition(id, node);
+            let is_reference = matches!(shape, Shape::Alias(Type::Named(_)));
+            let secret = !is_reference && self.reader.facts(node).notes.secret;
             let definition = self.types.get_mut(id);
             definition.shape = shape;
             definition.assertions = assertions;
+            definition.secret = secret;
         }
     }
 
@@ -138,6 +142,7 @@ impl<'a> Schemas<'a> {
             assertions,
             direction: Direction::default(),
             choices: Choices::default(),
+            secret: false,
         })
     }
 

@@ -105,12 +105,11 @@ fn map_values<'t>(types: &'t Types, ty: &'t Type) -> impl Iterator<Item = &'t Ty
             (_, Some(Shape::Object(object))) => {
                 let mut values: Vec<&Type> =
                     object.patterns.iter().map(|one| &one.values).collect();
-                // `additionalProperties: true` only leaves room for extensions.
-                if let Additional::Kept { values: others, .. } = &object.additional
-                    && *others != Type::Json
-                {
+                if let Additional::Kept { values: others, .. } = &object.additional {
                     values.push(others);
                 }
+                // Further properties without a schema only leave room for extensions.
+                values.retain(|value| **value != Type::Json);
                 values
             }
             _ => Vec::new(),

@@ -7,7 +7,9 @@ use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_formats::media_type::lowercase_essence;
-use counterpart_model::{Contract, Media, Member, Operation, Origin, Part, Shape};
+use counterpart_model::{
+    Contract, Media, Member, Node as ModelNode, Operation, Origin, Part, Shape, TypeId,
+};
 use counterpart_values::json::constant;
 use counterpart_values::numerals::is_number_format;
 use counterpart_values::resources::percent_decoded;
@@ -23,9 +25,9 @@ pub struct Hints {
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
     read_only_parts: HashSet<PartKey>,
-    /// The names of the strings that have the format of a number. That of a parameter comes with
-    /// the position of its operation.
-    numerals: HashSet<(Option<Span>, String)>,
+    /// The names of the strings that have the format of a number. Each comes with the position
+    /// of an operation whose request has it.
+    numerals: HashSet<(Span, String)>,
     pub(super) links: Vec<Link>,
     /// By the index of an operation. The model only has the first tag.
     pub(super) tags: Vec<Vec<String>>,
@@ -73,12 +75,12 @@ impl Hints {
                 if let Some(name) = node.get("name").and_then(Node::as_str)
                     && node.get("schema").is_some_and(|schema| reader.is_numeral(schema))
                 {
-                    hints.numerals.insert((Some(operation.origin.span), name.to_owned()));
+                    hints.numerals.insert((operation.origin.span, name.to_owned()));
                 }
             }
             for (part, schema) in reader.parts(operation) {
                 if reader.is_numeral(schema) {
-                    hints.numerals.insert((None, part.2.clone()));
+                    hints.numerals.insert((operation.origin.span, part.2.clone()));
                 }
                 if reader.is_read_only(schema) {
                     hints.read_only_parts.insert(part);
@@ -94,14 +96,16 @@ impl Hints {
                     .collect(),
             );
         }
-        for (_, definition) in
+
+        let mut numerals: HashMap<TypeId, Vec<&str>> = HashMap::new();
+        for (id, definition) in
             contract.types.iter().filter(|(_, definition)| definition.direction.request)
         {
             let Shape::Object(object) = &definition.shape else { continue };
             for Member { name, origin, .. } in &object.members {
                 let node = reader.node(origin);
                 if node.is_some_and(|node| reader.is_numeral(node)) {
-                    hints.numerals.insert((None, name.wire.clone()));
+                    numerals.entry(id).or_default().push(&name.wire);
                 }
                 if node.is_some_and(|node| reader.is_read_only(node)) {
                     hints.read_only.insert(origin.span);
@@ -112,7 +116,23 @@ impl Hints {
                     .insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
             }
         }
+        hints.add_numeral_properties(contract, &numerals);
         hints
+    }
+
+    /// Gives the names of the properties that hold numbers to each operation that uses their type.
+    fn add_numeral_properties(&mut self, contract: &Contract, names: &HashMap<TypeId, Vec<&str>>) {
+        if names.is_empty() {
+            return;
+        }
+        for operation in &contract.operations {
+            contract.visit_operation(operation, &mut |node| {
+                let ModelNode::Definition(id, _) = node else { return };
+                for name in names.get(&id).into_iter().flatten() {
+                    self.numerals.insert((operation.origin.span, (*name).to_owned()));
+                }
+            });
+        }
     }
 
     /// The examples of a parameter, a request body or a property. They need not be valid.
@@ -124,10 +144,9 @@ impl Hints {
         self.examples.values().flatten()
     }
 
-    /// Whether a parameter, or a property of any request, is a string with the format of a number.
+    /// Whether a parameter or a property of the operation is a string with the format of a number.
     pub(super) fn is_numeral(&self, operation: &Operation, name: &str) -> bool {
-        let is_within = |scope| self.numerals.contains(&(scope, name.to_owned()));
-        is_within(None) || is_within(Some(operation.origin.span))
+        self.numerals.contains(&(operation.origin.span, name.to_owned()))
     }
 
     pub(super) fn is_read_only(&self, property: &Origin) -> bool {

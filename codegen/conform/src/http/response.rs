@@ -30,7 +30,7 @@ pub struct Mismatch {
 /// A mismatch with its kind and its key, for which the public type has no fields.
 pub(super) struct KindedMismatch {
     pub(super) kind: symptom::Kind,
-    pub(super) key: Key,
+    pub(super) key: Box<Key>,
     pub(super) mismatch: Mismatch,
     /// `None` unless the mismatch is in a part of a JSON body.
     pub(super) part: Option<Box<WrongPart>>,
@@ -38,7 +38,8 @@ pub(super) struct KindedMismatch {
 
 impl KindedMismatch {
     fn new(kind: symptom::Kind, key: Key, cause: String, message: String) -> Self {
-        Self { kind, key, mismatch: Mismatch { cause, message, is_forbidden: true }, part: None }
+        let mismatch = Mismatch { cause, message, is_forbidden: true };
+        Self { kind, key: Box::new(key), mismatch, part: None }
     }
 }
 
@@ -317,7 +318,7 @@ fn check_body(
             );
             let cause = format!("no body {status}");
             let mismatch = Mismatch { cause, message, is_forbidden: false };
-            let key = Key::UndeclaredBody(status);
+            let key = Box::new(Key::UndeclaredBody(status));
             return vec![KindedMismatch { kind: symptom::Kind::Body, key, mismatch, part: None }];
         }
         Body::Media(media) => {

@@ -209,3 +209,28 @@ components: { schemas: { Long: { type: string, format: int64 } } }
     });
     assert_eq!(complaints(&run(&url, document, &[], Plan::new(all()))), "");
 }
+
+#[test]
+fn a_plain_string_gets_words_although_another_operation_has_a_number_of_its_name() {
+    let path = |format: &str| {
+        format!(
+            "{{ post: {{ requestBody: {{ required: true, content: {{ application/json: {{ schema: {{
+               required: [value], properties: {{ value: {{ type: string, {format} }} }} }} }} }} }},
+               responses: {{ '204': {{ description: Done. }}, 4XX: {{ description: Refused. }} }} }} }}"
+        )
+    };
+    let document = format!(
+        "{{ openapi: 3.1.0, info: {{ title: Values, version: 1.0.0 }},
+           paths: {{ /counter: {}, /notes: {} }} }}",
+        path("format: int64"),
+        path("")
+    );
+    let url = listen(move |request| {
+        let body = request.json();
+        let is_number = body["value"].as_str().map(|text| text.parse::<i64>().is_ok());
+        Reply::empty(if is_number == Some(request.target == "/counter") { 204 } else { 400 })
+    });
+
+    let report = run(&url, &document, &[], Plan::new(all()));
+    assert!(has_succeeded(&report, "POST /counter") && has_succeeded(&report, "POST /notes"));
+}

@@ -53,6 +53,8 @@ enum Outcome {
     List,
     Envelope,
     Count,
+    /// An envelope without a schema for its content, which `GET` declares too.
+    Untyped,
     Nothing,
 }
 
@@ -105,6 +107,7 @@ impl Model {
         let reference = json!({ "$ref": "#/components/schemas/Movie" });
         let movie = if self.is_inline { &schema } else { &reference };
         let movies = json!({ "type": "array", "items": movie });
+        let untyped = object(&json!({ "code": integer, "data": {} }), &[]);
         let responding = |status: u16, schema: &Value| {
             let mut operation = operation(status);
             operation["responses"][status.to_string()]["content"] =
@@ -117,6 +120,7 @@ impl Model {
             Outcome::List => responding(200, &movies),
             Outcome::Envelope => responding(200, &object(&json!({ "data": movies }), &[])),
             Outcome::Count => responding(200, &object(&json!({ "count": integer }), &[])),
+            Outcome::Untyped => responding(200, &untyped),
             Outcome::Nothing => operation(204),
         };
         bulk["requestBody"] = body("application/json", movie);
@@ -131,7 +135,8 @@ impl Model {
             "/movies/{id}": item("id", "integer"),
         });
         paths["/movies"]["post"]["requestBody"] = body("application/json", movie);
-        paths["/movies/{id}"]["get"] = responding(200, movie);
+        paths["/movies/{id}"]["get"] =
+            responding(200, if self.result == Outcome::Untyped { &untyped } else { movie });
         paths[self.path][self.method.to_lowercase()] = bulk;
         if self.order != Order::All {
             let schema = json!({ "type": "integer", "minimum": 1, "maximum": 10_000 });
@@ -246,7 +251,9 @@ impl Server {
             (Outcome::Movie, Some(movie)) => Reply::json(200, movie),
             (Outcome::Movie, None) => Reply::json(404, &json!({})),
             (Outcome::List, _) => Reply::json(200, &json!(movies)),
-            (Outcome::Envelope, _) => Reply::json(200, &json!({ "data": movies })),
+            (Outcome::Envelope | Outcome::Untyped, _) => {
+                Reply::json(200, &json!({ "data": movies }))
+            }
             (Outcome::Count, _) => Reply::json(200, &json!({ "count": movies.len() })),
             (Outcome::Nothing, _) => Reply::empty(204),
         }
@@ -280,6 +287,7 @@ fn an_id_in_the_body_does_not_limit_an_operation_that_may_select_more() {
         Model { result: Outcome::List, ..patch },
         Model { result: Outcome::Envelope, is_inline: true, ..patch },
         Model { result: Outcome::Count, ..patch },
+        Model { result: Outcome::Untyped, ..patch },
         Model { result: Outcome::Nothing, ..patch },
     ] {
         let report = check(model, 1);

@@ -68,6 +68,7 @@ impl ItemPath {
     ///
     /// The response must have the properties of the resource's `GET`. Those of its creation serve
     /// too if they include the id, since a creation may also respond with a list in an envelope.
+    /// An envelope whose content has no schema shows nothing.
     pub fn is_sole_response_of(&self, contract: &Contract, operation: &Operation) -> bool {
         let Some(shape) = response_shape(contract, operation) else { return false };
         let is_key = |member: &Member| key_names(self).contains(&stem(&member.name.wire));
@@ -84,8 +85,13 @@ impl ItemPath {
                 let names = own.members.iter().map(|member| &member.name.wire);
                 names.eq(other.members.iter().map(|member| &member.name.wire))
             }
-            (Shape::Object(own), Shape::Object(other)) if !own.members.is_empty() => {
-                own.members.iter().map(signature).eq(other.members.iter().map(signature))
+            (Shape::Object(own), Shape::Object(other)) => {
+                let is_untyped = |member: &Member| {
+                    matches!(contract.types.behind(&member.ty), Type::Json | Type::Map(_))
+                };
+                !own.members.is_empty()
+                    && !own.members.iter().any(is_untyped)
+                    && own.members.iter().map(signature).eq(other.members.iter().map(signature))
             }
             _ => std::ptr::eq(shape, other),
         })

@@ -165,7 +165,7 @@ impl Session<'_> {
         let mut is_first_accepted = None;
         for KindedMismatch { kind, key, mismatch, part } in mismatches {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
-            let cause = (Cause::Response(kind, mismatch.cause), key);
+            let cause = (Cause::Response(kind, mismatch.cause), *key);
             let mut finding = self.finding(cause, (outcome, &mismatch.message), &exchange.sent);
 
             if kind == Kind::Body {

@@ -46,7 +46,7 @@ pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
     if contracts.len() > 1 {
         return Err(several_documents(contracts.iter().flatten()));
     }
-    owners.sort_by_key(|owner| (!owner.options.is_present(), !owner.has_server()));
+    owners.sort_by_key(|owner| !owner.options.is_present());
     Ok(owners)
 }
 

@@ -66,8 +66,8 @@ impl Owner {
 const GENERATED: &str = "openapi.json";
 
 /// The crates that name a document or have generated it. The first is the one to read it with: it
-/// has the present interface, is in the current folder, has generated the file, and has a
-/// server, as far as one does.
+/// has the present interface, is in the current folder, and has generated the file, as far as one
+/// does.
 ///
 /// `candidates` has folders with the result of [`Config::read`].
 ///
@@ -93,7 +93,7 @@ pub fn owners(
     found.retain(|owner| owner.names(document) || owner.has_generated(document));
     found.sort_by_key(|owner| {
         let is_elsewhere = owner.folder != Path::new("");
-        (!owner.options.is_present(), is_elsewhere, owner.names(document), !owner.has_server())
+        (!owner.options.is_present(), is_elsewhere, owner.names(document))
     });
     Ok(found)
 }

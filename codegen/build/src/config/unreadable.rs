@@ -40,7 +40,8 @@ impl Unreadable {
     /// The mistake can be in the syntax or in the key `document`, so neither is relied on.
     pub(super) fn may_name(&self, is_wanted: impl Fn(&str) -> bool) -> bool {
         self.sources.all().first().is_none_or(|file| {
-            let values = file.text().split(['"', '\'', '=', '\n']).map(str::trim);
+            let values =
+                file.text().split(['"', '\'', '=', ':', '[', ']', ',', '#', '\n']).map(str::trim);
             values.filter(|value| !value.is_empty()).any(is_wanted)
         })
     }

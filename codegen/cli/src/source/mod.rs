@@ -290,8 +290,15 @@ fn owners_in_working_tree(location: Location<'_>) -> Result<Vec<Owner>, String> 
         return project::owners_of_contract(location.format);
     };
 
-    let owners = config::owners_in_workspace(&located(document, location.inputs.include))
-        .map_err(|error| report::unreadable(error, location.format, &str::to_owned))?;
+    let document = located(document, location.inputs.include);
+    let mut owners = config::owners_in_workspace(&document);
+    // The workspace of the crate may be anywhere in the repository, as it may in a revision.
+    if owners.as_ref().is_ok_and(Vec::is_empty) {
+        let folders = tree::tracked_crates().into_iter();
+        owners = config::owners(&document, folders.map(|path| (path.clone(), Config::read(&path))));
+    }
+    let owners =
+        owners.map_err(|error| report::unreadable(error, location.format, &str::to_owned))?;
     if owners.is_empty()
         && project::nearest_manifest(Path::new(".")).is_some()
         && let Err(reason) = config::search_crates(Path::new("."))

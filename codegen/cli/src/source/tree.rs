@@ -149,6 +149,15 @@ pub(crate) fn top_of_repository() -> io::Result<PathBuf> {
     Path::new(output.trim_end_matches(['\r', '\n'])).canonicalize()
 }
 
+/// The folders in the working tree whose `counterpart.toml` git tracks, relative to the current
+/// one. There are none without git or a repository.
+pub(super) fn tracked_crates() -> Vec<PathBuf> {
+    let pattern = format!(":(top,glob)**/{}", counterpart_build::config::FILE);
+    let listed = git(&["ls-files", "-z", "--", &pattern]).unwrap_or_default();
+    let files = listed.split_terminator('\0').map(Path::new);
+    files.filter_map(Path::parent).map(Path::to_owned).collect()
+}
+
 /// Runs git in the repository of the current folder, and returns its output.
 pub(super) fn git(arguments: &[&str]) -> io::Result<String> {
     git_in(None, arguments)

@@ -6,7 +6,7 @@ use counterpart_build::config::{Contract, InterfaceName, Owner};
 use counterpart_build::{Build, Diff, Include};
 
 use super::{Location, Role, Source, is_pipe, revision_and_path};
-use crate::remote;
+use crate::{project, remote};
 
 pub(crate) struct Versions {
     pub(crate) old: Source,
@@ -16,6 +16,13 @@ pub(crate) struct Versions {
 impl Versions {
     pub(crate) fn find(old: Location<'_>, new: Location<'_>) -> Result<Self, String> {
         let [old_argument, new_argument] = [full_argument(old, new), full_argument(new, old)];
+        // Of several crates with the project's contract, only a server can be at a URL.
+        let has_url = old_argument.as_deref().is_some_and(remote::is_url);
+        let mut server = None;
+        if has_url && new_argument.is_none() {
+            server = project::owners_of_contract(new.format)?.into_iter().find(Owner::has_server);
+        }
+        let new = Location { owner: server.as_ref(), ..new };
         let mut new = Source::find(new.with_documents(new_argument.as_slice()))?;
 
         // Next to the contract of the project, its document counts with any interface.
@@ -24,9 +31,7 @@ impl Versions {
         };
         let mut old = Location { owner: new.owner.as_ref().filter(is_of_project), ..old };
         // A vendor's document gets the overlays, so its download needs the files that they refer to.
-        let is_client =
-            new.role == Role::Project && !new.owner.as_ref().is_some_and(Owner::has_server);
-        if is_client && old_argument.as_deref().is_some_and(remote::is_url) {
+        if has_url && new.role == Role::Project && server.is_none() {
             old.inputs.overlay = &new.files.overlays;
         }
         let mut old = Source::find(old.with_documents(old_argument.as_slice()))?;

@@ -103,6 +103,22 @@ fn limit_of_conform(root: &Path, argument: &str) -> Option<u32> {
 }
 
 #[test]
+fn the_crate_of_a_document_is_found_in_another_workspace_of_the_repository() {
+    let root = repository(&[
+        ("services/shop/Cargo.toml", "[package]\nname = 'shop'\n"),
+        ("openapi.yaml", DOCUMENT),
+        ("fix.yaml", &overlay(50)),
+    ]);
+    let init = "init ../../openapi.yaml --output api --overlay ../../fix.yaml";
+    run(&root.join("services/shop"), init, 0);
+    commit(&root);
+    write(&root, &[("fix.yaml", &overlay(10))]);
+
+    assert!(run(&root, "diff main: openapi.yaml", 1).contains("from 50 to 10"));
+    assert_eq!(limit_of_mock(&root, "openapi.yaml"), Some(10));
+}
+
+#[test]
 fn each_command_sees_the_same_limit_however_the_document_is_named() {
     // Neither a selection nor tolerance narrows what the commands see.
     let root = project(" --only client --operation listToys");
@@ -280,15 +296,20 @@ fn one_line_says_whether_the_overlays_of_the_project_apply() {
 }
 
 #[test]
-fn the_crate_with_the_server_reads_a_document_that_two_crates_have() {
+fn of_two_crates_the_first_reads_their_document_unless_a_server_is_compared() {
     let root = project("");
     run(&root, "init openapi.yaml --name a-client --only client --overlay typed.yaml", 0);
 
     let checked = run(&root, "check openapi.yaml", 0);
-    assert_eq!(number_after(&checked, "at most "), 50);
-    assert!(checked.contains("without the overlays of `a-client/counterpart.toml`"), "{checked}");
-    assert_eq!(limit_of_mock(&root, ""), Some(50));
-    assert_eq!(limit_of_mock(&root.join("a-client"), "../openapi.yaml"), Some(5));
+    assert_eq!(number_after(&checked, "at most "), 5);
+    assert!(checked.contains("without the overlays of `api/counterpart.toml`"), "{checked}");
+    assert_eq!(limit_of_mock(&root, ""), Some(5));
+    assert_eq!(limit_of_mock(&root.join("api"), "../openapi.yaml"), Some(50));
+
+    let served = DOCUMENT.replace("maximum: 100", "maximum: 60");
+    let site = Site::start(&[["/openapi.yaml", "200 OK", &served]]);
+    let compared = run(&root, &format!("diff {}/openapi.yaml", site.url), 1);
+    assert!(compared.contains("from 60 to 50"), "{compared}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! All commands read the document of a crate as that crate does.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
 use std::io::Write;

@@ -26,6 +26,7 @@ use serde_json::{Value, json};
     dead_code,
     unreachable_pub,
     unused_imports,
+    clippy::enum_variant_names,
     clippy::pedantic,
     reason = "the test uses a part of the generated code"
 )]

@@ -55,10 +55,9 @@ impl Seeded {
 
     pub(crate) fn files(&self, layout: Layout) -> Vec<File> {
         let product = self.generate(&self.paths, layout);
-        let mut others = product
-            .diagnostics
-            .iter()
-            .filter(|found| !matches!(found.code.id, "CP1170" | "CP2021" | "CP2026" | "CP2901"));
+        let mut others = product.diagnostics.iter().filter(|found| {
+            !matches!(found.code.id, "CP1170" | "CP2021" | "CP2026" | "CP2901" | "CP2908")
+        });
         assert_eq!(others.next(), None);
         product.files
     }

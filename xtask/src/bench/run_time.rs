@@ -24,16 +24,25 @@ edition = "2024"
 [dependencies]
 axum = { version = "0.8", default-features = false, features = ["http1", "json", "matched-path", "original-uri", "query", "tokio"] }
 chrono = { version = "0.4", default-features = false, features = ["serde", "std"] }
+mimalloc = "3"
 nix = { version = "0.32", default-features = false, features = ["resource"] }
 regex = "1"
 serde = { version = "1", features = ["derive"] }
 serde_json = { package = "sonic-rs", version = "=0.5.12" }
 tokio = { version = "1", features = ["net", "rt-multi-thread"] }
 uuid = { version = "1", features = ["serde"] }
+
+[profile.release]
+package.hyper.codegen-units = 1
 "#;
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     let quick = arguments.quick.then_some("--quick");
+
+    // The program starts its servers from another one, which `cargo run` would not build.
+    let mut build = cargo();
+    build.args(["build", "--profile", "comparison", "--quiet", "--package", "counterpart-cost"]);
+    run_command(&mut build)?;
 
     let mut requests = program(&["--package", "counterpart-cost"], arguments);
     match components::require("COUNTERPART_GO").and_then(|go| build_ogen_server(&go)) {

@@ -11,6 +11,9 @@ mod callgrind;
 #[path = "../src/listening.rs"]
 mod listening;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 fn main() -> Outcome {

@@ -117,6 +117,14 @@ pub struct Counts {
 
 const ALLOCATORS: [&str; 4] = ["malloc", "calloc", "realloc", "posix_memalign"];
 
+/// Returns true if a call asks glibc or mimalloc for memory. The functions of mimalloc also call
+/// each other, which does not count.
+fn is_allocation(calling: &str, called: &str) -> bool {
+    let is_of_mimalloc = |name: &str| name.trim_start_matches('_').starts_with("mi_");
+    ALLOCATORS.contains(&called)
+        || (is_of_mimalloc(called) && called.contains("alloc") && !is_of_mimalloc(calling))
+}
+
 impl Profile {
     pub fn save(&self, path: &Path) -> Outcome {
         // Calls that began before the checkpoint have the count 0. `callgrind_annotate` would add
@@ -132,16 +140,19 @@ impl Profile {
     pub fn counts(&self) -> Outcome<Counts> {
         let mut instructions = None;
         let mut allocations = 0.0;
+        let mut function = "";
         let mut callee = "";
         for line in self.text.lines() {
             if let Some(total) = line.strip_prefix("totals:") {
                 instructions = Some(first_number(total)?);
+            } else if let Some(name) = line.strip_prefix("fn=") {
+                function = name;
             } else if let Some(name) = line.strip_prefix("cfn=") {
                 // Symbols may have a version, as in `malloc@@GLIBC_2.2.5`, or a depth of recursion,
                 // as in `malloc'2`.
                 callee = name.split(['@', '\'']).next().unwrap_or(name);
             } else if let Some(calls) = line.strip_prefix("calls=")
-                && ALLOCATORS.contains(&callee)
+                && is_allocation(function, callee)
             {
                 allocations += first_number(calls)?;
             }
@@ -170,6 +181,14 @@ mod tests {
                     fn=malloc\ncfn=_int_malloc\ncalls=4 0\n0 40\n\ntotals: 300\n";
         let counts = Profile { text: text.to_owned(), repetitions: 2 }.counts().unwrap();
         assert_eq!(counts, Counts { instructions: 150.0, allocations: 4.0 });
+    }
+
+    #[test]
+    fn calls_within_mimalloc_are_no_further_allocations() {
+        let text = "fn=main\ncfn=mi_realloc\ncalls=3 0\n0 90\ncfn=mi_free\ncalls=1 0\n0 9\n\
+                    fn=mi_realloc\ncfn=_mi_malloc_generic\ncalls=2 0\n0 40\n\ntotals: 99\n";
+        let counts = Profile { text: text.to_owned(), repetitions: 1 }.counts().unwrap();
+        assert_eq!(counts, Counts { instructions: 99.0, allocations: 3.0 });
     }
 
     #[test]

@@ -3,8 +3,10 @@
 pub mod by_hand;
 pub mod callgrind;
 pub mod generated;
+mod hyper_alone;
 pub mod listening;
 pub mod requests;
+pub mod stack;
 pub mod table;
 pub mod v3;
 

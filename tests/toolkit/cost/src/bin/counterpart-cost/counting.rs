@@ -6,13 +6,13 @@ use counterpart_cost::table::{Selection, begin_table};
 
 use crate::chart::{self, Bar, Panel};
 use crate::connection::Connection;
-use crate::server::{Load, Program, Remote};
+use crate::server::{ALLOCATOR_NOTE, Load, Program, Remote};
 use crate::{AIM_TO_V3, Arguments};
 
-/// The name of each case, and the highest acceptable ratio of our instructions to those of the
-/// baseline.
+/// The name of each case, and the highest acceptable ratio of the instructions of the service from
+/// `init` to those of the baseline.
 const CASES: [(&str, Load, f64); 2] =
-    [("server-small", Load::Small, 0.8), ("server-large", Load::Large, 0.5)];
+    [("server-small", Load::Small, 0.86), ("server-large", Load::Large, 0.52)];
 
 /// The servers in the chart, with their labels.
 const CHARTED: [(&str, &str); 5] = [
@@ -31,6 +31,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     {
         return Ok(());
     }
+    println!("{ALLOCATOR_NOTE}");
     println!("{:<32}{:>14}{:>7}{:>13}{:>6}", "", "instructions", "ratio", "allocations", "aim");
     let programs = Program::in_rust(arguments)?;
     let mut panels = Vec::new();
@@ -39,15 +40,16 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         for program in &programs {
             let counts = count(selection, case, program, load);
             rows.push((
-                program.name,
+                program,
                 counts.map_err(|error| format!("{case}, {}: {error}", program.name))?,
             ));
         }
         let instructions_of = |wanted: &str| {
-            let row = rows.iter().find(|(name, _)| *name == wanted);
+            let row = rows.iter().find(|(program, _)| program.name == wanted);
             row.map(|(_, counts)| counts.instructions).ok_or(format!("{wanted} was not counted"))
         };
         let baseline = instructions_of(Program::BASELINE)?;
+        let system_baseline = instructions_of(Program::SYSTEM_BASELINE)?;
         let to_v3 = instructions_of(Program::OURS)? / instructions_of(Program::V3)?;
         let bars = CHARTED.iter().filter_map(|&(name, label)| {
             let ratio = instructions_of(name).ok()? / baseline;
@@ -55,10 +57,12 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         });
         panels.push(Panel { title: title(load), bars: bars.collect() });
 
-        for (name, Counts { instructions, allocations }) in rows {
+        for (program, Counts { instructions, allocations }) in rows {
+            let name = program.name;
+            let baseline = if program.has_system_allocator() { system_baseline } else { baseline };
             let ratio = instructions / baseline;
             let verdict = if ratio <= aim { "met" } else { "not met" };
-            let verdict = if name == Program::OURS {
+            let verdict = if name == Program::FROM_INIT {
                 format!("{aim:>6.2}  {verdict}")
             } else {
                 String::new()
@@ -80,8 +84,8 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
 
 fn title(load: Load) -> &'static str {
     match load {
-        Load::Small => "Instructions for a small PUT",
-        Load::Large => "Instructions for a POST of 22 KB",
+        Load::Small => "Instructions for a small PUT, with mimalloc",
+        Load::Large => "The same for a POST of 22 KB",
     }
 }
 

@@ -7,7 +7,6 @@ mod chart;
 mod client;
 mod connection;
 mod counting;
-mod hyper_alone;
 mod server;
 mod timing;
 
@@ -18,10 +17,10 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 use counterpart_cost::Outcome;
 use counterpart_cost::listening::Server;
+use counterpart_cost::stack::Stack;
 use counterpart_cost::table::{Case, Selection, Side};
 
 use client::{Call, Caller};
-use server::Stack;
 
 /// The highest acceptable ratio of our instructions to those with the interface `v3`.
 const AIM_TO_V3: f64 = 1.03;
@@ -85,7 +84,8 @@ fn compare(arguments: &Arguments) -> Outcome {
     timing::compare(arguments)?;
 
     let selection = &arguments.selection;
-    let title = "One call, compared with reqwest and serde without validation or timeout";
+    let title = "One call, compared with reqwest and serde without validation or timeout; both \
+                 have the system's allocator";
     let cases = CALLS.map(|(name, call, aim)| client_case(name, aim, call, Caller::ByHand));
     selection.count(title, cases.into())?;
 

@@ -1,18 +1,17 @@
-//! The servers that are measured, and the requests that they get.
+//! The processes of the servers that are measured, and the requests that they get.
 
-use std::future::pending;
 use std::io::{BufRead, BufReader, Lines, Write};
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::{ChildStdin, ChildStdout};
 
-use counterpart::server::{ConnectionLimits, Service, serve};
+use counterpart_cost::Outcome;
 use counterpart_cost::listening::Server;
 use counterpart_cost::requests::{BASE_PATH, Request};
-use counterpart_cost::{Outcome, by_hand, generated, v3};
+use counterpart_cost::stack::Stack;
 
+use crate::Arguments;
 use crate::connection::Connection;
-use crate::{Arguments, hyper_alone};
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Load {
@@ -38,74 +37,9 @@ impl Load {
     }
 }
 
-/// The servers in this program.
-#[derive(Debug, Clone, Copy, clap::ValueEnum)]
-pub(crate) enum Stack {
-    /// The generated service with `counterpart::server::serve`.
-    Ours,
-    /// The same with the interface `v3`.
-    V3,
-    /// Ours with the baseline's limit of 100 header fields.
-    OursWithFewerFields,
-    /// Ours with health and metrics: the service of `counterpart init`, without its log.
-    OursFromInit,
-    /// The same for a document with a base path.
-    OursWithBasePath,
-    /// Ours in a router with a further route, and with metrics.
-    OursInRouter,
-    /// axum, serde_json and validation by hand.
-    Baseline,
-    /// The same with health and metrics.
-    BaselineWithMetrics,
-    /// hyper with a fixed response.
-    Hyper,
-}
-
-impl Stack {
-    pub(crate) fn start(self) -> Outcome<Server> {
-        match self {
-            Self::Ours => start_ours(generated::service(), ConnectionLimits::default()),
-            Self::V3 => start_ours(v3::service(), ConnectionLimits::default()),
-            Self::OursWithFewerFields => {
-                let mut limits = ConnectionLimits::default();
-                limits.header_fields = 100;
-                start_ours(generated::service(), limits)
-            }
-            Self::OursFromInit => start_ours_from_init(generated::service()),
-            Self::OursWithBasePath => {
-                start_ours_from_init(generated::service().with_base_paths([BASE_PATH]))
-            }
-            Self::OursInRouter => start_ours_in_router(),
-            Self::Baseline => Server::start(by_hand::router()),
-            Self::BaselineWithMetrics => {
-                Server::start(by_hand::with_health_and_metrics(by_hand::router()))
-            }
-            Self::Hyper => Server::start_with(hyper_alone::serve),
-        }
-    }
-}
-
-fn start_ours(service: Service, limits: ConnectionLimits) -> Outcome<Server> {
-    // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
-    Server::start_with(|listener| {
-        serve(listener, service).with_limits(limits).with_shutdown(pending()).into_future()
-    })
-}
-
-fn start_ours_from_init(service: Service) -> Outcome<Server> {
-    Server::start_with(|listener| {
-        let server = serve(listener, service).with_health("/healthz").with_metrics();
-        server.with_shutdown(pending()).into_future()
-    })
-}
-
-fn start_ours_in_router() -> Outcome<Server> {
-    let router = axum::Router::from(generated::service())
-        .route("/healthz", axum::routing::get(|| async { "ok" }));
-    Server::start_with(|listener| {
-        serve(listener, router).with_metrics().with_shutdown(pending()).into_future()
-    })
-}
+/// Explains the allocators above a table of servers.
+pub(crate) const ALLOCATOR_NOTE: &str = "Servers in Rust have mimalloc; those with `-system` have the \
+                                         system's allocator, and ratios only to each other";
 
 /// The command that starts a server in a process of its own.
 #[derive(Debug)]
@@ -124,17 +58,27 @@ impl Program {
     pub(crate) const BASELINE: &'static str = "axum-serde_json";
     pub(crate) const WITH_METRICS: &'static str = "axum-with-metrics";
     pub(crate) const SONIC: &'static str = "axum-sonic-rs";
+    pub(crate) const SYSTEM_FROM_INIT: &'static str = "ours-init-system";
+    pub(crate) const SYSTEM_BASELINE: &'static str = "axum-system";
 
     pub(crate) fn in_rust(arguments: &Arguments) -> Outcome<Vec<Self>> {
         let this = std::env::current_exe()?;
+        let with_mimalloc = this.with_file_name("counterpart-cost-mimalloc");
+        if !with_mimalloc.exists() {
+            return Err("a server is missing; run `cargo xtask bench --part run-time`".into());
+        }
+
         let own = |name, stack| Self {
+            arguments: vec![stack],
+            ..Self::external(name, with_mimalloc.clone())
+        };
+        let with_system_allocator = |name, stack| Self {
             arguments: vec!["serve", stack],
             ..Self::external(name, this.clone())
         };
         let mut programs = vec![
             own(Self::OURS, "ours"),
             own(Self::V3, "v3"),
-            own("ours-100-fields", "ours-with-fewer-fields"),
             own(Self::FROM_INIT, "ours-from-init"),
             Self { base_path: BASE_PATH, ..own("ours-base-path", "ours-with-base-path") },
             own(Self::IN_ROUTER, "ours-in-router"),
@@ -143,7 +87,15 @@ impl Program {
             own(Self::WITH_METRICS, "baseline-with-metrics"),
         ];
         programs.extend(arguments.sonic.clone().map(|path| Self::external(Self::SONIC, path)));
+        programs.push(with_system_allocator(Self::SYSTEM_FROM_INIT, "ours-from-init"));
+        programs.push(with_system_allocator(Self::SYSTEM_BASELINE, "baseline"));
         Ok(programs)
+    }
+
+    /// Returns true for the servers with the system's allocator, which are only compared with each
+    /// other. The others in Rust have mimalloc.
+    pub(crate) fn has_system_allocator(&self) -> bool {
+        matches!(self.name, Self::SYSTEM_FROM_INIT | Self::SYSTEM_BASELINE)
     }
 
     pub(crate) fn external(name: &'static str, path: PathBuf) -> Self {

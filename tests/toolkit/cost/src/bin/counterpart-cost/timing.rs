@@ -12,7 +12,7 @@ use counterpart_cost::Outcome;
 
 use crate::Arguments;
 use crate::connection::Connection;
-use crate::server::{Load, Program, Remote};
+use crate::server::{ALLOCATOR_NOTE, Load, Program, Remote};
 
 /// The rounds between two restarts.
 const ROUNDS: usize = 7;
@@ -42,6 +42,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     println!(
         "\n1 or 10 connections over loopback, in microseconds; CPU time includes the kernel, and is the median of the rounds"
     );
+    println!("{ALLOCATOR_NOTE}");
     println!(
         "{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}",
         "", "", "CPU time", "init's / this", "median", "99 %"
@@ -54,10 +55,15 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         for _ in 0..starts {
             take_turns(&programs, case, &mut results)?;
         }
-        // Ratios refer to the service that a new user gets.
-        let from_init = programs.iter().position(|program| program.name == Program::FROM_INIT);
-        let ours = from_init.and_then(|index| results.get(index)).ok_or("our server is missing")?;
         for (program, samples) in programs.iter().zip(&results) {
+            // Ratios refer to the service that a new user gets.
+            let from_init = if program.has_system_allocator() {
+                Program::SYSTEM_FROM_INIT
+            } else {
+                Program::FROM_INIT
+            };
+            let index = programs.iter().position(|program| program.name == from_init);
+            let ours = index.and_then(|index| results.get(index)).ok_or("our server is missing")?;
             samples.print(case.name, program.name, ours);
         }
     }

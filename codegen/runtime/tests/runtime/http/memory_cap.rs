@@ -4,7 +4,7 @@
 //! `--nocapture`, the test prints the measured factor of each kind of body.
 
 use super::memory::{CALLERS, Wide, large_when_decoded, list, post, service};
-use super::serving::{NEVER, Running, rest, send};
+use super::serving::{NEVER, Running, send};
 use axum::routing::get;
 use counterpart::server::Options;
 use counterpart_test_support::programs::Program;
@@ -109,7 +109,9 @@ fn start_server() -> (Program, SocketAddr) {
 
 async fn get_text(address: SocketAddr, path: &str) -> String {
     let request = format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n");
-    let response = rest(send(address, &request).await).await;
+    // This has no timeout, since the workers may need minutes for the large bodies before it.
+    let mut response = String::new();
+    send(address, &request).await.read_to_string(&mut response).await.unwrap();
     response.split_once("\r\n\r\n").expect("the server is alive").1.to_owned()
 }
 
@@ -152,6 +154,8 @@ async fn check_crowd(sizes: &Sizes, request: Arc<str>) {
     assert!(statuses.iter().any(|status| *status != 503), "all are refused of {request:.100}");
 
     let growth = memory(process.id(), "VmHWM:") - before;
+    // The cap misses memory that the allocator has reserved in advance, as mimalloc does.
+    assert!(growth <= sizes.promised(), "{growth} bytes for {request:.100}");
     let percent = 100 * growth / (sizes.budget + sizes.decoded);
     let served = statuses.iter().filter(|status| **status == 204).count();
     let kind = request.lines().nth(2).unwrap();

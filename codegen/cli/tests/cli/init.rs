@@ -420,6 +420,19 @@ fn a_new_service_has_a_health_page_outside_its_base_path() {
 }
 
 #[test]
+fn only_the_program_of_a_new_service_gets_an_allocator() {
+    let has_mimalloc = |root: PathBuf, command: &str| {
+        run(&root, command, 0);
+        ["Cargo.toml", "src/main.rs", "api/Cargo.toml"]
+            .map(|file| read(&root, file).contains("mimalloc"))
+    };
+
+    assert_eq!(has_mimalloc(empty("allocator"), "init openapi.yaml"), [true, true, false]);
+    assert_eq!(has_mimalloc(package("allocator-package"), "init openapi.yaml"), [false; 3]);
+    assert_eq!(has_mimalloc(empty("allocator-new"), "new . --from openapi.yaml"), [false; 3]);
+}
+
+#[test]
 fn check_and_the_workflow_cover_a_second_contract() {
     let root = empty("init-second-contract");
     assert!(!run(&root, "init openapi.yaml", 0).contains("GitHub"));

@@ -1,6 +1,6 @@
 //! One diagnostic, and the list that every stage fills.
 
-use crate::{Code, Span, codes};
+use crate::{Code, Loss, LossKind, Span, codes};
 use std::collections::HashSet;
 
 /// The consequence of a diagnostic, most severe first.
@@ -113,6 +113,11 @@ impl Diagnostic {
         self.message = format!("{}, because of {character}", self.message);
         self.help("remove this character, or replace it with an ordinary space")
     }
+
+    /// The code, the primary position and the message, which identify a diagnostic in one run.
+    pub(crate) fn key(&self) -> (&'static str, Option<Span>, &str) {
+        (self.code.id, self.labels.first().map(|label| label.span), &self.message)
+    }
 }
 
 /// The diagnostics of one stage, in the order in which they were found.
@@ -120,6 +125,7 @@ impl Diagnostic {
 pub struct Diagnostics {
     all: Vec<Diagnostic>,
     losses: Losses,
+    lost: Vec<Loss>,
 }
 
 /// Types and checks of the document that generated code lacks. The diagnostics name the places.
@@ -177,10 +183,41 @@ impl Diagnostics {
         self.losses
     }
 
+    /// Adds a diagnostic, and marks the part with this name as lost because of it.
+    pub fn push_loss(&mut self, kind: LossKind, name: String, diagnostic: Diagnostic) {
+        self.mark_loss(kind, name, Some(diagnostic.clone()));
+        self.push(diagnostic);
+    }
+
+    /// Marks a part as lost because of a diagnostic that is added separately.
+    pub fn mark_loss(&mut self, kind: LossKind, name: String, cause: Option<Diagnostic>) {
+        self.lost.push(Loss { kind, name, cause });
+    }
+
+    /// The parts that generated code lacks: all operations, and the other parts whose diagnostics
+    /// were neither accepted nor removed.
+    pub fn lost_parts(&self) -> impl Iterator<Item = &Loss> {
+        let reported: HashSet<_> = self.all.iter().map(Diagnostic::key).collect();
+        self.lost.iter().filter(move |loss| {
+            loss.kind == LossKind::Operation
+                || loss.cause.as_ref().is_some_and(|cause| reported.contains(&cause.key()))
+        })
+    }
+
+    /// Replaces each diagnostic for which the function returns another one.
+    pub fn amend(&mut self, amended: impl Fn(&Diagnostic) -> Option<Diagnostic>) {
+        for diagnostic in &mut self.all {
+            if let Some(new) = amended(diagnostic) {
+                *diagnostic = new;
+            }
+        }
+    }
+
     /// Adds the diagnostics of another stage.
     pub fn extend(&mut self, others: Self) {
         self.count_losses(others.losses.types, others.losses.checks);
         self.all.extend(others.all);
+        self.lost.extend(others.lost);
     }
 
     /// Returns `true` if there is an error, so that nothing can be generated.

@@ -27,11 +27,13 @@ mod code;
 pub mod codes;
 mod diagnostic;
 mod legacy;
+mod loss;
 pub mod render;
 mod source;
 mod suggest;
 
 pub use code::Code;
 pub use diagnostic::{Diagnostic, Diagnostics, Label, Losses, Severity};
+pub use loss::{Loss, LossKind};
 pub use source::{Position, Source, SourceId, Sources, Span};
 pub use suggest::{invisible_character, nearest_name};

@@ -38,6 +38,8 @@ pub struct Source {
     name: String,
     text: Arc<str>,
     index: OnceLock<Index>,
+    /// See [`Sources::name_part`].
+    parts: Vec<(Span, String)>,
 }
 
 /// Finds lines and columns quickly, even in a document with a single long line. Created at the
@@ -90,6 +92,12 @@ impl Source {
         text.strip_suffix('\r').unwrap_or(text)
     }
 
+    /// The name of the part that contains a byte.
+    pub(crate) fn part_at(&self, byte: u32) -> Option<&str> {
+        let part = self.parts.iter().find(|(span, _)| (span.start..span.end).contains(&byte));
+        part.map(|(_, name)| name.as_str())
+    }
+
     pub(crate) fn line_start(&self, line: usize) -> usize {
         let lines = &self.index().lines;
         lines.get(line.saturating_sub(1)).copied().unwrap_or(self.text.len())
@@ -138,8 +146,21 @@ impl Sources {
     /// Panics if there are more than four billion documents.
     pub fn add(&mut self, name: impl Into<String>, text: impl Into<Arc<str>>) -> SourceId {
         let id = u32::try_from(self.all.len()).expect("fewer than four billion documents");
-        self.all.push(Source { name: name.into(), text: text.into(), index: OnceLock::new() });
+        self.all.push(Source {
+            name: name.into(),
+            text: text.into(),
+            index: OnceLock::new(),
+            parts: Vec::new(),
+        });
         SourceId(id)
+    }
+
+    /// Gives a part of a document a name, which the text of a diagnostic shows for each position
+    /// in it. That is for minified files, whose lines and excerpts do not tell the place.
+    pub fn name_part(&mut self, span: Span, name: String) {
+        if let Some(source) = self.all.get_mut(span.source.0 as usize) {
+            source.parts.push((span, name));
+        }
     }
 
     /// Returns a document.

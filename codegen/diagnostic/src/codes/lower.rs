@@ -365,6 +365,9 @@ crate::code::codes! {
     ///   - { properties: { b: { type: string } } }
     /// unevaluatedProperties: false
     /// ```
+    ///
+    /// It also forbids a name in `required` that `properties` lacks, which is often misspelt. No
+    /// object is valid then. Correct the name, or remove it with the overlay in the help.
     CLOSED_PART = "CP1131" "`additionalProperties: false` forbids a property of another schema";
     /// Another keyword of the schema excludes this value of `enum`. Generated servers reject it.
     ///
@@ -588,7 +591,10 @@ crate::code::codes! {
     /// a field of the type `Json`. Replace `{}` with a schema to get a more precise type. For
     /// properties without a name, as those of `patternProperties`, set `additionalProperties`.
     /// Next to `unevaluatedProperties` or `additionalProperties: false`, both changes exempt the
-    /// properties from that keyword. In a multipart body, `{}` stands for a file, so name a type.
+    /// properties from that keyword.
+    ///
+    /// A multipart body also lacks the parts that only the variants of a union declare. There, the
+    /// overlay lists each part with its declared schema.
     UNHELD_PROPERTY = "CP1170" "a declared property has no field";
     /// `readOnly` and `writeOnly` take effect in the schema of a property, also through `$ref` and
     /// `allOf`. They have none in a variant of a union, in a condition, or in the schema of items.
@@ -610,4 +616,47 @@ crate::code::codes! {
     ///
     /// If a property has both keywords, neither takes effect. Remove the wrong one.
     UNHELD_DIRECTION = "CP1171" "`readOnly` or `writeOnly` has no effect";
+    /// Kubernetes describes a value that is an integer or a string as a string with a format. Its
+    /// type is `String`, so `"targetPort": 6443` can be neither read nor sent.
+    ///
+    /// ```yaml
+    /// IntOrString: { type: string, format: int-or-string }
+    /// ```
+    ///
+    /// Allow both types, which gives an enum. OpenAPI 3.0 needs `anyOf` for that.
+    ///
+    /// ```yaml
+    /// IntOrString: { type: [integer, string] }
+    /// ```
+    INT_OR_STRING = "CP1172" "`int-or-string` is only a string";
+    /// An OData service such as Microsoft Graph sends `@odata.type` only where the type of a value
+    /// differs from the declared one. If the document requires it, ordinary responses fail. This is
+    /// reported once, for a tolerant client.
+    ///
+    /// ```yaml
+    /// required: [id, '@odata.type']
+    /// ```
+    ///
+    /// Remove it from `required`. The overlay in the help does so in all schemas.
+    ///
+    /// ```yaml
+    /// required: [id]
+    /// ```
+    ODATA_TYPE = "CP1173" "responses require `@odata.type`";
+    /// A `writeOnly` property has no field in responses, so a client drops its value. This is
+    /// reported if an example of a response has the property, or if no field remains.
+    ///
+    /// ```yaml
+    /// schema: { properties: { name: { type: string, writeOnly: true } } }
+    /// example: { name: kiln }
+    /// ```
+    ///
+    /// If the service sends the property, remove `writeOnly`:
+    ///
+    /// ```yaml
+    /// schema: { properties: { name: { type: string } } }
+    /// ```
+    ///
+    /// If it is a secret, keep `writeOnly`, and correct the example or the response.
+    WRITE_ONLY_RESPONSE = "CP1174" "a response has `writeOnly` properties";
 }

@@ -272,8 +272,8 @@ crate::code::codes! {
     ///   content: { application/json: { schema: { type: object } } }
     /// ```
     ///
-    /// If the parameter is optional and you can do without it, remove it with the overlay in the
-    /// help.
+    /// If you do not know how the server reads it, use the overlay in the help. It makes the
+    /// parameter a string, whose text the caller writes.
     ///
     /// Parameters can have several types, such as `anyOf` with a string and an array. The form of
     /// the request then decides: a single value, a list (a repeated parameter, or `name[0]=` with
@@ -385,7 +385,7 @@ crate::code::codes! {
     /// then gets the raw bytes.
     ///
     /// An operation whose multipart body is only a `oneOf` is skipped, so list the parts of all
-    /// alternatives as optional properties.
+    /// alternatives as optional properties. The overlay in the help does that.
     BODY_FIELDS = "CP1542" "form without fields";
     /// A field of a form, or a part of a multipart body, cannot be serialized as its `encoding`
     /// specifies. The media type is skipped.
@@ -615,4 +615,18 @@ crate::code::codes! {
     ///
     /// A pager cannot read a map. If the items are there, name the operation in `except`.
     UNCERTAIN_ITEMS = "CP1571" "uncertain array of items";
+
+    /// `contentEncoding: binary` allows any bytes, but a part is only a file with `format: binary`.
+    /// This part is a `String` that is sent as text, so it cannot hold an image.
+    ///
+    /// ```yaml
+    /// file: { type: string, contentEncoding: binary }
+    /// ```
+    ///
+    /// Add the format. The overlay in the help does so for all such properties.
+    ///
+    /// ```yaml
+    /// file: { type: string, contentEncoding: binary, format: binary }
+    /// ```
+    BINARY_ENCODING = "CP1580" "a part with `contentEncoding: binary` is text";
 }

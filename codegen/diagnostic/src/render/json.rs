@@ -1,14 +1,28 @@
 //! Diagnostics as JSON lines, for editors and scripts.
 
-use crate::{Diagnostic, Diagnostics, Label, Sources};
+use crate::{Diagnostic, Diagnostics, Label, LossKind, Sources};
+use std::collections::HashMap;
 use std::fmt::Write as _;
 
-/// All diagnostics, with one JSON object per line.
+/// All diagnostics, with one JSON object per line. One because of which operations are missing
+/// has their names in `missing_operations`.
 #[must_use]
 pub fn json(diagnostics: &Diagnostics, sources: &Sources) -> String {
+    let mut missing: HashMap<_, Vec<&str>> = HashMap::new();
+    for loss in diagnostics.lost_parts().filter(|loss| loss.kind == LossKind::Operation) {
+        missing.entry(loss.cause.as_ref().map(Diagnostic::key)).or_default().push(&loss.name);
+    }
+
     let mut out = String::new();
     for diagnostic in diagnostics {
         out.push_str(&json_line(diagnostic, sources));
+        if let Some(names) = missing.get(&Some(diagnostic.key())) {
+            // The member goes before the closing brace.
+            out.pop();
+            out.push_str(",\"missing_operations\":");
+            list(&mut out, names, |out, name| string(out, name));
+            out.push('}');
+        }
         out.push('\n');
     }
     out

@@ -4,9 +4,11 @@ mod causes;
 mod excerpt;
 mod json;
 mod line;
+mod losses;
 mod text;
 
 pub use json::{json, json_line, json_object};
+pub use losses::{losses, missing_operations, without_losses};
 pub use text::{summary, text, text_of};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -52,8 +52,9 @@ pub fn text_of(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Stri
         .map(|label| sources.get(label.span.source).position(label.span.start).line);
     let gutter = lines.max().map_or(1, |line| line.to_string().len());
     let frame = Frame { style, role, gutter };
-    if let Some(primary) = diagnostic.labels.first() {
-        places(frame, diagnostic, primary, sources, &mut out);
+    let named = with_part_names(diagnostic, sources);
+    if let Some(primary) = named.labels.first() {
+        places(frame, &named, primary, sources, &mut out);
     }
     for note in &diagnostic.notes {
         remark(frame, "note", note, &mut out);
@@ -62,6 +63,17 @@ pub fn text_of(diagnostic: &Diagnostic, sources: &Sources, style: Style) -> Stri
         remark(frame, "help", help, &mut out);
     }
     out
+}
+
+/// Adds its schema or operation to each label in a minified file.
+fn with_part_names(diagnostic: &Diagnostic, sources: &Sources) -> Diagnostic {
+    let mut named = diagnostic.clone();
+    for label in &mut named.labels {
+        if let Some(name) = sources.get(label.span.source).part_at(label.span.start) {
+            label.text += &format!(" (in `{name}`)");
+        }
+    }
+    named
 }
 
 /// One excerpt per document, beginning with the one of the primary position.

@@ -19,6 +19,7 @@ mod document;
 mod files;
 mod findings;
 mod json;
+mod names;
 mod node;
 mod overlay;
 pub(crate) mod reference;

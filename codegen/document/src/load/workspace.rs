@@ -81,6 +81,7 @@ impl Workspace {
         diagnostics: &mut Diagnostics,
     ) -> Option<Self> {
         let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
+        workspace.name_minified_parts(sources);
         if swagger::is_swagger_2(workspace.root()) {
             let mut converted = swagger::convert(&workspace, diagnostics)?;
             workspace

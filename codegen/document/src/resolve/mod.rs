@@ -44,6 +44,8 @@ pub struct Resolver<'w> {
     version: Version,
     /// Known targets by the object that contains the reference. `None` for broken references.
     targets: RefCell<HashMap<Identity, Option<Node<'w>>>>,
+    /// See [`broken_references`](Self::broken_references).
+    broken: RefCell<Vec<(Node<'w>, Position)>>,
     /// Documents whose warnings were already reported.
     entered: RefCell<HashSet<SourceId>>,
     identifiers: OnceCell<Identifiers<'w>>,
@@ -96,6 +98,7 @@ impl<'w> Resolver<'w> {
             workspace,
             version,
             targets: RefCell::default(),
+            broken: RefCell::default(),
             entered: RefCell::default(),
             identifiers: OnceCell::new(),
             suggestions: Cell::new(100),
@@ -139,6 +142,18 @@ impl<'w> Resolver<'w> {
         Some(Resolved { node, through, kept: position.keeps_siblings(self.version) })
     }
 
+    /// The objects whose own reference was followed so far and has no target.
+    pub fn broken_references(&self) -> Vec<(Node<'w>, Position)> {
+        self.broken.borrow().clone()
+    }
+
+    /// The `$ref` at which an earlier [`follow`](Self::follow) of this object has failed.
+    pub fn broken_link(&self, node: Node<'w>) -> Option<Node<'w>> {
+        let targets = self.targets.borrow();
+        let chain = std::iter::successors(Some(node), |link| *targets.get(&link.identity())?);
+        chain.take(MAX_CHAIN + 1).last()?.get("$ref")
+    }
+
     /// Follows one reference, and remembers its target.
     fn step(
         &self,
@@ -152,6 +167,9 @@ impl<'w> Resolver<'w> {
             return *known;
         }
         let target = self.target(node, reference, diagnostics);
+        if target.is_none() {
+            self.broken.borrow_mut().push((node, position));
+        }
         siblings::report(node, target, position, self.version, diagnostics);
         self.targets.borrow_mut().insert(identity, target);
         target

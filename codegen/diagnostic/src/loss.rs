@@ -1,0 +1,80 @@
+//! The parts of a document that generated code lacks.
+//!
+//! Neither the code nor the severity of a diagnostic tells whether something is lost. A skipped
+//! media type costs nothing next to JSON, and the whole operation if it is the only one. So the
+//! stage that finds a loss marks it.
+
+use crate::Diagnostic;
+
+/// One part that generated code lacks.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Loss {
+    pub kind: LossKind,
+    /// The name in the document, such as `listPets` or `Pet.tags`.
+    pub name: String,
+    /// The diagnostic with the reason. Only an operation can lack one.
+    pub cause: Option<Diagnostic>,
+}
+
+/// What is lost, the most serious first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum LossKind {
+    /// An operation is not generated.
+    Operation,
+    /// Every call of an operation fails.
+    Success,
+    /// A body, or a media type that no other one replaces, is not generated.
+    Body,
+    /// A type has no valid value.
+    Type,
+    /// A type refuses some values that the service uses.
+    Values,
+    /// A file is read as text.
+    File,
+    /// A property or a header has no field.
+    Field,
+}
+
+impl LossKind {
+    /// The words before a list of such losses.
+    pub(crate) fn heading(self) -> &'static str {
+        match self {
+            Self::Operation => "missing operations",
+            Self::Success => "operations that always fail",
+            Self::Body => "missing bodies",
+            Self::Type => "types without a valid value",
+            Self::Values => "types that refuse real values",
+            Self::File => "files that are read as text",
+            Self::Field => "missing fields",
+        }
+    }
+}
+
+/// The words between the advice of a help and its actions.
+const BEFORE_ACTIONS: &str = "; in an overlay: `";
+const BETWEEN_ACTIONS: &str = "`, `";
+
+impl Diagnostic {
+    /// Sets the help to an advice, and the actions of an overlay that carry it out together. An
+    /// action is one line of YAML without a backtick.
+    #[must_use]
+    pub fn help_with_actions(self, advice: &str, actions: &[String]) -> Self {
+        if actions.is_empty() {
+            return self.help(advice);
+        }
+        self.help(format!("{advice}{BEFORE_ACTIONS}{}`", actions.join(BETWEEN_ACTIONS)))
+    }
+
+    /// The help without its actions.
+    pub fn advice(&self) -> Option<&str> {
+        self.help.as_deref()?.split(BEFORE_ACTIONS).next()
+    }
+
+    /// The actions in the help, in the order in which an overlay needs them.
+    pub fn actions(&self) -> impl Iterator<Item = &str> {
+        let parts = self.help.as_deref().and_then(|help| help.split_once(BEFORE_ACTIONS));
+        parts.into_iter().flat_map(|(_, all)| all.trim_end_matches('`').split(BETWEEN_ACTIONS))
+    }
+}

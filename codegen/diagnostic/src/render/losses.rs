@@ -1,0 +1,82 @@
+//! The parts that generated code lacks, by their names and without excerpts.
+//!
+//! ```text
+//! types without a valid value: `Move`
+//!   CP1131: `Move` requires `shelve`, but neither declares nor allows it
+//!   help: declare the property, or remove it from `required`; in an overlay:
+//!   - { target: "$.components.schemas.Move.required[?@ == 'shelve']", remove: true }
+//! ```
+
+use super::{Role, Style, escape};
+use crate::{Diagnostic, Diagnostics, Loss, LossKind};
+use std::collections::{BTreeMap, HashSet};
+
+/// The most names and repairs in an entry that is not about operations.
+const SHOWN: usize = 3;
+
+/// An entry for each reason why operations are missing, and then one for each other kind of loss.
+#[must_use]
+pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
+    let mut entries: BTreeMap<_, Vec<&Loss>> = BTreeMap::new();
+    for loss in diagnostics.lost_parts() {
+        let cause = loss.cause.as_ref();
+        let reason = cause.filter(|_| loss.kind == LossKind::Operation).map(|cause| &cause.message);
+        let key = (loss.kind, cause.map(|cause| cause.code.id), reason);
+        entries.entry(key).or_default().push(loss);
+    }
+    entries.iter().map(|((kind, ..), losses)| entry(*kind, losses, style)).collect()
+}
+
+/// The diagnostics that [`losses`] does not stand for.
+#[must_use]
+pub fn without_losses(diagnostics: &Diagnostics) -> Vec<&Diagnostic> {
+    let causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
+    let causes: HashSet<_> = causes.map(Diagnostic::key).collect();
+    diagnostics.iter().filter(|found| !causes.contains(&found.key())).collect()
+}
+
+/// A line such as ``missing operations: `addFile` (CP1542)``, or `None` if all are generated.
+#[must_use]
+pub fn missing_operations(diagnostics: &Diagnostics) -> Option<String> {
+    let missing = diagnostics.lost_parts().filter(|loss| loss.kind == LossKind::Operation);
+    let names = distinct(missing.map(|loss| match &loss.cause {
+        Some(cause) => format!("`{}` ({})", escape(&loss.name), cause.code),
+        None => format!("`{}`", escape(&loss.name)),
+    }));
+    (!names.is_empty()).then(|| format!("{}: {}", LossKind::Operation.heading(), names.join(", ")))
+}
+
+fn entry(kind: LossKind, losses: &[&Loss], style: Style) -> String {
+    let most = if kind == LossKind::Operation { usize::MAX } else { SHOWN };
+    let mut names = distinct(losses.iter().map(|loss| format!("`{}`", escape(&loss.name))));
+    if names.len() > most {
+        let more = names.split_off(most).len();
+        names.push(format!("and {more} more"));
+    }
+    let mut out = format!("{}: {}\n", style.paint(Role::Skipped, kind.heading()), names.join(", "));
+
+    let causes = || losses.iter().filter_map(|loss| loss.cause.as_ref());
+    let repairable = || causes().filter(|cause| cause.actions().next().is_some());
+    let Some(first) = repairable().chain(causes()).next() else { return out };
+    out += &format!("  {}: {}\n", first.code, escape(&first.message));
+
+    let repairs = distinct(repairable().map(|cause| cause.actions().collect::<Vec<_>>()));
+    if let Some(advice) = first.advice() {
+        let end = if repairs.is_empty() { "" } else { "; in an overlay:" };
+        out += &format!("  help: {}{end}\n", escape(advice));
+    }
+    for action in repairs.iter().take(most).flatten() {
+        out += &format!("  - {}\n", escape(action));
+    }
+    if repairs.len() > most {
+        let more = repairs.len() - most;
+        out += &format!("  # and {more} more; `counterpart check --format json` lists all\n");
+    }
+    out
+}
+
+/// The items without repetitions, in their order.
+fn distinct<T: Clone + Eq + std::hash::Hash>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut seen = HashSet::new();
+    items.filter(|item| seen.insert(item.clone())).collect()
+}

@@ -36,6 +36,8 @@ fn openapi() {
     paging("paging").accept("CP1123").compile();
     construct("plain", "plain").accept("CP2905").compile();
     construct("plain", "plain-client").sides(Sides::Client).accept("CP2905").compile();
+    let vendor = Build::new("repairs/vendor.yaml").overlay("repairs/vendor-overlay.yaml");
+    vendor.name("repaired").interface(Interface::V4).sides(Sides::Client).tolerant().compile();
     construct("requests", "requests").compile();
     construct("studio", "studio").compile();
     construct("studio", "listener").sides(Sides::Client).tolerant().compile();

@@ -1,5 +1,6 @@
 //! Generates a client with the user's settings, and progenitor's CLI and mocks for it.
 
+use counterpart_diagnostic::LossKind;
 use counterpart_model::Contract;
 use openapiv3::OpenAPI;
 use progenitor::{GenerationSettings, InterfaceStyle};
@@ -87,8 +88,16 @@ impl<'a> Request<'a> {
     /// client.
     pub fn generate(&self) -> Result<Output, String> {
         let settings = self.checked_settings()?;
-        let Source { document, generated, is_exact } = self.client(&settings)?;
+        let Source { document, mut generated, is_exact } = self.client(&settings)?;
         let operations = document.operations().count();
+        if operations < self.contract.operations.len() {
+            let ids = document.operations().filter_map(|(.., one)| one.operation_id.as_deref());
+            let ids: Vec<&str> = ids.collect();
+            let names = self.contract.operations.iter().map(|operation| &operation.names.wire);
+            for name in names.filter(|name| !ids.contains(&name.as_str())) {
+                generated.client.omitted.mark_loss(LossKind::Operation, name.clone(), None);
+            }
+        }
         if generated.client.omitted.has_errors() {
             return Ok(Output {
                 client: generated.client,

@@ -5,9 +5,10 @@ use super::pattern::Patterns;
 use super::problem::Problems;
 use super::schema::Schemas;
 use super::security::Schemes;
+use super::skipped::Skipped;
 use super::x_counterpart::Notation;
 use counterpart_diagnostic::nearest_name;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolved, Resolver};
 use counterpart_model::Docs;
@@ -31,10 +32,11 @@ pub(super) struct Lowering<'a> {
     pub(super) resolver: &'a Resolver<'a>,
     /// For parts outside the selection. A resolver reports a broken reference only once, so they
     /// must not use up the report that a selected operation needs.
-    silent: Resolver<'a>,
+    pub(super) silent: Resolver<'a>,
     pub(super) root: Node<'a>,
     pub(super) schemas: Schemas<'a>,
     pub(super) diagnostics: Diagnostics,
+    pub(super) skipped: Skipped,
     /// `x-counterpart` at the root of the document.
     pub(super) notation: Notation<'a>,
     pub(super) problems: Problems,
@@ -52,6 +54,7 @@ impl<'a> Lowering<'a> {
             root,
             schemas: Schemas::with_patterns(resolver, root, version, patterns, &options),
             diagnostics: Diagnostics::default(),
+            skipped: Skipped::default(),
             notation: Notation::default(),
             problems: Problems::default(),
             schemes: Schemes::default(),
@@ -65,7 +68,11 @@ impl<'a> Lowering<'a> {
     }
 
     pub(super) fn follow(&mut self, node: Node<'a>) -> Option<Resolved<'a>> {
-        self.resolver.follow(node, Position::Object, &mut self.diagnostics)
+        let resolved = self.resolver.follow(node, Position::Object, &mut self.diagnostics);
+        if resolved.is_none() {
+            self.skipped.causes.extend(self.resolver.broken_link(node).map(Node::span));
+        }
+        resolved
     }
 
     /// Follows references in a part that a selection may omit. With a selection, a broken one is
@@ -88,6 +95,9 @@ impl<'a> Lowering<'a> {
     /// Follows references to an object. Reports any other value.
     pub(super) fn object(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         let target = self.follow(node)?.node;
+        if !target.is_object() {
+            self.skipped.causes.push(target.span());
+        }
         self.expect(target, target.is_object(), "an object").then_some(target)
     }
 
@@ -112,7 +122,7 @@ impl<'a> Lowering<'a> {
     }
 
     pub(super) fn missing(&mut self, node: Node<'a>, member: &str) {
-        self.diagnostics.push(
+        self.report(
             Diagnostic::skipped(
                 codes::operation::MISSING_MEMBER,
                 format!("missing property `{member}`"),
@@ -192,7 +202,14 @@ impl<'a> Lowering<'a> {
         }
     }
 
+    /// Reports that generated code lacks something of the operation or schema around a value.
+    pub(super) fn report_loss(&mut self, kind: LossKind, node: Node<'_>, diagnostic: Diagnostic) {
+        self.diagnostics.push_loss(kind, self.resolver.workspace().name_of(node), diagnostic);
+    }
+
+    /// Reports why a part is skipped.
     pub(super) fn report(&mut self, diagnostic: Diagnostic) -> Reported {
+        self.skipped.causes.extend(diagnostic.labels.first().map(|label| label.span));
         self.diagnostics.push(diagnostic);
         Reported
     }

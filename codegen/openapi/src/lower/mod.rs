@@ -23,6 +23,7 @@ mod schema_file;
 mod security;
 mod selection;
 mod service;
+mod skipped;
 mod status;
 pub(crate) mod x_counterpart;
 
@@ -141,10 +142,11 @@ pub fn lower_with_patterns<'w>(
     settings: &Settings,
     dialect: Dialect,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(
-        Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default()),
-        settings,
-    )
+    let lowering = Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default());
+    let (lowered, mut diagnostics) = lower_document(lowering, settings);
+    // In a CRD, a string with this format is only a string.
+    diagnostics.remove_codes(&[codes::lower::INT_OR_STRING]);
+    (lowered, diagnostics)
 }
 
 fn lower_document<'w>(
@@ -166,6 +168,7 @@ fn lower_document<'w>(
     lowering.schemes = security::schemes(&mut lowering);
     problem::compact::register(&mut lowering);
     let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
+    skipped::add_unread_operations(&mut lowering, &sites);
     let mut unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     unknown_selections.extend(operation::unknown_preferred_path(&lowering.options, &sites));
     let (selected, others) = lowering.options.selection.split(sites);
@@ -413,6 +416,7 @@ fn finish<'a>(
         faults::violations_used(&prepared, &mut diagnostics);
     }
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
+    lowering.skipped.report(lowering.resolver, &mut diagnostics);
     diagnostics.sort();
     let answers = prepared.all;
     let registry = lowering.notation.registry;

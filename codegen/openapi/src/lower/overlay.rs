@@ -1,49 +1,70 @@
 //! Actions of overlays, which the help of a diagnostic offers for a document that the user cannot
 //! edit.
+//!
+//! An action is only offered if it is right whatever the server does. Each function returns the
+//! actions for one change, or none if an overlay cannot reach the value.
 
-use counterpart_document::load::Workspace;
-use counterpart_formats::json_pointer::unescape;
-use counterpart_model::Origin;
+use counterpart_document::load::{Node, Workspace};
+use counterpart_model::{Literal, Origin};
 
-/// Completes an advice with the action that merges `update` into an object, if there is one.
-pub(super) fn with_update(
-    advice: &str,
-    workspace: &Workspace,
-    object: &Origin,
-    update: &str,
-) -> String {
-    match target(workspace, object) {
-        Some(path) => {
-            format!("{advice}; in an overlay: `{{ target: {path:?}, update: {update} }}`")
-        }
-        None => advice.to_owned(),
+/// The schema of a file.
+pub(super) const FILE: &str = "{ type: string, format: binary }";
+
+/// The `content` of a body that can be anything.
+pub(super) const ANY_CONTENT: &str = "{ '*/*': {} }";
+
+/// Merges a value into an object.
+pub(super) fn update(workspace: &Workspace, object: Node<'_>, value: &str) -> Vec<String> {
+    target(workspace, object).iter().map(|path| update_at(path, value)).collect()
+}
+
+/// Removes a property of an object, and then merges a value into the object. An update alone would
+/// keep the content of that property.
+pub(super) fn replace(workspace: &Workspace, property: Node<'_>, value: &str) -> Vec<String> {
+    let object = property.parent().and_then(|object| target(workspace, object));
+    match (target(workspace, property), object) {
+        (Some(property), Some(object)) => vec![remove_at(&property), update_at(&object, value)],
+        _ => Vec::new(),
     }
+}
+
+pub(super) fn remove(workspace: &Workspace, value: Node<'_>) -> Vec<String> {
+    target(workspace, value).iter().map(|path| remove_at(path)).collect()
+}
+
+/// The action that merges a value into all that a JSONPath selects.
+pub(super) fn update_at(path: &str, value: &str) -> String {
+    action(path, &format!("update: {value}"))
+}
+
+/// The action that removes all that a JSONPath selects.
+pub(super) fn remove_at(path: &str) -> String {
+    action(path, "remove: true")
+}
+
+/// A response that fits whatever the server sends.
+pub(super) fn any_response(workspace: &Workspace) -> String {
+    if workspace.is_converted() {
+        return "{ description: Unknown., schema: { type: file } }".to_owned();
+    }
+    format!("{{ description: Unknown., content: {ANY_CONTENT} }}")
+}
+
+/// The value of the document that a part of the model was made from.
+pub(super) fn node_at<'w>(workspace: &'w Workspace, origin: &Origin) -> Option<Node<'w>> {
+    workspace.document(origin.span.source)?.root().at(&origin.pointer)
 }
 
 /// The JSONPath of a value. `None` if it is in another file, which overlays do not change, or if
 /// its place in a document of Swagger 2.0 is unknown.
-pub(super) fn target(workspace: &Workspace, origin: &Origin) -> Option<String> {
-    let mut node = workspace.root();
-    if origin.span.source != node.source() {
+pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
+    if node.source() != workspace.root().source() {
         return None;
     }
 
-    let mut steps = Vec::new();
-    for token in origin.pointer.split('/').skip(1) {
-        let name = unescape(token);
-        let is_word = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
-            && name.starts_with(|letter: char| letter.is_ascii_alphabetic());
-        steps.push(if node.is_array() {
-            format!("[{name}]")
-        } else if is_word {
-            format!(".{name}")
-        } else {
-            format!("[{}]", quoted(&name))
-        });
-        node = node.step(&name)?;
-    }
-
-    let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
+    let outwards = std::iter::successors(Some(node), |inner| inner.parent());
+    let steps: Vec<String> = outwards.filter_map(step).collect();
+    let steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
     let steps = if workspace.is_converted() { in_swagger(&steps)? } else { steps };
     Some(format!("${}", steps.concat()))
 }
@@ -51,6 +72,32 @@ pub(super) fn target(workspace: &Workspace, origin: &Origin) -> Option<String> {
 /// A string in the syntax of JSONPath.
 pub(super) fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\\', r"\\").replace('\'', r"\'"))
+}
+
+fn action(path: &str, change: &str) -> String {
+    let path = Literal::String(path.to_owned()).to_json();
+    // A backtick would end the action in the help. Only strings in double quotes can have one.
+    format!("{{ target: {path}, {change} }}").replace('`', r"\u0060")
+}
+
+/// The step from its parent to a value. Items are selected by their names if possible, since other
+/// actions and new versions of the document move them.
+fn step(node: Node<'_>) -> Option<String> {
+    let parent = node.parent()?;
+    if let Some(name) = node.key() {
+        let is_word = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+            && name.starts_with(|letter: char| letter.is_ascii_alphabetic());
+        return Some(if is_word { format!(".{name}") } else { format!("[{}]", quoted(name)) });
+    }
+    if let Some(text) = node.as_str() {
+        return Some(format!("[?@ == {}]", quoted(text)));
+    }
+
+    let text = |key: &str| node.get(key).and_then(Node::as_str).map(quoted);
+    match (text("name"), text("in")) {
+        (Some(name), Some(place)) => Some(format!("[?@.name == {name} && @.in == {place}]")),
+        _ => parent.items().position(|item| item == node).map(|index| format!("[{index}]")),
+    }
 }
 
 /// Overlays apply before the conversion, which moves schemas.
@@ -63,8 +110,10 @@ fn in_swagger<'s>(steps: &[&'s str]) -> Option<Vec<&'s str>> {
         [".paths", path, method, ".responses", status, ".content", _, rest @ ..] => {
             Some([&[".paths", *path, *method, ".responses", *status], rest].concat())
         }
-        [".components", ".parameters"] => Some(vec![".parameters"]),
-        [".paths", _, ".parameters"] | [".paths", _, _, ".parameters"] => Some(steps.to_vec()),
+        [".components", ".parameters", name] => Some(vec![".parameters", *name]),
+        [".paths", _, _] | [".paths", _, ".parameters", _] | [".paths", _, _, ".parameters", _] => {
+            Some(steps.to_vec())
+        }
         _ => None,
     }
 }

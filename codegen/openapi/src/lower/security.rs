@@ -3,7 +3,7 @@
 use super::context::{Lowering, Reported, docs, origin};
 use super::names::fields;
 use super::operation::Site;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
     Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security,
@@ -13,7 +13,7 @@ use counterpart_model::{
 pub(super) struct Schemes {
     pub(super) all: Vec<Scheme>,
     /// Names of schemes that are not supported, which are already reported.
-    unsupported: Vec<String>,
+    unsupported: Vec<(String, Span)>,
 }
 
 const SCHEME: &[&str] = &[
@@ -49,7 +49,7 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
                     flows,
                 });
             }
-            Err(Reported) => schemes.unsupported.push(name.to_owned()),
+            Err(Reported) => schemes.unsupported.push((name.to_owned(), node.place())),
         }
     }
     let names = fields(schemes.all.iter().map(|scheme| scheme.name.wire.as_str()));
@@ -164,8 +164,11 @@ fn alternative<'a>(
     for member in node.members() {
         let at = lowering.schemes.all.iter().position(|scheme| scheme.name.wire == member.name);
         let Some(id) = at.and_then(|at| u32::try_from(at).ok()).map(SchemeId) else {
-            if !lowering.schemes.unsupported.iter().any(|name| name == member.name) {
-                lowering.diagnostics.push(
+            let mut unsupported = lowering.schemes.unsupported.iter();
+            if let Some((_, place)) = unsupported.find(|(name, _)| name == member.name) {
+                lowering.skipped.causes.push(*place);
+            } else {
+                lowering.report(
                     Diagnostic::skipped(
                         codes::operation::SECURITY_UNKNOWN,
                         format!("undefined security scheme `{}`", member.name),

@@ -45,9 +45,7 @@ fn lower(document: &Value, actions: &[&str]) -> (Contract, Vec<Diagnostic>) {
 
 /// The model after the overlays of the diagnostics, which must leave none.
 fn remedied(document: &Value, diagnostics: &[Diagnostic]) -> Contract {
-    let helps = diagnostics.iter().map(|diagnostic| diagnostic.help.as_deref().unwrap());
-    let actions = helps.map(|help| help.split_once("in an overlay: `").unwrap().1);
-    let actions: Vec<&str> = actions.map(|action| action.trim_end_matches('`')).collect();
+    let actions: Vec<&str> = diagnostics.iter().flat_map(Diagnostic::actions).collect();
     let (contract, left) = lower(document, &actions);
     assert!(left.is_empty(), "{document}\n{actions:?}\n{left:?}");
     contract
@@ -315,7 +313,7 @@ fn a_download_of_swagger_has_bytes_after_the_overlay() {
 }
 
 #[test]
-fn an_operation_is_generated_after_its_parameter_is_removed() {
+fn an_operation_is_generated_with_its_nested_parameter_as_a_string() {
     let schema = json!({ "type": "array", "items": { "properties": { "key": {} } } });
     let parameter = json!({ "name": "all", "in": "query", "schema": schema });
     for entry in [parameter.clone(), json!({ "$ref": "#/components/parameters/All" })] {
@@ -323,7 +321,13 @@ fn an_operation_is_generated_after_its_parameter_is_removed() {
         let mut document = with_operation(&operation, &json!({}));
         document["components"]["parameters"] = json!({ "All": parameter });
         document["paths"]["/other"] = json!({ "get": { "responses": no_content() } });
-        assert_eq!(remedied(&document, &lower(&document, &[]).1).operations.len(), 2);
+        let contract = remedied(&document, &lower(&document, &[]).1);
+        let parameters: Vec<_> =
+            contract.operations.iter().flat_map(|one| &one.parameters).collect();
+        assert!(
+            matches!(parameters[..], [only] if matches!(only.ty, Type::Text(_))),
+            "{parameters:?}"
+        );
     }
 }
 
@@ -331,4 +335,10 @@ fn an_operation_is_generated_after_its_parameter_is_removed() {
 fn a_string_under_a_range_of_media_types_is_reported() {
     let path = counterpart_test_support::root().join("tests/toolkit/diagnostics/CP1549.yaml");
     crate::check("string_under_range", &std::fs::read_to_string(path).unwrap());
+}
+
+#[test]
+fn a_part_with_binary_encoding_is_reported() {
+    let path = counterpart_test_support::root().join("tests/toolkit/diagnostics/CP1580.yaml");
+    crate::check("binary_encoding", &std::fs::read_to_string(path).unwrap());
 }

@@ -194,7 +194,9 @@ fn with_options(fixture: &Fixture) -> Option<Build> {
         Some(build.sides(Sides::Client).pages(PageRule::cursor("cursor", "/next")))
     } else if fixture.code == codes::lint::NULL_NOT_SENT.id {
         Some(build.interface(Interface::V3))
-    } else if fixture.code == codes::lint::TOLERANCE_LIMIT.id {
+    } else if [codes::lint::TOLERANCE_LIMIT.id, codes::lower::ODATA_TYPE.id]
+        .contains(&&*fixture.code)
+    {
         Some(build.sides(Sides::Client).tolerant())
     } else if fixture.code == codes::lint::SECRET_IN_ALIAS.id {
         Some(build.sides(Sides::Client).schema_type("Pin", "String"))

@@ -47,6 +47,7 @@ mod plain;
 #[cfg(feature = "full")]
 mod readme;
 mod renamed_items;
+mod repaired;
 #[cfg(feature = "full")]
 mod rest_service;
 mod rustfmt;

@@ -1,11 +1,11 @@
 //! Reports content that can be a file, although its type is not one for bytes. Another type would
 //! break programs, so the help has the change that leads to it.
 
+use super::super::conjuncts::Property;
 use super::super::context::Lowering;
 use super::super::overlay;
-use super::super::schema::origin;
 use super::media::{Medium, is_text};
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::{Node, Version};
 use std::collections::HashSet;
 
@@ -16,10 +16,15 @@ pub(super) fn report_alternative<'a>(lowering: &mut Lowering<'a>, subject: &str,
     while let Some(next) = waiting.pop() {
         if lowering.is_binary(next) {
             let message = format!("{subject} can be a file, but its type cannot hold one");
-            let help = help(lowering, schema, "to send and receive bytes, describe it as a file");
-            let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message);
-            let warning = warning.at(next.place(), "read as a string").help(help);
-            lowering.diagnostics.push(warning);
+            let actions = if has_only_strings(lowering, schema) {
+                as_file(lowering, schema)
+            } else {
+                Vec::new()
+            };
+            let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message)
+                .at(next.place(), "read as a string")
+                .help_with_actions("to send and receive bytes, describe it as a file", &actions);
+            lowering.report_loss(LossKind::File, schema, warning);
             return;
         }
         for conjunct in lowering.conjuncts(next) {
@@ -44,17 +49,69 @@ pub(super) fn report_range<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 
     }
 
     let advice = "name the media type, or describe the body as a file to get its bytes";
-    let help = help(lowering, schema, advice);
     let message = format!("{subject} is read and written as a JSON string");
-    let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message);
-    lowering.diagnostics.push(warning.at(schema.place(), "a file is no valid value").help(help));
+    let warning = Diagnostic::warning(codes::operation::UNHELD_FILE, message)
+        .at(schema.place(), "a file is no valid value")
+        .help_with_actions(advice, &as_file(lowering, schema));
+    lowering.report_loss(LossKind::File, schema, warning);
 }
 
-fn help<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>, advice: &str) -> String {
-    // OpenAPI 3.0 ignores keywords next to `$ref`.
-    let referred = lowering.conjuncts(schema).first().copied();
-    let target =
-        referred.filter(|_| lowering.resolver.version() == Version::V3_0).unwrap_or(schema);
+/// Reports a part that is text although its `contentEncoding` allows any bytes. For a list,
+/// `schema` is that of its items.
+pub(super) fn report_encoding<'a>(
+    lowering: &mut Lowering<'a>,
+    part: &Property<'a>,
+    schema: Node<'a>,
+) {
+    let alternatives = lowering.alternatives(schema);
+    let mut encodings =
+        alternatives.iter().filter_map(|one| lowering.keyword(*one, "contentEncoding"));
+    let Some(encoding) = encodings.find(|encoding| is_word_binary(*encoding)) else { return };
+
+    let actions = if !has_only_strings(lowering, schema) {
+        Vec::new()
+    } else if encoding.parent() == Some(part.schema) && encoding.source() == lowering.root.source()
+    {
+        // A document with this habit has it in every upload.
+        let written = overlay::quoted(encoding.as_str().unwrap_or_default());
+        let all = format!("$..properties[?@.contentEncoding == {written}]");
+        vec![overlay::update_at(&all, "{ format: binary }")]
+    } else {
+        as_file(lowering, schema)
+    };
+    let message = format!("part `{}` has `contentEncoding: binary`, but is text", part.name);
+    let warning = Diagnostic::warning(codes::operation::BINARY_ENCODING, message)
+        .at(encoding.place(), "a file that is not UTF-8 can be neither sent nor received")
+        .help_with_actions("add `format: binary`", &actions);
+    lowering.report_loss(LossKind::File, part.schema, warning);
+}
+
+/// Returns true if a schema itself has `binary` as its `format` or `contentEncoding`.
+pub(super) fn has_binary_keyword(schema: Node<'_>) -> bool {
+    ["format", "contentEncoding"]
+        .into_iter()
+        .filter_map(|name| schema.get(name))
+        .any(is_word_binary)
+}
+
+fn is_word_binary(value: Node<'_>) -> bool {
+    value.as_str().is_some_and(|text| text.eq_ignore_ascii_case("binary"))
+}
+
+/// Returns true if a file can hold each alternative of a schema. An object or a list would be lost.
+fn has_only_strings<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> bool {
+    lowering.alternatives(schema).into_iter().all(|one| match lowering.type_besides_null(one) {
+        Some(ty) => ty == "string",
+        None => lowering.is_binary(one) || lowering.keyword(one, "contentEncoding").is_some(),
+    })
+}
+
+/// The actions that make a schema that of a file.
+fn as_file(lowering: &Lowering<'_>, schema: Node<'_>) -> Vec<String> {
     let workspace = lowering.resolver.workspace();
-    overlay::with_update(advice, workspace, &origin(target), "{ type: string, format: binary }")
+    // OpenAPI 3.0 ignores keywords next to `$ref`, and other schemas may share the target.
+    match schema.get("$ref").filter(|_| lowering.resolver.version() == Version::V3_0) {
+        Some(reference) => overlay::replace(workspace, reference, overlay::FILE),
+        None => overlay::update(workspace, schema, overlay::FILE),
+    }
 }

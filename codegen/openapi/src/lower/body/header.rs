@@ -2,9 +2,10 @@
 
 use super::super::context::{Lowering, Reported, resolved_docs};
 use super::super::names::{Claim, Scope, snake};
+use super::super::overlay;
 use super::super::parameter::{kind::kind, style};
 use super::super::schema::Hint;
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
     Direction, Enum, HeaderField, Name, ParameterStyle, Presence, Shape, Text, Type,
@@ -146,12 +147,19 @@ fn dropped(
     name: &str,
     why: &str,
 ) -> Option<HeaderField> {
-    lowering.diagnostics.push(
-        Diagnostic::unsupported(
-            codes::operation::HEADER_RESERVED,
-            format!("header `{name}` is ignored: {why}"),
-        )
-        .at(node.place(), "no effect"),
-    );
+    let message = format!("header `{name}` is ignored: {why}");
+    let diagnostic = Diagnostic::unsupported(codes::operation::HEADER_RESERVED, message)
+        .at(node.place(), "no effect");
+    if name.eq_ignore_ascii_case("content-type") {
+        lowering.diagnostics.push(diagnostic);
+        return None;
+    }
+
+    let workspace = lowering.resolver.workspace();
+    let as_text = format!("{{ {name:?}: {{ schema: {{ type: string }} }} }}");
+    let actions = overlay::replace(workspace, node, &as_text);
+    let diagnostic = diagnostic.help_with_actions("make it a string to get its text", &actions);
+    let name = format!("{}.{name}", workspace.name_of(node));
+    lowering.diagnostics.push_loss(LossKind::Field, name, diagnostic);
     None
 }

@@ -3,10 +3,12 @@
 use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family, words};
 use super::super::names::{Claim, Scope, pascal};
+use super::super::overlay;
 use super::super::parameter::kind::{is_scalar, kind};
 use super::super::schema::Hint;
+use super::super::skipped::Repair;
 use super::{events, files, form, multipart, synonyms, xml};
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::{Member, Node};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Direction, Media, Text, Type};
@@ -68,7 +70,9 @@ fn lower_each<'a>(
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
     let several = members.len() > 1;
+    let earlier_causes = lowering.skipped.causes.len();
     let mut media = Vec::new();
+    let mut skipped = Vec::new();
     for member in members {
         if member.name.starts_with("x-") && !member.name.contains('/') {
             continue;
@@ -88,8 +92,25 @@ fn lower_each<'a>(
                 && multipart::refuses_other_parts(lowering, &medium);
             let media_type = member.name.to_owned();
             media.push(Media { media_type, rust, content, ends_with_done, refuses_other_parts });
+        } else {
+            skipped.push((member.name, node));
         }
     }
+    if media.is_empty() {
+        // One media type is enough to get the operation back.
+        let repair = skipped
+            .iter()
+            .find_map(|(name, node)| Some((node.place(), untyped(lowering, name, *node)?)));
+        lowering.skipped.repairs.extend(repair);
+    } else {
+        lowering.skipped.causes.truncate(earlier_causes);
+        // The other media types have the same values, but cannot have the files of an upload.
+        for (_, node) in skipped.iter().filter(|(name, _)| name.starts_with("multipart/")) {
+            let name = lowering.resolver.workspace().name_of(*node);
+            lowering.skipped.add(LossKind::Body, name, vec![node.place()]);
+        }
+    }
+
     // `Json`, or `ApplicationJsonCharsetUtf8` if there are several kinds of JSON.
     let claim = |media: &Media| {
         Claim::identifier(&media.rust).or(pascal(&media.media_type)).ordered_by(&media.media_type)
@@ -97,6 +118,31 @@ fn lower_each<'a>(
     let names = Scope::new().assign(&media.iter().map(claim).collect::<Vec<_>>());
     media.iter_mut().zip(names).for_each(|(media, rust)| media.rust = rust);
     if media.is_empty() && !members.is_empty() { Err(Reported) } else { Ok(media) }
+}
+
+/// The repair that replaces a skipped media type with content that the caller reads and writes.
+fn untyped(lowering: &Lowering<'_>, name: &str, node: Node<'_>) -> Option<Repair> {
+    let workspace = lowering.resolver.workspace();
+    let Some(essence) = essence(name) else {
+        let actions = overlay::replace(workspace, node, overlay::ANY_CONTENT);
+        return Some(("correct the media type, or handle the body as bytes", actions));
+    };
+    let (advice, schema) = match family(&essence) {
+        Family::Xml => ("change the schema, or handle the body as bytes", overlay::FILE),
+        // With `encoding`, a single field is the cause, and the others would lose their types.
+        Family::Form if node.get("encoding").is_none() => (
+            "describe the fields as `properties` of an object, or allow any fields",
+            "{ type: object, additionalProperties: { type: string } }",
+        ),
+        _ => return None,
+    };
+
+    let update = format!("{{ schema: {schema} }}");
+    let actions = match node.get("schema") {
+        Some(old) => overlay::replace(workspace, old, &update),
+        None => overlay::update(workspace, node, &update),
+    };
+    Some((advice, actions))
 }
 
 fn content_of<'a>(

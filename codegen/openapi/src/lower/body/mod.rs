@@ -6,15 +6,16 @@ mod form;
 pub(super) mod header;
 pub(super) mod media;
 mod multipart;
+mod parts;
 mod synonyms;
 mod xml;
 
 use super::context::{Lowering, Reported, origin, resolved_docs};
 use super::operation::Site;
 use super::parameter;
-use super::schema::Hint;
-use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_document::load::Version;
+use super::schema::{Hint, literal};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_document::load::{Node, Version};
 use counterpart_model::{Direction, Method, RequestBody};
 
 const REQUEST_BODY: &[&str] = &["description", "content", "required", "$ref", "summary"];
@@ -31,12 +32,7 @@ pub(super) fn lower<'a>(
 ) -> Result<Option<RequestBody>, Reported> {
     let Some(reference) = site.operation.get("requestBody") else { return Ok(None) };
     if is_ignored(lowering, site) {
-        let message = format!("request body of `{}` is ignored", site.method.as_str());
-        lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::BODY_IGNORED, message)
-                .at(reference.place(), "not allowed in OpenAPI 3.0")
-                .help("use another method, or OpenAPI 3.1"),
-        );
+        report_ignored(lowering, site, reference);
         return Ok(None);
     }
     let resolved = lowering.follow(reference).ok_or(Reported)?;
@@ -65,4 +61,24 @@ pub(super) fn lower<'a>(
         required: lowering.flag(node, "required", false),
         media,
     }))
+}
+
+/// Reports an ignored body. It is no loss if it is empty, or if a `POST` to the same path has the
+/// same one.
+fn report_ignored(lowering: &mut Lowering<'_>, site: &Site<'_>, body: Node<'_>) {
+    let message = format!("request body of `{}` is ignored", site.method.as_str());
+    let diagnostic = Diagnostic::unsupported(codes::operation::BODY_IGNORED, message)
+        .at(body.place(), "not allowed in OpenAPI 3.0")
+        .help("use another method, or OpenAPI 3.1");
+
+    let is_empty = body.get("content").is_some_and(|content| {
+        let mut media = content.members();
+        media.all(|medium| medium.value.at("/schema/properties").is_some_and(Node::is_empty))
+    });
+    let mut posted = site.path_item.iter().filter_map(|item| item.at("/post/requestBody"));
+    if is_empty || posted.any(|other| literal(other) == literal(body)) {
+        lowering.diagnostics.push(diagnostic);
+    } else {
+        lowering.report_loss(LossKind::Body, body, diagnostic);
+    }
 }

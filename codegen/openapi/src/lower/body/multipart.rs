@@ -7,7 +7,7 @@ use super::super::names::fields;
 use super::super::parameter::kind::{is_scalar, json_kind, kind};
 use super::form::{encodings, unused_members};
 use super::media::Medium;
-use super::{files, header};
+use super::{files, header, parts};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
@@ -23,6 +23,9 @@ pub(super) fn content<'a>(
     }
     let properties =
         medium.node.get("schema").map(|schema| lowering.properties(schema)).unwrap_or_default();
+    let names: Vec<&str> = properties.iter().map(|property| property.name).collect();
+    let listing = medium.node.get("schema").map(|schema| parts::listing(lowering, schema, &names));
+    let listing = listing.unwrap_or_default();
     if properties.is_empty() {
         return Err(lowering.report(
             Diagnostic::skipped(
@@ -30,13 +33,12 @@ pub(super) fn content<'a>(
                 format!("schema of `{}` has no parts", medium.name),
             )
             .at(medium.node.place(), "the media type is skipped")
-            .help("describe the parts as `properties` of an object"),
+            .help_with_actions("describe the parts as `properties` of an object", &listing),
         ));
     }
     across(lowering, medium);
-    let names: Vec<&str> = properties.iter().map(|property| property.name).collect();
     if let Some(schema) = medium.node.get("schema") {
-        lowering.schemas.note_parts(schema, &names);
+        lowering.schemas.note_parts(schema, &names, listing);
     }
     let encodings = encodings(lowering, medium, &names);
     let mut parts = Vec::new();
@@ -178,6 +180,7 @@ fn part<'a>(
     };
     let (media_type, content) = part_content(lowering, medium, property.name, schema, declared)?;
     if content != Content::Bytes {
+        files::report_encoding(lowering, property, schema);
         files::report_alternative(lowering, &format!("part `{}`", property.name), schema);
     }
     let json_kind = match &content {

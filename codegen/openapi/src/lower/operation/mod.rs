@@ -15,11 +15,11 @@ use super::context::{Lowering, Reported, docs};
 use super::policy;
 use super::problem;
 use super::x_counterpart::{self, OperationNotation};
-use super::{body, parameter, security};
-use counterpart_diagnostic::{Diagnostic, codes};
+use super::{body, overlay, parameter, security, skipped};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
-use counterpart_model::{Operation, Policy, ServiceId};
+use counterpart_model::{Method, Operation, Policy, ServiceId};
 
 const OPERATION: &[&str] = &[
     "tags",
@@ -57,6 +57,15 @@ pub(super) fn lower<'a>(
     lowering: &mut Lowering<'a>,
     site: &Site<'a>,
 ) -> Result<Draft<'a>, Reported> {
+    lowering.skipped.causes.clear();
+    draft(lowering, site).inspect_err(|Reported| {
+        let causes = std::mem::take(&mut lowering.skipped.causes);
+        let name = skipped::operation_name(site.operation, site.method.as_str(), site.path);
+        lowering.skipped.add(LossKind::Operation, name, causes);
+    })
+}
+
+fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, Reported> {
     let node = site.operation;
     lowering.known(node, "an operation", OPERATION);
     lowering.known_aside(node);
@@ -77,13 +86,7 @@ pub(super) fn lower<'a>(
     }
     answers.errors.sort_by_key(|case| case.status);
     if answers.responses.is_empty() {
-        lowering.diagnostics.push(
-            Diagnostic::warning(
-                codes::operation::NO_SUCCESS,
-                format!("`{}` has no successful response", site.names.wire),
-            )
-            .at(node.place(), "every call fails"),
-        );
+        report_no_success(lowering, site);
     }
     let tags = lowering.list(node, "tags");
     let tag = tags.first().copied().and_then(Node::as_str);
@@ -111,6 +114,23 @@ pub(super) fn lower<'a>(
     };
     let pending = policy::lower(lowering, site, notation.as_ref(), &mut operation);
     Ok(Draft { operation, notation, pending, tag, is_webhook })
+}
+
+fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
+    let workspace = lowering.resolver.workspace();
+    let response = if site.method == Method::Head || site.webhook.is_some() {
+        "{ description: Unknown. }".to_owned()
+    } else {
+        overlay::any_response(workspace)
+    };
+    let update = format!("{{ responses: {{ 2XX: {response} }} }}");
+    let actions = overlay::update(workspace, site.operation, &update);
+
+    let message = format!("`{}` has no successful response", site.names.wire);
+    let warning = Diagnostic::warning(codes::operation::NO_SUCCESS, message)
+        .at(site.operation.place(), "every call fails")
+        .help_with_actions("describe the response, or accept any", &actions);
+    lowering.report_loss(LossKind::Success, site.operation, warning);
 }
 
 fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<OperationNotation<'a>> {

@@ -283,12 +283,9 @@ fn schema_form<'a>(
     let named = lowering.text(node, "style");
     let explode = node.get("explode").and_then(Node::as_bool);
     let Some(style) = style::style(written.place, named, explode) else {
-        let style = named.unwrap_or_default();
-        return Err(styleless(
-            lowering,
-            written,
-            &format!("`style: {style}` is not allowed for its location"),
-        ));
+        let why = format!("`style: {}` is not allowed for its location", named.unwrap_or_default());
+        let help = "name the style that the server reads, or remove `style` for the default";
+        return Err(lowering.report(unserializable(written, &why).help(help)));
     };
     let kind = match kind::kind(&lowering.schemas, &ty) {
         Ok(kind) => kind::with_words(&lowering.schemas, &style, &ty, kind),
@@ -317,42 +314,38 @@ fn schema_form<'a>(
 }
 
 fn styleless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> Reported {
-    let help = if lowering.is_swagger() {
-        "give it `type: string`, and write its text in your code"
+    let advice = if lowering.is_swagger() {
+        AS_STRING.to_owned()
     } else {
-        "send it as JSON, with `content: { application/json: … }`"
-    };
-    let help = match removal(lowering, written) {
-        Some(target) => format!(
-            "{help}; or do without it, in an overlay: `{{ target: {target:?}, remove: true }}`"
-        ),
-        None => help.to_owned(),
-    };
-    lowering.report(
-        Diagnostic::skipped(
-            codes::operation::PARAMETER_STYLE,
-            format!("parameter `{}` cannot be serialized: {why}", written.name),
+        format!(
+            "if the server reads JSON, use `content: {{ application/json: … }}`; or {AS_STRING}"
         )
-        .at(written.origin.span, "the operation is skipped")
-        .help(help),
-    )
+    };
+    let actions = as_string(lowering, written, "schema");
+    lowering.report(unserializable(written, why).help_with_actions(&advice, &actions))
 }
 
-/// The JSONPath of the entries that declare a parameter, if requests are valid without it.
-fn removal(lowering: &Lowering<'_>, written: &Written<'_>) -> Option<String> {
-    let is_required = written.node.get("required").and_then(Node::as_bool) == Some(true);
-    let list = written.node.parent().filter(|_| !is_required && written.place != Place::Path)?;
+fn unserializable(written: &Written<'_>, why: &str) -> Diagnostic {
+    let message = format!("parameter `{}` cannot be serialized: {why}", written.name);
+    Diagnostic::skipped(codes::operation::PARAMETER_STYLE, message)
+        .at(written.origin.span, "the operation is skipped")
+}
+
+const AS_STRING: &str = "make it a string, and write its text in your code";
+
+/// The actions that give a parameter a string in place of its `schema` or `content`.
+fn as_string(lowering: &Lowering<'_>, written: &Written<'_>, keyword: &str) -> Vec<String> {
     let workspace = lowering.resolver.workspace();
-    let path = overlay::target(workspace, &origin(list))?;
-    if list.is_array() {
-        return Some(format!("{path}[?@.name == {}]", overlay::quoted(written.name)));
+    let Some(path) = overlay::target(workspace, written.node) else { return Vec::new() };
+    let removal = overlay::remove_at(&format!("{path}.{keyword}"));
+    if !lowering.is_swagger() {
+        return vec![removal, overlay::update_at(&path, "{ schema: { type: string } }")];
     }
 
-    // Without the component, the references to it would be errors.
-    let pointer = written.origin.pointer.as_str();
-    let in_swagger = pointer.strip_prefix("/components").filter(|_| lowering.is_swagger());
-    let reference = overlay::quoted(&format!("#{}", in_swagger.unwrap_or(pointer)));
-    Some(format!("$.paths..parameters[?@['$ref'] == {reference}]"))
+    // A `schema` that the conversion has made of `type` has only that word as its text.
+    let is_written = written.node.get(keyword).is_some_and(|old| old.written().contains(':'));
+    let update = overlay::update_at(&path, "{ type: string }");
+    is_written.then_some(removal).into_iter().chain([update]).collect()
 }
 
 fn content_form<'a>(
@@ -373,12 +366,14 @@ fn content_form<'a>(
 }
 
 fn contentless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) -> Reported {
+    let actions = as_string(lowering, written, "content");
     lowering.report(
         Diagnostic::skipped(
             codes::operation::PARAMETER_CONTENT,
             format!("unsupported `content` of parameter `{}`: {why}", written.name),
         )
-        .at(written.origin.span, "the operation is skipped"),
+        .at(written.origin.span, "the operation is skipped")
+        .help_with_actions(AS_STRING, &actions),
     )
 }
 

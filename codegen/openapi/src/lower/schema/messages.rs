@@ -5,12 +5,18 @@ use super::reading::facts::Facts;
 use super::reading::keywords::Keyword;
 use super::reading::type_set::TypeSet;
 use super::reading::values::quoted;
+use crate::lower::overlay;
 use crate::lower::pattern::Failure;
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes, nearest_name};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::Literal;
 
 impl<'a> SchemaReader<'a> {
+    /// Reports once that generated code lacks something of the schema around a value.
+    pub(super) fn report_loss(&mut self, kind: LossKind, node: Node<'a>, diagnostic: Diagnostic) {
+        self.report.push_loss(node, kind, self.resolver.workspace().name_of(node), diagnostic);
+    }
+
     pub(super) fn report_not_a_schema(&mut self, node: Node<'a>) {
         self.report.untyped.insert(node.identity());
         if self.schemas_reference() == Some(node) {
@@ -227,6 +233,39 @@ impl<'a> SchemaReader<'a> {
         });
     }
 
+    /// Reports the `format` of a string that Kubernetes also sends as an integer.
+    pub(super) fn report_int_or_string(&mut self, format: Node<'a>) {
+        let Some(schema) = format.parent() else { return };
+        let Some(types) = schema.get("type") else { return };
+        let has_integers = |schema: Node<'a>| {
+            let mut names = schema.get("type").into_iter().flat_map(|all| all.items().chain([all]));
+            names.any(|name| matches!(name.as_str(), Some("integer" | "number")))
+        };
+        // A parameter is text in any case, and a union can have another variant for integers.
+        let is_covered = schema.parent().is_some_and(|outer| {
+            outer.get("in").is_some_and(|place| place.as_str().is_some())
+                || outer.items().any(has_integers)
+        });
+        if is_covered || has_integers(schema) {
+            return;
+        }
+
+        let workspace = self.resolver.workspace();
+        let actions = if self.version == Version::V3_0 && !workspace.is_converted() {
+            overlay::replace(workspace, types, "{ anyOf: [{ type: integer }, { type: string }] }")
+        } else if types.is_array() {
+            // An update appends to a list.
+            overlay::update(workspace, schema, "{ type: [integer] }")
+        } else {
+            overlay::update(workspace, schema, "{ type: [integer, string] }")
+        };
+        let message = "`format: int-or-string` allows integers, but the type is a string";
+        let warning = Diagnostic::warning(codes::INT_OR_STRING, message)
+            .at(format.place(), "an integer can be neither read nor sent")
+            .help_with_actions("allow both types", &actions);
+        self.report_loss(LossKind::Values, format, warning);
+    }
+
     pub(super) fn report_pattern(&mut self, node: Node<'a>, ecma: &str, failure: &Failure) {
         let diagnostic = failure.diagnostic(ecma);
         if self.is_tolerant_client {
@@ -273,7 +312,8 @@ impl<'a> SchemaReader<'a> {
         if let Some(other) = other {
             diagnostic = diagnostic.at(other.place(), "contradicts this one");
         }
-        self.report.push_once(
+        self.report_loss(
+            LossKind::Type,
             node,
             diagnostic.help(
                 "make one of them less strict; if a value may satisfy only one of them, use \
@@ -296,7 +336,8 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_empty_union(&mut self, variants: Node<'a>, keyword: Keyword) {
-        self.report.push_once(
+        self.report_loss(
+            LossKind::Type,
             variants,
             Diagnostic::warning(
                 codes::EMPTY_UNION,

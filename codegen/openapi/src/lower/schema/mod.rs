@@ -188,6 +188,9 @@ impl<'a> Schemas<'a> {
         let ty = self.lower_all(&vec![schema], hint);
         self.settle();
         self.roots.push((ty.clone(), direction));
+        if direction.response {
+            self.declarations.responses.push((schema, ty.clone()));
+        }
         ty
     }
 

@@ -2,7 +2,7 @@
 
 use super::super::Schemas;
 use super::walk::{children, references};
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_model::{Definition, Presence, Shape, Type, TypeId, Types};
 
 pub(super) fn report(schemas: &mut Schemas<'_>) {
@@ -18,11 +18,11 @@ pub(super) fn report(schemas: &mut Schemas<'_>) {
         if let Some(member) = endless_member(definition, &finite) {
             diagnostic = diagnostic.at(member, "this required property never ends");
         }
-        schemas
-            .reader
-            .report
-            .diagnostics()
-            .push(diagnostic.help("make the property optional, or allow `null`"));
+        schemas.reader.report.diagnostics().push_loss(
+            LossKind::Type,
+            definition.name.wire.clone(),
+            diagnostic.help("make the property optional, or allow `null`"),
+        );
     }
 }
 

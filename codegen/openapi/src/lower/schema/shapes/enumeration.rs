@@ -6,7 +6,7 @@ use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{Facts, Value};
 use crate::lower::schema::reading::type_set::TypeSet;
 use crate::lower::schema::reading::values::{quoted, quoting_advice};
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_model::{Assertion, Docs, Enum, Literal, Shape, Type, Variant};
 
 impl<'a> SchemaReader<'a> {
@@ -52,6 +52,7 @@ impl<'a> SchemaReader<'a> {
             limits.iter_mut().for_each(|source| source.values = None);
         }
         let mut fitting = Vec::with_capacity(values.len());
+        let mut excluded = Vec::new();
         for value in values {
             let of_type = facts.types.meets(TypeSet::of(&value.literal));
             let fits =
@@ -66,26 +67,34 @@ impl<'a> SchemaReader<'a> {
                 );
                 let diagnostic = Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message)
                     .at(value.node.place(), "ignored");
-                self.report.push_once(value.node, diagnostic.help(advice));
+                excluded.push((value.node, diagnostic.help(advice)));
             } else if value.literal != Literal::Null {
-                self.report_impossible_value(
-                    &value,
-                    if of_type { "another keyword" } else { "`type`" },
-                );
+                let by = if of_type { "another keyword" } else { "`type`" };
+                excluded.push((value.node, impossible_value(&value, by)));
+            }
+        }
+
+        let has_no_value = fitting.iter().all(|value| value.literal == Literal::Null);
+        for (node, diagnostic) in excluded {
+            if has_no_value {
+                self.report_loss(LossKind::Type, node, diagnostic);
+            } else {
+                self.report.push_once(node, diagnostic);
             }
         }
         fitting
     }
 
     pub(crate) fn report_impossible_value(&mut self, value: &Value<'a>, by: &str) {
-        let message = format!("{} in `enum` is excluded by {by}", quoted(&value.literal));
-        self.report.push_once(
-            value.node,
-            Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message)
-                .at(value.node.place(), "ignored")
-                .help("correct the value, or the keyword that excludes it"),
-        );
+        self.report.push_once(value.node, impossible_value(value, by));
     }
+}
+
+fn impossible_value(value: &Value<'_>, by: &str) -> Diagnostic {
+    let message = format!("{} in `enum` is excluded by {by}", quoted(&value.literal));
+    Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message)
+        .at(value.node.place(), "ignored")
+        .help("correct the value, or the keyword that excludes it")
 }
 
 pub(crate) fn enum_of(values: &[Value<'_>]) -> Enum {

@@ -3,7 +3,7 @@
 use super::shape::LoweredSchema;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{End, Facts};
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Assertion, Bound, Integer, IntegerRepr, Number, OwnType, Type};
@@ -148,7 +148,8 @@ impl<'a> SchemaReader<'a> {
 
     pub(crate) fn report_empty_range(&mut self, facts: &Facts<'a>, reason: &str) {
         let Some(place) = facts.place() else { return };
-        self.report.push_once(
+        self.report_loss(
+            LossKind::Type,
             place,
             Diagnostic::warning(codes::EMPTY_RANGE, format!("{reason}, so no value is valid"))
                 .at(place.place(), "in this schema")

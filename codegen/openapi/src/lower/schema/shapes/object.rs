@@ -2,11 +2,12 @@
 
 use super::members::{FoundProperty, LoweredProperty, name_fields};
 use super::shape::LoweredSchema;
+use crate::lower::overlay;
 use crate::lower::schema::reading::facts::{All, Cover, Facts};
 use crate::lower::schema::reading::type_set::TypeSet;
 use crate::lower::schema::union::is_constraint;
 use crate::lower::schema::{Hint, SchemaReader, Schemas};
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes::lower as codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Additional, Assertion, Map, Object, PatternMembers, Shape, Text, Type};
 
@@ -113,11 +114,11 @@ impl<'a> Schemas<'a> {
                 LoweredProperty::Pin(pin) => object.pins.push(pin),
                 LoweredProperty::Member(member) => object.members.push(*member),
                 LoweredProperty::Never if found.required => {
-                    self.reader.report_impossible_property(&found);
+                    self.reader.report_impossible_property(facts, &found);
                     return LoweredSchema::never();
                 }
                 LoweredProperty::Never => {
-                    self.reader.report_impossible_property(&found);
+                    self.reader.report_impossible_property(facts, &found);
                     assertions.push(forbidden(found.name));
                 }
             }
@@ -228,8 +229,9 @@ impl<'a> SchemaReader<'a> {
         }
     }
 
-    fn report_impossible_property(&mut self, found: &FoundProperty<'a>) {
+    fn report_impossible_property(&mut self, facts: &Facts<'a>, found: &FoundProperty<'a>) {
         let mut diagnostic = match found.forbidden_by {
+            Some(closed) if is_undeclared(found) => self.undeclared(facts, found, closed),
             Some(closed) => Diagnostic::warning(
                 codes::CLOSED_PART,
                 format!("`{}` is forbidden by another schema in `allOf`", found.name),
@@ -248,8 +250,44 @@ impl<'a> SchemaReader<'a> {
         if found.required {
             diagnostic = diagnostic.note("the property is required, so no object is valid");
         }
-        self.report.push_once(found.node, diagnostic);
+        let kind = if found.required { LossKind::Type } else { LossKind::Field };
+        self.report_loss(kind, found.node, diagnostic);
     }
+
+    /// The warning about a name that is only in `required` of a closed object. Lowering stops at
+    /// the first one, so the actions remove the others too.
+    fn undeclared(
+        &mut self,
+        facts: &Facts<'a>,
+        found: &FoundProperty<'a>,
+        closed: Node<'a>,
+    ) -> Diagnostic {
+        let workspace = self.resolver.workspace();
+        let mut undeclared = self.members(facts);
+        undeclared.retain(is_undeclared);
+        let entries = facts.object.required.iter().filter(|entry| {
+            undeclared.iter().any(|property| entry.as_str() == Some(property.name))
+        });
+        // The other variants of a union may declare the property, and need the requirement.
+        let is_shared = !facts.decided.is_empty()
+            && found.node.parent().and_then(Node::parent) != closed.parent();
+        let entries = entries.filter(|_| !is_shared);
+        let actions: Vec<_> =
+            entries.flat_map(|entry| overlay::remove(workspace, *entry)).collect();
+
+        let owner = workspace.name_of(found.node);
+        let message =
+            format!("`{owner}` requires `{}`, but neither declares nor allows it", found.name);
+        Diagnostic::warning(codes::CLOSED_PART, message)
+            .at(found.node.place(), "this property")
+            .at(closed.place(), "forbids all properties that are not listed next to it")
+            .help_with_actions("declare the property, or remove it from `required`", &actions)
+    }
+}
+
+/// Returns true for a property of a closed object that only an item of `required` names.
+fn is_undeclared(found: &FoundProperty<'_>) -> bool {
+    found.forbidden_by.is_some() && found.node.key().is_none()
 }
 
 /// Forbids a property.

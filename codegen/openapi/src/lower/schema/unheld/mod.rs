@@ -10,11 +10,12 @@
 mod holder;
 mod one_way;
 mod properties;
+mod responses;
 
 use super::reading::facts::{All, Facts};
 use super::reading::keywords::Keyword;
 use super::{SchemaReader, Schemas, origin};
-use counterpart_diagnostic::{Diagnostic, Span};
+use counterpart_diagnostic::{Diagnostic, LossKind, Span};
 use counterpart_document::load::Node;
 use counterpart_model::{Additional, Direction, Object, Origin, Shape, Type};
 use one_way::IgnoredKeyword;
@@ -27,6 +28,10 @@ pub(super) struct Declarations<'a> {
     /// The schemas of each property that may have `readOnly` or `writeOnly` in a place where it has
     /// no effect, by the position of the property.
     one_way: HashMap<Span, All<'a>>,
+    /// The schemas that make a property `writeOnly`, by the position of the property.
+    write_only: HashMap<Span, All<'a>>,
+    /// The schemas of responses, with their types.
+    pub(super) responses: Vec<(Node<'a>, Type)>,
 }
 
 /// Keywords that a type was not made from, although they apply to its values.
@@ -36,11 +41,20 @@ struct Checked<'a> {
     origin: Origin,
     /// Properties that are held outside of the shape.
     held: Vec<String>,
+    /// For a multipart body, the actions of an overlay that list its other parts.
+    listing: Option<Vec<String>>,
+}
+
+/// A warning, and the names of what is lost.
+struct Lost {
+    kind: LossKind,
+    names: Vec<String>,
+    diagnostic: Diagnostic,
 }
 
 /// The result of the comparison.
 pub(super) struct Unheld {
-    properties: Vec<Diagnostic>,
+    lost: Vec<Lost>,
     keywords: Vec<IgnoredKeyword>,
 }
 
@@ -62,11 +76,17 @@ impl<'a> Schemas<'a> {
     /// Records keywords that apply to a shape which was made without them.
     pub(super) fn note_beside(&mut self, keywords: Facts<'a>, shape: Shape, at: Option<Node<'a>>) {
         let origin = origin(at.unwrap_or(self.reader.root));
-        self.declarations.checked.push(Checked { keywords, shape, origin, held: Vec::new() });
+        self.declarations.checked.push(Checked {
+            keywords,
+            shape,
+            origin,
+            held: Vec::new(),
+            listing: None,
+        });
     }
 
     /// Records the schema of a multipart body, which has a field for each of these parts.
-    pub(crate) fn note_parts(&mut self, schema: Node<'a>, parts: &[&str]) {
+    pub(crate) fn note_parts(&mut self, schema: Node<'a>, parts: &[&str], listing: Vec<String>) {
         let facts = self.reader.silently(|reader| reader.facts(schema));
         let object = Object {
             members: Vec::new(),
@@ -80,26 +100,37 @@ impl<'a> Schemas<'a> {
         self.declarations.checked.push(Checked {
             keywords: Facts::clone(&facts),
             shape: Shape::Object(object),
-            origin: origin(facts.place().unwrap_or(schema)),
+            origin: origin(schema),
+            listing: Some(listing),
             held: parts.iter().map(|name| (*name).to_owned()).collect(),
         });
     }
 
-    /// Records a property, unless its own keywords alone decide its direction.
+    /// Records a property, if it has `writeOnly` or may have a direction without effect.
     pub(super) fn note_property(&mut self, node: Node<'a>, all: &All<'a>, facts: &Facts<'a>) {
+        let inner = one_way::inner_schemas(facts);
+        let is_marked =
+            |schema: &Node<'a>| schema.get("writeOnly").and_then(Node::as_bool) == Some(true);
+        // A keyword that is repeated outside a union, as its diagnostic advises, is no mistake.
+        if facts.notes.write_only && !inner.iter().any(is_marked) {
+            let marked = facts.sources.iter().copied().filter(is_marked).collect();
+            note_schemas(&mut self.declarations.write_only, node.place(), &marked);
+        }
+
         let is_contradictory = facts.notes.read_only && facts.notes.write_only;
-        if is_contradictory || !one_way::inner_schemas(facts).is_empty() {
+        if is_contradictory || !inner.is_empty() {
             note_schemas(&mut self.declarations.one_way, node.place(), all);
         }
     }
 
     /// Compares all that was recorded. Identical inline schemas must not be unified yet.
     pub(super) fn unheld(&mut self) -> Unheld {
-        let Declarations { checked, mut one_way } = std::mem::take(&mut self.declarations);
+        let mut lost = responses::compare(self);
+        let Declarations { checked, mut one_way, .. } = std::mem::take(&mut self.declarations);
         let types = &self.types;
-        self.reader.silently(|reader| Unheld {
-            properties: properties::compare(reader, types, &checked, &mut one_way),
-            keywords: one_way::compare(reader, types, &one_way),
+        self.reader.silently(|reader| {
+            lost.extend(properties::compare(reader, types, &checked, &mut one_way));
+            Unheld { lost, keywords: one_way::compare(reader, types, &one_way) }
         })
     }
 
@@ -112,10 +143,14 @@ impl<'a> Schemas<'a> {
         keywords.sort_by_key(|keyword| keyword.property);
         keywords.dedup_by_key(|keyword| keyword.property);
 
-        let keywords = keywords.into_iter().map(|keyword| keyword.diagnostic);
-        for diagnostic in unheld.properties.into_iter().chain(keywords) {
-            self.reader.report.diagnostics().push(diagnostic);
+        let diagnostics = self.reader.report.diagnostics();
+        for Lost { kind, names, diagnostic } in unheld.lost {
+            for name in names {
+                diagnostics.mark_loss(kind, name, Some(diagnostic.clone()));
+            }
+            diagnostics.push(diagnostic);
         }
+        keywords.into_iter().for_each(|keyword| diagnostics.push(keyword.diagnostic));
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{branches, item_schemas, value_schemas, variants};
 use crate::lower::overlay;
+use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
-use crate::lower::schema::{SchemaReader, origin};
 use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
 use counterpart_document::load::{Node, Version};
 use counterpart_model::{Member, OneWay, Presence, Shape, TypeId, Types};
@@ -50,12 +50,15 @@ pub(super) fn compare<'a>(
             ];
             for (keyword, place, has_both) in found {
                 let Some(place) = place else { continue };
-                let help = if has_both {
-                    "a property cannot have both `readOnly` and `writeOnly`; remove one".to_owned()
+                let warning = warning(member, keyword, place);
+                let diagnostic = if has_both {
+                    warning
+                        .help("a property cannot have both `readOnly` and `writeOnly`; remove one")
                 } else {
-                    help(reader, member, all, keyword)
+                    let advice =
+                        format!("write `{keyword}: true` in the outermost schema of the property");
+                    warning.help_with_actions(&advice, &actions(reader, member, all, keyword))
                 };
-                let diagnostic = warning(member, keyword, place).help(help);
                 ignored.push(IgnoredKeyword { owner, keyword, property, diagnostic });
             }
         }
@@ -102,18 +105,18 @@ fn warning(member: &Member, keyword: &str, place: Span) -> Diagnostic {
         .at(member.origin.span, result)
 }
 
-fn help<'a>(
+fn actions<'a>(
     reader: &mut SchemaReader<'a>,
     member: &Member,
     all: &All<'a>,
     keyword: &str,
-) -> String {
+) -> Vec<String> {
     // OpenAPI 3.0 ignores keywords next to `$ref`.
     let first = all.first().filter(|_| reader.version == Version::V3_0);
     let referred = first.and_then(|schema| reader.facts(*schema).place());
-    let target = referred.map_or_else(|| member.origin.clone(), origin);
+    let workspace = reader.resolver.workspace();
+    let target = referred.or_else(|| overlay::node_at(workspace, &member.origin));
 
-    let advice = format!("write `{keyword}: true` in the outermost schema of the property");
     let update = format!("{{ {keyword}: true }}");
-    overlay::with_update(&advice, reader.resolver.workspace(), &target, &update)
+    target.map(|schema| overlay::update(workspace, schema, &update)).unwrap_or_default()
 }

@@ -1,14 +1,14 @@
 //! Finds the properties that checks declare, and that no field holds.
 
 use super::holder::Holders;
-use super::{Checked, branches, item_schemas, note_schemas, value_schemas, variants};
+use super::{Checked, Lost, branches, item_schemas, note_schemas, value_schemas, variants};
 use crate::lower::overlay;
 use crate::lower::schema::SchemaReader;
 use crate::lower::schema::reading::facts::{All, Facts};
 use crate::lower::schema::reading::keywords::Keyword;
 use crate::lower::schema::shapes::members::FoundProperty;
-use counterpart_diagnostic::{Diagnostic, Span, codes::lower as codes};
-use counterpart_document::load::{Identity, Node};
+use counterpart_diagnostic::{Diagnostic, LossKind, Span, codes::lower as codes};
+use counterpart_document::load::{Identity, Node, Workspace};
 use counterpart_model::{Additional, Object, Origin, Type, Types};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -31,14 +31,14 @@ struct Comparison<'a, 't, 'r> {
     lacks: BTreeMap<(Span, &'t str), Lack<'a, 't>>,
 }
 
-/// Returns a warning for each struct that lacks properties. The schemas of those that have a field
+/// Returns a loss for each struct that lacks properties. The schemas of those that have a field
 /// are added to `one_way`.
 pub(super) fn compare<'a>(
     reader: &mut SchemaReader<'a>,
     types: &Types,
     checked: &[Checked<'a>],
     one_way: &mut HashMap<Span, All<'a>>,
-) -> Vec<Diagnostic> {
+) -> Vec<Lost> {
     let mut comparison = Comparison {
         reader,
         types,
@@ -47,7 +47,7 @@ pub(super) fn compare<'a>(
         visited: HashSet::new(),
         lacks: BTreeMap::new(),
     };
-    for Checked { keywords, shape, origin, held } in checked {
+    for Checked { keywords, shape, origin, held, .. } in checked {
         let mut holders = Holders::of_shape(types, shape, origin);
         holders.implied.extend(held.iter().map(String::as_str));
         comparison.compare(keywords, &holders);
@@ -57,7 +57,13 @@ pub(super) fn compare<'a>(
         let facts = comparison.reader.facts(schema);
         comparison.compare(&facts, &holders);
     }
-    comparison.lacks.values().map(|lack| warning(comparison.reader, lack)).collect()
+
+    let workspace = comparison.reader.resolver.workspace();
+    let losses = comparison.lacks.values().map(|lack| {
+        let body = checked.iter().find(|one| std::ptr::eq(&raw const one.origin, lack.origin));
+        loss(workspace, lack, body.and_then(|body| body.listing.clone()))
+    });
+    losses.collect()
 }
 
 impl<'a, 't> Comparison<'a, 't, '_> {
@@ -187,7 +193,8 @@ fn dependent_names<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
     names.filter(|name| name.as_str().is_some()).collect()
 }
 
-fn warning(reader: &SchemaReader<'_>, lack: &Lack<'_, '_>) -> Diagnostic {
+/// The loss of one struct. `listing` has the actions if it is a multipart body.
+fn loss(workspace: &Workspace, lack: &Lack<'_, '_>, listing: Option<Vec<String>>) -> Lost {
     let shown = |name: Option<&str>| match name {
         Some(name) => format!("`{name}`"),
         None => "further properties".to_owned(),
@@ -204,12 +211,17 @@ fn warning(reader: &SchemaReader<'_>, lack: &Lack<'_, '_>) -> Diagnostic {
         let update = format!("{{ properties: {{ {} }} }}", entries.join(", "));
         ("list each name in the object's own `properties`", update)
     };
-    let help = overlay::with_update(advice, reader.resolver.workspace(), lack.origin, &update);
+    let object = overlay::node_at(workspace, lack.origin);
+    let actions = listing.or_else(|| Some(overlay::update(workspace, object?, &update)));
 
     let declarations = lack.declared.values().take(SHOWN);
     let warning = Diagnostic::warning(codes::UNHELD_PROPERTY, message);
-    declarations
+    let diagnostic = declarations
         .fold(warning, |warning, span| warning.at(*span, "declared here"))
         .at(lack.origin.span, "the type of this object can neither receive nor send it")
-        .help(help)
+        .help_with_actions(advice, &actions.unwrap_or_default());
+
+    let owner = object.map(|object| workspace.name_of(object)).unwrap_or_default();
+    let names = lack.declared.keys().map(|name| format!("{owner}.{}", name.unwrap_or("*")));
+    Lost { kind: LossKind::Field, names: names.collect(), diagnostic }
 }

@@ -1,0 +1,13 @@
+openapi: 3.1.0
+info: { title: Kilns, version: 1.0.0 }
+paths:
+  /kiln:
+    get:
+      operationId: getKiln
+      responses:
+        '200':
+          description: The kiln.
+          content:
+            application/json:
+              schema: { properties: { name: { type: string, writeOnly: true } } }
+              example: { name: kiln }

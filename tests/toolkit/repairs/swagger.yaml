@@ -1,0 +1,26 @@
+# Each loss here has an action, whose target is a place in Swagger 2.0.
+swagger: '2.0'
+info: { title: Kilns, version: 1.0.0 }
+produces: [application/json]
+paths:
+  /nested:
+    post:
+      parameters:
+        - { name: body, in: body, schema: { $ref: '#/definitions/Move' } }
+        - { name: rows, in: query, type: array, items: { $ref: '#/definitions/Kiln' } }
+        - $ref: '#/parameters/Grid'
+      responses: { '204': { description: Done. } }
+  /kiln:
+    get: { responses: { '200': { description: A., schema: { $ref: '#/definitions/Kiln' } } } }
+    put: { produces: [text/xml], responses: { '200': { description: A., schema: {} } } }
+    post: { responses: { '200': { $ref: '#/responses/Gone' } } }
+    delete: { responses: { '404': { description: Missing. } } }
+parameters:
+  Grid: { name: grid, in: query, schema: { type: array, items: { $ref: '#/definitions/Kiln' } } }
+definitions:
+  IntOrString: { type: string, format: int-or-string }
+  Move: { properties: { shelf: {} }, required: [shelve], additionalProperties: false }
+  Owner: { $ref: '#/definitions/Unwritten' }
+  Kiln:
+    required: ['@odata.type']
+    properties: { '@odata.type': { type: string }, port: { $ref: '#/definitions/IntOrString' } }

@@ -123,6 +123,13 @@ impl Generation {
         &self.notes
     }
 
+    /// The note about error codes without variants, for `init`. A judged build has it among its
+    /// [`notes`](Self::notes).
+    #[doc(hidden)]
+    pub fn unused_codes(&self) -> Option<String> {
+        counterpart_check::discriminator::suggestion(self.product.contract.as_ref()?)
+    }
+
     /// The present version. `None` if the contract cannot be read.
     pub fn version(&self) -> Option<&Version> {
         self.version.as_ref()
@@ -226,6 +233,12 @@ impl Product {
     /// The diagnostics because of which the document [is faulty](Self::is_faulty).
     pub fn faults(&self) -> impl Iterator<Item = &Diagnostic> {
         self.diagnostics.iter().filter(|found| is_fault(found))
+    }
+
+    /// Returns true if a diagnostic belongs to the [`faults`](Self::faults), for the command.
+    #[doc(hidden)]
+    pub fn is_fault(diagnostic: &Diagnostic) -> bool {
+        is_fault(diagnostic)
     }
 
     /// Number of diagnostics with a severity.

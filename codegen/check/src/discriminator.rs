@@ -1,4 +1,4 @@
-//! Finds error codes in another property than `code`.
+//! Finds error codes that no error enum uses, such as those in another property than `code`.
 //!
 //! The generator takes them from there only if the document says so, since the error enums of
 //! existing programs would change.
@@ -9,10 +9,15 @@ use counterpart_model::{
     Content, Contract, ErrorCase, ErrorKind, Presence, Shape, Status, Type, TypeId, Types,
 };
 
-/// A note that proposes `x-counterpart.problems.discriminator`, if the error responses of an
-/// operation list several values of one property.
+/// A note on how to get a variant for each code, if error bodies list codes that have none.
 #[must_use]
 pub fn suggestion(contract: &Contract) -> Option<String> {
+    other_property(contract).or_else(|| unusable_property(contract))
+}
+
+/// A note that proposes `x-counterpart.problems.discriminator`, if the error responses of an
+/// operation list several values of one property.
+fn other_property(contract: &Contract) -> Option<String> {
     // A document has one such property, so it would lose the codes that it has.
     if !contract.problems.is_empty() {
         return None;
@@ -32,7 +37,8 @@ pub fn suggestion(contract: &Contract) -> Option<String> {
             .filter_map(|case| body(types, case))
             .filter(|id| statuses.get(id).is_some_and(|all| all.len() == 1));
         let mut values: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for (property, value) in bodies.flat_map(|id| listed_values(types, id)) {
+        let listed = bodies.flat_map(|id| listed_values(types, id));
+        for Listed { property, value, .. } in listed.filter(|one| one.is_required) {
             values.entry(property).or_default().insert(value);
         }
         for (property, _) in values.into_iter().filter(|(_, values)| values.len() > 1) {
@@ -40,7 +46,6 @@ pub fn suggestion(contract: &Contract) -> Option<String> {
         }
     }
 
-    let is_usual = |name: &str| name == "type" || name.to_lowercase().ends_with("code");
     let (property, operations) =
         operations.into_iter().max_by_key(|(name, own)| (own.len(), is_usual(name)))?;
     Some(format!(
@@ -49,6 +54,39 @@ pub fn suggestion(contract: &Contract) -> Option<String> {
          document",
         operations.first()?
     ))
+}
+
+/// A note about codes that need more than that setting: their property is optional, or their schema
+/// serves several statuses.
+fn unusable_property(contract: &Contract) -> Option<String> {
+    let chosen = contract.problems.first().map(|problem| problem.discriminator.as_str());
+    let has_codes = |name: &str| chosen.map_or_else(|| is_usual(name), |chosen| chosen == name);
+    contract.operations.iter().find_map(|operation| {
+        let bodies = operation.errors.iter().filter_map(|case| body(&contract.types, case));
+        let listed = bodies.flat_map(|id| listed_values(&contract.types, id));
+        let listed: Vec<_> = listed.filter(|one| has_codes(one.property)).collect();
+        let Listed { property, is_required, .. } = listed.iter().find(|one| {
+            listed.iter().any(|other| other.property == one.property && other.value != one.value)
+        })?;
+
+        let required = if *is_required { "" } else { "be required, " };
+        let named = if chosen.unwrap_or("code") == *property {
+            ""
+        } else {
+            "be the `discriminator` of `x-counterpart.problems`, "
+        };
+        let and = if required.is_empty() && named.is_empty() { "" } else { "and " };
+        Some(format!(
+            "the errors of `{}` list codes in `{property}` that have no variants; for those, it \
+             must {required}{named}{and}have its own values for each status",
+            operation.names.wire
+        ))
+    })
+}
+
+/// Returns true for a name that properties with error codes often have.
+fn is_usual(name: &str) -> bool {
+    name == "type" || name.to_lowercase().ends_with("code")
 }
 
 fn body(types: &Types, case: &ErrorCase) -> Option<TypeId> {
@@ -64,22 +102,39 @@ fn definition(types: &Types, ty: &Type) -> Option<TypeId> {
     Some(*id)
 }
 
-/// The name of each required property with each string that its `const` or `enum` allows.
-fn listed_values(types: &Types, id: TypeId) -> Vec<(&str, &str)> {
+/// A string that the `const` or `enum` of a property allows.
+struct Listed<'t> {
+    property: &'t str,
+    value: &'t str,
+    is_required: bool,
+}
+
+fn listed_values(types: &Types, id: TypeId) -> Vec<Listed<'_>> {
     let mut values = Vec::new();
+    let mut add =
+        |property, value, is_required| values.push(Listed { property, value, is_required });
     match &types.get(id).shape {
         Shape::Tagged(union) => {
             let tags = union.variants.iter().flat_map(|variant| &variant.tags);
-            values.extend(tags.map(|tag| (union.tag.as_str(), tag.as_str())));
+            tags.for_each(|tag| add(union.tag.as_str(), tag.as_str(), true));
+        }
+        Shape::Untagged(union) => {
+            let variants = union.variants.iter().filter_map(|one| definition(types, &one.ty));
+            let structs = variants.filter(|id| matches!(types.get(*id).shape, Shape::Object(_)));
+            let listed = structs.flat_map(|id| listed_values(types, id));
+            values.extend(listed.filter(|one| !one.is_required));
         }
         Shape::Object(object) => {
-            let pins = object.pins.iter().filter(|pin| pin.required);
-            values.extend(pins.filter_map(|pin| Some((pin.wire.as_str(), pin.value.as_str()?))));
-            for member in object.members.iter().filter(|one| one.presence == Presence::Required) {
+            for pin in &object.pins {
+                let Some(text) = pin.value.as_str() else { continue };
+                add(&pin.wire, text, pin.required);
+            }
+            for member in &object.members {
                 let shape = definition(types, &member.ty).map(|id| &types.get(id).shape);
                 let Some(Shape::Enum(listed)) = shape else { continue };
-                let texts = listed.variants.iter().filter_map(|variant| variant.value.as_str());
-                values.extend(texts.map(|text| (member.name.wire.as_str(), text)));
+                for text in listed.variants.iter().filter_map(|variant| variant.value.as_str()) {
+                    add(&member.name.wire, text, member.presence == Presence::Required);
+                }
             }
         }
         _ => {}

@@ -37,15 +37,19 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     let note = if source.owner.is_none() { as_for_init(&mut generation, build) } else { None };
     let product = generation.product();
 
-    report::print_renamed(&generation, check.format, &|text| source.shown(text));
+    // The rules for pages are long, so they must not come between a failure and the result.
+    if check.format == Format::Text {
+        pages::print_suggestions(generation.page_suggestions());
+    }
+    report::print_findings(&generation, check.format, &|text| source.shown(text));
     if let Some(note) = note {
         anstream::eprintln!("note: {note}");
     }
-    if matches!(check.format, Format::Text) {
+    if check.format == Format::Text {
         report::print_notes(&generation);
-        pages::print_suggestions(generation.page_suggestions());
     }
     report::print_losses(product);
+    report::print_summary(&generation);
 
     if product.is_faulty() {
         report::print_failure(product);

@@ -69,7 +69,7 @@ pub(crate) fn generate_crate(
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }
-    target.print_notes(&generation);
+    target.print_notes(&generation, arguments.format);
 
     if arguments.handlers {
         let mode = if arguments.dry_run { handlers::Mode::Print } else { handlers::Mode::Write };

@@ -16,6 +16,7 @@ pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
     );
     anstream::eprintln!("note: {subject} paged; for pagers in the client, {advice}:");
     suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
+    anstream::eprintln!();
 }
 
 /// The rules as comments for the end of a `counterpart.toml`.

@@ -1,11 +1,13 @@
 //! Output of the commands: diagnostics, changes, a summary, and progress while they run.
 
+pub(crate) mod short;
+
 use std::io::{IsTerminal, Write};
 
 use counterpart_build::config::Unreadable;
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostics, Losses, Severity, Sources};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources};
 
 use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
@@ -19,16 +21,47 @@ pub(crate) type Naming<'n> = &'n dyn Fn(&str) -> String;
 
 /// Prints diagnostics, changes since the last published version, and a summary.
 pub(crate) fn print(generation: &Generation, format: Format) {
-    print_renamed(generation, format, &str::to_owned);
+    print_findings(generation, format, &str::to_owned);
+    print_summary(generation);
 }
 
-/// Like [`print()`], for a contract that may be a temporary copy.
-pub(crate) fn print_renamed(generation: &Generation, format: Format, shown: Naming<'_>) {
+/// Prints diagnostics and changes, for a contract that may be a temporary copy.
+pub(crate) fn print_findings(generation: &Generation, format: Format, shown: Naming<'_>) {
     let product = generation.product();
-    print_diagnostics(&product.diagnostics, &product.sources, shown, format);
+    if format == Format::Text {
+        print_with_faults(product, product.diagnostics.iter(), shown);
+    } else {
+        print_diagnostics(&product.diagnostics, &product.sources, shown, format);
+    }
+    print_history(generation, format);
+}
+
+/// Prints some diagnostics of a product as text, and then all that make the command fail, so that
+/// those are next to the result.
+fn print_with_faults<'p>(
+    product: &'p Product,
+    some: impl Iterator<Item = &'p Diagnostic>,
+    shown: Naming<'_>,
+) {
+    let mut ordered = Diagnostics::default();
+    for found in some.filter(|found| !Product::is_fault(found)).chain(product.faults()) {
+        ordered.push(found.clone());
+    }
+    print_diagnostics(&ordered, &product.sources, shown, Format::Text);
+}
+
+/// Prints the changes since the last published version.
+fn print_history(generation: &Generation, format: Format) {
     match generation.verdict().filter(|verdict| !verdict.report.changes.is_empty()) {
         Some(verdict) => print_verdict(verdict, generation.product(), format),
         None => generation.product().changes.iter().for_each(|found| print_changes(found, format)),
+    }
+}
+
+/// Prints the names of the missing operations, and the counts.
+pub(crate) fn print_summary(generation: &Generation) {
+    if let Some(missing) = render::missing_operations(&generation.product().diagnostics) {
+        anstream::eprintln!("{missing}");
     }
     anstream::eprintln!("{}", summary(generation));
 }
@@ -40,17 +73,11 @@ pub(crate) fn print_notes(generation: &Generation) {
         .for_each(|note| anstream::eprintln!("note: {}", render::escape(note)));
 }
 
-/// Prints the last line of a command: how much of the contract the generated code lacks. Nothing if
-/// it lacks nothing.
+/// Prints how many types and checks of the contract the generated code lacks, if any.
 pub(crate) fn print_losses(product: &Product) {
-    let Losses { types, checks, .. } = product.diagnostics.losses();
-    let counted = |count: usize, one: &str, many: &str| match count {
-        0 => None,
-        1 => Some(format!("1 {one}")),
-        _ => Some(format!("{count} {many}")),
-    };
+    let checks = product.diagnostics.losses().checks;
     let parts = [
-        counted(types, "schema became `Json`", "schemas became `Json`"),
+        untyped_schemas(product),
         counted(checks, "check is not enforced", "checks are not enforced"),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
@@ -59,6 +86,19 @@ pub(crate) fn print_losses(product: &Product) {
         let places =
             if product.diagnostics.is_empty() { "" } else { "; the diagnostics name the places" };
         anstream::eprintln!("note: {}{places}", parts.join(", and "));
+    }
+}
+
+fn untyped_schemas(product: &Product) -> Option<String> {
+    counted(product.diagnostics.losses().types, "schema became `Json`", "schemas became `Json`")
+}
+
+/// A number with its words, or `None` for zero.
+fn counted(count: usize, one: &str, many: &str) -> Option<String> {
+    match count {
+        0 => None,
+        1 => Some(format!("1 {one}")),
+        _ => Some(format!("{count} {many}")),
     }
 }
 

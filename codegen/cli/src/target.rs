@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{
-    self, ClientInterface, Config, Contract, InterfaceName, Paths, RuntimeSource, SavedCrate,
+    self, ClientInterface, Config, Contract, InterfaceName, Paths, RuntimeSource, SavedCrate, Side,
     for_crate, package_name,
 };
 use counterpart_build::{Build, Generation, Membership, Package};
@@ -83,10 +83,21 @@ impl Target {
         matches!(self.config.client, None | Some(ClientInterface::Counterpart))
     }
 
+    /// Returns true for the text about a client of another party's API.
+    fn has_short_output(&self, format: Format) -> bool {
+        let config = &self.config;
+        let is_tolerant_client = config.tolerant && config.only == Some(Side::Client);
+        format == Format::Text && is_tolerant_client && config.is_present() && !config.sdk
+    }
+
     /// Generates the files and prints the diagnostics. It is `None` if the contract has errors.
     pub(crate) fn generate(&self, format: Format) -> Result<Option<Generation>, String> {
         let generation = report::with_progress(&self.build)?;
-        report::print(&generation, format);
+        if self.has_short_output(format) {
+            report::short::print(&generation, &self.folder.join(config::FILE));
+        } else {
+            report::print(&generation, format);
+        }
         let product = generation.product();
         if !product.has_errors() {
             return Ok(Some(generation));
@@ -102,7 +113,7 @@ impl Target {
     }
 
     /// Prints what the user should know about the generated crate.
-    pub(crate) fn print_notes(&self, generation: &Generation) {
+    pub(crate) fn print_notes(&self, generation: &Generation, format: Format) {
         generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
         report::print_notes(generation);
 
@@ -110,7 +121,9 @@ impl Target {
         if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {
             anstream::eprintln!("warning: {warning}");
         }
-        report::print_losses(generation.product());
+        if !self.has_short_output(format) {
+            report::print_losses(generation.product());
+        }
     }
 }
 

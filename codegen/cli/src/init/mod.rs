@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
 use counterpart_build::{Generation, Language};
+use counterpart_diagnostic::render::escape;
 
 use self::needs::Needs;
 use self::place::{Place, Project};
@@ -21,6 +22,9 @@ use crate::changes::Changes;
 use crate::project::{exists, shared_root};
 use crate::target::Target;
 use crate::{ExitStatus, pages, service};
+
+/// The number of operations from which `init` suggests a selection.
+const MANY_OPERATIONS: usize = 400;
 
 pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let input = arguments.options.input.paths();
@@ -70,12 +74,16 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     }
     changes.apply()?;
 
-    target.print_notes(&generation);
+    target.print_notes(&generation, arguments.format);
     if let Project::New(_) = place.project {
         service::format(Path::new("."));
         service::warn_of_local_runtime(options.runtime.as_ref());
         warn_of_misplaced_workflow();
     }
+    if let Some(note) = generation.unused_codes().filter(|_| target.has_own_client()) {
+        anstream::eprintln!("note: {}", escape(&note));
+    }
+    note_size(&target, &generation);
     note_pages(&target, &generation);
     anstream::eprintln!("{outcome}");
     Ok(ExitStatus::Success)
@@ -129,6 +137,19 @@ fn warn_of_misplaced_workflow() {
              help: move it to `{}`, and set `defaults.run.working-directory` to `{}` in it",
             root.join(".github/workflows").display(),
             below.display()
+        );
+    }
+}
+
+/// Suggests a selection for a very large document.
+fn note_size(target: &Target, generation: &Generation) {
+    let Some(contract) = &generation.product().contract else { return };
+    let is_whole = target.config.tag.0.is_empty() && target.config.operation.0.is_empty();
+    if is_whole && contract.operations.len() >= MANY_OPERATIONS {
+        anstream::eprintln!(
+            "note: so many operations are slow to compile; select yours with `--tag` or \
+             `--operation`, or with these keys in `{}`",
+            target.folder.join(config::FILE).display()
         );
     }
 }

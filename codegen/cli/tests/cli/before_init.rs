@@ -27,8 +27,8 @@ fn what_only_earlier_interfaces_lack_is_counted_in_a_note() {
 
     assert_eq!(
         run(&root, "check openapi.yaml --fail-on-warnings", 0),
-        "1 of 1 operations are supported\nnote: the contract gets 1 more report with the earlier \
-         interfaces of `generate` and of build scripts\n"
+        "note: the contract gets 1 more report with the earlier interfaces of `generate` and of \
+         build scripts\n1 of 1 operations are supported\n"
     );
 
     run(&root, "generate openapi.yaml --output api", 0);

@@ -168,5 +168,5 @@ fn the_last_note_points_to_no_diagnostics_that_were_accepted() {
     assert!(printed.contains("1 check is not enforced; the diagnostics name"), "{printed}");
 
     let (_, printed) = check("unenforced-accepted", &operation, "", &["--accept=CP1105"]);
-    assert!(printed.ends_with("note: 1 check is not enforced\n"), "{printed}");
+    assert!(printed.contains("note: 1 check is not enforced\n"), "{printed}");
 }

@@ -23,7 +23,7 @@ fn add_schemas(folder: &Path, schemas: &str) {
 }
 
 #[test]
-fn the_last_line_counts_lost_types_and_checks() {
+fn the_last_note_counts_lost_types_and_checks() {
     let folder = folder("losses");
     assert!(!run(&folder, "check openapi.yaml").contains("note:"));
     for (types, checks) in [(2, 2), (3, 7)] {
@@ -45,7 +45,8 @@ fn the_last_line_counts_lost_types_and_checks() {
             &format!("new s{types} --from openapi.yaml"),
         ] {
             let printed = run(&folder, line);
-            assert!(printed.lines().last().unwrap().starts_with(&expected), "{printed}");
+            let note = printed.lines().rfind(|line| line.starts_with("note:"));
+            assert!(note.unwrap().starts_with(&expected), "{printed}");
         }
     }
 }

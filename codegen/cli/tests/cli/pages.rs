@@ -147,6 +147,7 @@ fn suggestions_have_no_effect_until_they_are_pasted() {
         printed.contains("note: 5 operations look paged") && printed.contains(SUGGESTED),
         "{printed}"
     );
+    assert!(printed.lines().last().unwrap().contains("operations are supported"), "{printed}");
     assert!(!run(&folder, &["check", "--format", "json"], 0).contains("pages"));
     assert_eq!(pagers(&folder), [""; 0]);
 
@@ -536,7 +537,7 @@ fn no_rule_is_suggested_whose_types_disagree() {
 fn rules_are_only_suggested_for_the_operations_that_are_generated() {
     let printed = run(&project("pages-selected", "tag = 'cats'"), &["check"], 0);
     assert!(printed.contains("note: 1 operation looks paged"), "{printed}");
-    let (_, rules) = printed.split_once("`counterpart.toml`:").unwrap();
+    let rules = printed.split("\n\n").find(|part| part.contains("[[pages]]")).unwrap();
     assert_eq!(
         pagers(&project("pages-selected", &format!("tag = 'cats'\n{rules}"))),
         ["list_cats"]

@@ -189,4 +189,5 @@ fn an_operation_that_progenitor_skips_is_not_counted() {
     let document = DOCUMENT.replace("components:\n", upload);
     let printed = generate(&project("progenitor-count", &document, "client = 'progenitor'"), 0);
     assert!(printed.contains("2 of 3 operations are supported; 1 skipped"), "{printed}");
+    assert!(printed.contains("missing operations: `upload`\n"), "{printed}");
 }

@@ -1,0 +1,117 @@
+//! The output for the client of another party's API, whose user cannot correct the document.
+//!
+//! It names what the client lacks, and only counts the remarks about the rest of the document.
+
+use std::path::Path;
+
+use counterpart_build::{Generation, Product};
+use counterpart_diagnostic::codes::{lint, load, lower, operation, policy, resolve};
+use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::{Code, Diagnostic};
+
+use crate::arguments::Format;
+
+/// The codes that are only counted, unless they are marked as a loss or make the command fail.
+/// Every other code is printed in full, so that a new warning cannot be hidden by accident.
+const REMARKS: &[&Code] = &[
+    load::VERSION_FORM,
+    load::BYTE_ORDER_MARK,
+    load::YAML_IN_EXTENSION,
+    load::COLLECTION_FORMAT,
+    load::NOT_CONVERTED,
+    resolve::IGNORED_SIBLINGS,
+    lower::NOT_A_SCHEMA,
+    lower::MISTYPED_KEYWORD,
+    lower::UNKNOWN_KEYWORD,
+    lower::UNKNOWN_TYPE,
+    lower::UNKNOWN_ENCODING,
+    lower::UNSUPPORTED_KEYWORD,
+    lower::INEFFECTIVE_KEYWORD,
+    lower::NULLABLE,
+    lower::PROPERTIES,
+    lower::SCHEMA_HOLDER,
+    lower::FLAG_WITHOUT_LIMIT,
+    lower::LIMIT_BEYOND,
+    lower::MULTIPLE,
+    lower::ENUM_IMPOSSIBLE,
+    lower::ENUM_REPEATED,
+    lower::ENUM_NAMES,
+    lower::DEFAULT,
+    lower::CIRCLE,
+    lower::BOUND,
+    lower::IDENTICAL_VARIANTS,
+    lower::DISCRIMINATOR,
+    lower::MAPPING,
+    lower::OVERLAP,
+    lower::UNHELD_DIRECTION,
+    operation::WRONG_TYPE,
+    operation::MISSING_MEMBER,
+    operation::UNKNOWN_MEMBER,
+    operation::DIALECT,
+    operation::UNUSED_MEMBER,
+    operation::PATH_UNDECLARED,
+    operation::PATH_UNUSED,
+    operation::PATH_CONFLICT,
+    operation::PATH_FRAGMENT,
+    operation::OPERATION_ID,
+    operation::LINKS,
+    operation::OWN_SERVERS,
+    operation::PARAMETER_TWICE,
+    operation::PARAMETER_RESERVED,
+    operation::PARAMETER_OPTIONAL_PATH,
+    operation::MEDIA_TYPE,
+    operation::MEDIA_SYNTAX,
+    operation::BODY_FIELDS,
+    operation::BODY_FIELD,
+    operation::ENCODING_UNUSED,
+    operation::BINARY_SCHEMA,
+    operation::BODY_ASSERTIONS,
+    operation::BODY_IGNORED,
+    operation::HEADER_RESERVED,
+    operation::PROBLEM_MEDIA,
+    operation::STATUS_BODY,
+    operation::PROBLEM_SCHEMA,
+    operation::VOCABULARY,
+    operation::SECURITY_SCHEME,
+    policy::UNUSED_CODE,
+    lint::OPEN_ERROR,
+    lint::NUMBERED_PROBLEM,
+];
+
+/// Prints the losses, the diagnostics that stay whole, and the counts. `settings` is the crate's
+/// `counterpart.toml`.
+pub(crate) fn print(generation: &Generation, settings: &Path) {
+    let product = generation.product();
+    let diagnostics = &product.diagnostics;
+    let mut losses = render::losses(diagnostics, Style::Coloured);
+    let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
+    if causes.any(|cause| cause.actions().next().is_some()) {
+        losses += &format!(
+            "note: put these actions into a file below `overlay: 1.0.0` and `actions:`, and name \
+             it as `overlay` in `{}`\n",
+            settings.display()
+        );
+    }
+    if !losses.is_empty() {
+        anstream::eprintln!("{losses}");
+    }
+
+    let (remarks, whole): (Vec<&Diagnostic>, Vec<_>) = render::without_losses(diagnostics)
+        .into_iter()
+        .partition(|found| REMARKS.contains(&found.code) && !Product::is_fault(found));
+    super::print_with_faults(product, whole.into_iter(), &str::to_owned);
+    super::print_history(generation, Format::Text);
+
+    let counts = [
+        super::counted(remarks.len(), "remark is not shown", "remarks are not shown"),
+        super::untyped_schemas(product),
+    ];
+    let counts: Vec<String> = counts.into_iter().flatten().collect();
+    if !counts.is_empty() {
+        anstream::eprintln!("note: {}; see `counterpart check`", counts.join(", and "));
+    }
+    if let Some(missing) = render::missing_operations(diagnostics) {
+        anstream::eprintln!("{missing}");
+    }
+    anstream::eprintln!("{}", generation.summary().unwrap_or_default());
+}

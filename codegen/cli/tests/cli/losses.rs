@@ -1,0 +1,271 @@
+//! The output begins with what the user loses, by its name, and ends with the result.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+
+use counterpart_test_support::{corpus, root};
+
+use crate::command::{counterpart, text};
+use crate::init::{package, read};
+use crate::workspace::run;
+
+const INIT: &str = "init openapi.yaml --only client";
+const DONE: &str = "responses: { '204': { description: Done. } }";
+
+/// One missing operation, two kinds of types without a value, and one remark.
+const LOSSY: &str = "paths:
+  /files:
+    post:
+      operationId: addFile
+      requestBody: { content: { multipart/form-data: { schema: { type: array } } } }
+      responses: { '204': { description: Done. } }
+components:
+  schemas:
+    Move: { properties: { shelf: {} }, required: [shelve], additionalProperties: false }
+    Tags: { type: array, minLength: 1 }
+    Kiln:
+      properties:
+        a: { type: string, enum: [4, 6] }
+        b: { type: string, enum: [4] }
+        c: { type: string, enum: [4] }
+        d: { type: string, enum: [4] }
+";
+
+fn project(name: &str, document: &str) -> PathBuf {
+    let root = package(name);
+    let head = "openapi: 3.0.3\ninfo: { title: Kilns, version: 1.0.0 }";
+    fs::write(root.join("openapi.yaml"), format!("{head}\n{document}")).unwrap();
+    root
+}
+
+/// The `responses` of an operation that returns this JSON.
+fn returning(medium: &str) -> String {
+    format!(
+        "responses: {{ '200': {{ description: A., content: {{ application/json: {medium} }} }} }}"
+    )
+}
+
+#[test]
+fn a_client_gets_its_losses_and_a_count_of_the_rest() {
+    let root = project("losses-short", LOSSY);
+    let expected = "missing operations: `addFile`
+  CP1542: schema of `multipart/form-data` has no parts
+  help: describe the parts as `properties` of an object
+types without a valid value: `Move`
+  CP1131: `Move` requires `shelve`, but neither declares nor allows it
+  help: declare the property, or remove it from `required`; in an overlay:
+  - { target: \"$.components.schemas.Move.required[?@ == 'shelve']\", remove: true }
+types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
+";
+    let end = "note: 1 remark is not shown; see `counterpart check`
+missing operations: `addFile` (CP1542)
+0 of 1 operations are supported
+";
+    for command in [INIT, "generate"] {
+        let printed = run(&root, command, 0);
+        assert!(printed.contains(expected) && printed.contains(end), "{printed}");
+        assert!(!printed.contains("-->"), "{printed}");
+    }
+    for command in ["check", "generate --format json", "generate --format github"] {
+        assert!(run(&root, command, 0).contains("`minLength` has no effect"), "{command}");
+    }
+    assert!(run(&root, "check --format json", 0).contains(r#""missing_operations":["addFile"]}"#));
+
+    let options = read(&root, "api/counterpart.toml") + "accept = ['CP1108', 'CP1131', 'CP1542']";
+    fs::write(root.join("api/counterpart.toml"), options).unwrap();
+    let printed = run(&root, "generate", 0);
+    assert!(!printed.contains("Move") && !printed.contains("remark"), "{printed}");
+    assert!(printed.contains("CP1542: schema"), "{printed}");
+}
+
+#[test]
+fn other_crates_keep_every_text_and_name_their_missing_operations() {
+    for options in [
+        "--interface v4 --tolerant",
+        "--interface v4 --only client",
+        "--interface v4 --only client --tolerant --sdk",
+        "--interface v3 --only client --tolerant",
+    ] {
+        let root = project("losses-whole", LOSSY);
+        let printed = run(&root, &format!("generate openapi.yaml -o api {options}"), 0);
+        assert!(printed.contains("warning[CP1108]"), "{printed}");
+        assert!(printed.contains("missing operations: `addFile` (CP1542)\n0 of 1"), "{printed}");
+    }
+}
+
+#[test]
+fn an_operation_is_named_whatever_skips_it() {
+    let document = format!(
+        "paths:
+  relative: {{ get: {{ operationId: a, {DONE} }} }}
+  /gone: {{ $ref: '#/Gone' }}
+  /elsewhere: {{ get: {{ $ref: '#/x-operation' }}, put: {{ $ref: '#/Gone' }} }}
+  /kiln:
+    query: {{ {DONE} }}
+    get: {{ operationId: b, security: [{{ odd: [] }}], {DONE} }}
+    put: {{ operationId: c, parameters: [{{ $ref: '#/components/parameters/A' }}], {DONE} }}
+    post: {{ operationId: d, parameters: [{{ $ref: '#/components/parameters/A' }}], {DONE} }}
+x-operation: {{ {DONE} }}
+components: {{ securitySchemes: {{ odd: {{ type: odd }} }}, parameters: {{ A: {{ $ref: '#/B' }} }} }}"
+    );
+    let printed = run(&project("losses-operations", &document), "check openapi.yaml", 1);
+    let expected = "missing operations: `a` (CP1510), `/gone` (CP1001), `PUT /elsewhere` (CP1001), \
+                    `QUERY /kiln` (CP1504), `b` (CP1561), `c` (CP1001), `d` (CP1001)\n";
+    assert!(printed.contains(expected), "{printed}");
+}
+
+#[test]
+fn only_what_costs_something_is_a_loss() {
+    let body = |content: &str| format!("requestBody: {{ content: {{ {content} }} }}, {DONE}");
+    let post = |content: &str| format!("post: {{ {} }}", body(content));
+    let get = |medium: &str| format!("get: {{ {} }}", returning(medium));
+    let json = body("application/json: {}");
+    let user = "schema: { properties: { id: {}, pin: { writeOnly: true } } }";
+    let port = "{ type: string, format: int-or-string }";
+    let shared = "{ schema: { $ref: '#/components/schemas/User' } }";
+
+    for (operations, expected) in [
+        (post("text/xml: { schema: {} }"), "missing operations: `POST /a`"),
+        (post("text/xml: { schema: {} }, application/json: {}"), ""),
+        (post("multipart/form-data: {}, application/json: {}"), "missing bodies: `POST /a`"),
+        (format!("get: {{ {json} }}"), "missing bodies: `GET /a`"),
+        (format!("get: {{ {json} }}, post: {{ {json} }}"), ""),
+        (format!("get: {{ {} }}", body("application/json: { schema: { properties: {} } }")), ""),
+        (get("{ schema: { type: string, enum: [a, 4] } }"), ""),
+        (get(&format!("{{ schema: {port} }}")), "types that refuse real values: `GET /a`"),
+        (get(&format!("{{ schema: {{ oneOf: [{port}, {{ type: integer }}] }} }}")), ""),
+        (post("application/json: { schema: { required: ['@odata.type'] } }"), ""),
+        (get(&format!("{{ {user}, example: {{ id: 1 }} }}")), ""),
+        (
+            get(&format!("{{ {user}, examples: {{ a: {{ value: {{ pin: 1 }} }} }} }}")),
+            "missing fields: `GET /a.pin`",
+        ),
+        (get(shared), "missing fields: `User.pin`"),
+        (format!("{}, {}", get(shared), post(&format!("application/json: {shared}"))), ""),
+    ] {
+        let document = format!(
+            "paths: {{ /a: {{ {operations} }} }}
+components:
+  schemas: {{ User: {{ properties: {{ id: {{}}, pin: {{ writeOnly: true }} }}, example: {{ pin: 1 }} }} }}"
+        );
+        let printed = run(&project("losses-kinds", &document), INIT, 0);
+        let heading = printed.split_once("\n  CP").and_then(|(before, _)| before.lines().last());
+        assert_eq!(heading.unwrap_or_default(), expected, "{operations}: {printed}");
+    }
+}
+
+#[test]
+fn no_action_replaces_an_object_with_a_file() {
+    let part = "{ oneOf: [{ type: string, format: binary }, { properties: { id: {} } }] }";
+    let content = format!("multipart/form-data: {{ schema: {{ properties: {{ a: {part} }} }} }}");
+    let document = format!(
+        "paths: {{ /a: {{ post: {{ requestBody: {{ content: {{ {content} }} }}, {DONE} }} }} }}"
+    );
+    let printed = run(&project("losses-alternative", &document), INIT, 0);
+    assert!(printed.contains("CP1549") && !printed.contains("target:"), "{printed}");
+}
+
+#[test]
+fn failures_wrong_data_and_overlays_stay_whole_and_failures_come_last() {
+    let properties = "a: { $ref: '#/Gone' }, b: { type: number, format: money }";
+    let responses = returning(&format!("{{ schema: {{ properties: {{ {properties} }} }} }}"));
+    let root = project("losses-failure", &format!("paths: {{ /a: {{ get: {{ {responses} }} }} }}"));
+    let overlay = "overlay: 1.0.0\nactions: [{ target: $.nothing, remove: true }]";
+    fs::write(root.join("overlay.yaml"), overlay).unwrap();
+    run(&root, &format!("{INIT} --overlay overlay.yaml"), 0);
+
+    for command in ["generate", "check"] {
+        let printed = run(&root, command, 1);
+        let parts = ["[CP0041]", "[CP1105]", "[CP1001]", "became `Json`", "1 of 1", "error: 1"];
+        assert!(parts.map(|part| printed.find(part).unwrap()).is_sorted(), "{printed}");
+    }
+}
+
+#[test]
+fn the_printed_actions_are_the_overlay_of_the_repaired_client() {
+    let repairs = root().join("tests/toolkit/repairs");
+    let root = package("losses-vendor");
+    fs::copy(repairs.join("vendor.yaml"), root.join("openapi.yaml")).unwrap();
+    let actions = |text: &str| -> Vec<String> {
+        text.lines().filter(|line| line.starts_with("  - ")).map(str::to_owned).collect()
+    };
+    assert_eq!(actions(&run(&root, INIT, 0)), actions(&read(&repairs, "vendor-overlay.yaml")));
+    assert!(run(&root, "check", 0).contains("warning[CP1173]"));
+}
+
+#[test]
+fn a_place_in_a_minified_file_has_a_name() {
+    let document = serde_json::json!({
+        "openapi": "3.1.0",
+        "paths": { "/a": { "get": { "operationId": "getKiln", "responses": {} } } },
+        "components": { "schemas": { "Tags": { "type": "array", "minLength": 1 } } },
+    });
+    let root = package("losses-minified");
+    for (text, is_named) in [(format!("{document}\n"), true), (format!("{document:#}"), false)] {
+        fs::write(root.join("openapi.json"), text).unwrap();
+        let printed = run(&root, "check openapi.json", 0);
+        for label in ["every call fails (in `getKiln`)", "ignored (in `Tags`)"] {
+            assert_eq!(printed.contains(label), is_named, "{printed}");
+        }
+    }
+}
+
+#[test]
+fn init_notes_codes_that_have_no_variants() {
+    let by_type = "x-counterpart: { notation: 1, problems: { discriminator: type } }";
+    for (extension, status, property, required, expected) in [
+        ("", "409", "errorCode", "errorCode", Some("discriminator: errorCode")),
+        (by_type, "409", "type", "title", Some("it must be required")),
+        ("", "4XX", "code", "code", Some("it must have its own values for each status")),
+        (by_type, "409", "type", "type", None),
+    ] {
+        let document = format!(
+            "{extension}
+paths:
+  /a:
+    post:
+      responses:
+        '204': {{ description: Done. }}
+        '{status}':
+          description: Failed.
+          content:
+            application/json:
+              schema: {{ required: [{required}], properties: {{ {property}: {{ enum: [a, b] }} }} }}"
+        );
+        let printed = run(&project("losses-codes", &document), INIT, 0);
+        assert_eq!(printed.contains("note: the errors of"), expected.is_some(), "{printed}");
+        assert!(printed.contains(expected.unwrap_or_default()), "{printed}");
+    }
+}
+
+#[test]
+fn init_suggests_a_selection_for_a_very_large_document() {
+    for (count, flags, is_suggested) in [(400, "", true), (400, " --tag a", false), (9, "", false)]
+    {
+        let paths = (0..count).map(|at| format!("/a{at}: {{ get: {{ tags: [a], {DONE} }} }}"));
+        let document = format!("paths: {{ {} }}", paths.collect::<Vec<_>>().join(", "));
+        let printed = run(&project("losses-large", &document), &format!("{INIT}{flags}"), 0);
+        assert_eq!(printed.contains("`--tag`"), is_suggested, "{printed}");
+    }
+}
+
+#[test]
+fn a_public_document_gets_one_screen_that_names_each_missing_operation() {
+    for path in corpus::documents() {
+        let arguments = ["init", path.to_str().unwrap(), "--only", "client"];
+        let printed = text(&counterpart(&package("losses-public"), &arguments));
+        let short = printed.split_inclusive("\n\n").filter(|entry| !entry.contains("--> "));
+        assert!(short.flat_map(str::lines).count() <= 40, "{printed}");
+
+        let summary = printed.lines().find(|line| line.ends_with("are supported")).unwrap();
+        let counts: Vec<usize> = summary.split(' ').filter_map(|word| word.parse().ok()).collect();
+        let missing = printed.lines().rfind(|line| line.starts_with("missing operations"));
+        let names: BTreeSet<_> =
+            missing.unwrap_or_default().split('`').skip(1).step_by(2).collect();
+        let skipped: usize = counts.chunks(2).map(|pair| pair[1] - pair[0]).sum();
+        assert_eq!(names.len(), skipped, "{printed}");
+    }
+}

@@ -1,3 +1,4 @@
+# also: CP1174
 openapi: 3.1.0
 info: { title: Shop, version: 1.0.0 }
 paths:

@@ -90,7 +90,10 @@ pub fn emit_with_outline(
     files.extend(validation::validation_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
-    files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
+    files.extend(
+        (!input.contract.services.is_empty())
+            .then(|| transport::transport_file(input, diagnostics)),
+    );
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {
         files.extend(standard::service_files(input, service, interface, &mut outline));

@@ -164,8 +164,7 @@ fn problem_of<'a>(contract: &'a Contract, answer: &PreparedAnswer) -> Option<&'a
 fn print_gate(checks: GateChecks, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let caller = scope.import("counterpart::server::Caller");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Checks permissions."));
-    sheet.open_trait("Gate");
+    sheet.open_trait(Paragraphs::sentence("Checks permissions."), "Gate");
     if checks.calls {
         let check = scope.import("counterpart::server::Check");
         let docs = Paragraphs::sentence("Returns an error unless the caller has the permission.");

@@ -115,8 +115,11 @@ object! {
 string_enum! {
     /// `status`
     pub enum CatalogEntryStatusConditionStatus {
+        /// `True`
         True = "True",
+        /// `False`
         False = "False",
+        /// `Unknown`
         Unknown = "Unknown",
     }
 }
@@ -124,11 +127,17 @@ string_enum! {
 string_enum! {
     /// `reason`
     pub enum CatalogEntryStatusConditionReason {
+        /// `EndpointsResolved`
         EndpointsResolved = "EndpointsResolved",
+        /// `InvalidEndpoint`
         InvalidEndpoint = "InvalidEndpoint",
+        /// `NoEndpoint`
         NoEndpoint = "NoEndpoint",
+        /// `HeartbeatMissing`
         HeartbeatMissing = "HeartbeatMissing",
+        /// `BackendUnhealthy`
         BackendUnhealthy = "BackendUnhealthy",
+        /// `ForeignName`
         ForeignName = "ForeignName",
     }
 }

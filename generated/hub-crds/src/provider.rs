@@ -32,8 +32,11 @@ object! {
 string_enum! {
     /// `status`
     pub enum ProviderStatusConditionStatus {
+        /// `True`
         True = "True",
+        /// `False`
         False = "False",
+        /// `Unknown`
         Unknown = "Unknown",
     }
 }
@@ -41,12 +44,19 @@ string_enum! {
 string_enum! {
     /// `reason`
     pub enum ProviderStatusConditionReason {
+        /// `Provisioned`
         Provisioned = "Provisioned",
+        /// `Provisioning`
         Provisioning = "Provisioning",
+        /// `WorkspaceError`
         WorkspaceError = "WorkspaceError",
+        /// `ServiceAccountError`
         ServiceAccountError = "ServiceAccountError",
+        /// `KubeconfigError`
         KubeconfigError = "KubeconfigError",
+        /// `SecretError`
         SecretError = "SecretError",
+        /// `InUse`
         InUse = "InUse",
     }
 }

@@ -35,9 +35,14 @@ problems! {
     /// Errors of `CountObjects`.
     #[derive(Clone, PartialEq)]
     pub enum CountObjectsError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller may not disable the
+        /// provider there.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

@@ -12,6 +12,8 @@ use crate::operations::*;
 use crate::surface::SURFACE;
 
 /// The objects in a workspace.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Inventory: Send + Sync + 'static {
     /// Counts the objects that disabling a provider would delete.
     ///
@@ -33,6 +35,8 @@ pub struct Credentials {
 }
 
 /// Authenticates callers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Authenticator: Send + Sync + 'static {
     /// Returns the caller that the credentials belong to.
     fn authenticate(

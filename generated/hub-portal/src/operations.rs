@@ -28,7 +28,9 @@ problems! {
     /// Errors of `DescribeUser`.
     #[derive(Clone, PartialEq)]
     pub enum DescribeUserError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
@@ -57,9 +59,13 @@ problems! {
     /// Errors of `ListKinds`.
     #[derive(Clone, PartialEq)]
     pub enum ListKindsError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -90,9 +96,13 @@ problems! {
     /// Errors of `DescribeCluster`.
     #[derive(Clone, PartialEq)]
     pub enum DescribeClusterError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller may not enter it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

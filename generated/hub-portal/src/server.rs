@@ -12,6 +12,8 @@ use crate::operations::*;
 use crate::surface::SURFACE;
 
 /// Names of users, kinds and clusters.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Portal: Send + Sync + 'static {
     /// Returns the names by which role bindings refer to the caller.
     ///
@@ -51,6 +53,8 @@ pub struct Credentials {
 }
 
 /// Authenticates callers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Authenticator: Send + Sync + 'static {
     /// Returns the caller that the credentials belong to.
     fn authenticate(

@@ -236,9 +236,13 @@ string_enum! {
     /// deleted. `broken`: the provider has removed the API, or the workspace has other kinds with
     /// its names.
     pub enum EnablementState {
+        /// `enabled`
         Enabled = "enabled",
+        /// `enabling`
         Enabling = "enabling",
+        /// `disabling`
         Disabling = "disabling",
+        /// `broken`
         Broken = "broken",
     }
 }
@@ -255,7 +259,9 @@ object! {
 string_enum! {
     /// `default` has all tools. `read-only` has those that their providers mark with `readOnlyHint`.
     pub enum McpServer {
+        /// `default`
         Default = "default",
+        /// `read-only`
         ReadOnly = "read-only",
     }
 }

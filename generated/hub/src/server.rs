@@ -32,6 +32,8 @@ pub struct Credentials {
 }
 
 /// Authenticates callers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Authenticator: Send + Sync + 'static {
     /// Returns the caller that the credentials belong to.
     fn authenticate(

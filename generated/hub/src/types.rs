@@ -158,9 +158,13 @@ string_enum! {
     /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being
     /// deleted. `broken`: the provider has removed the API.
     pub enum EnablementState {
+        /// `enabled`
         Enabled = "enabled",
+        /// `enabling`
         Enabling = "enabling",
+        /// `disabling`
         Disabling = "disabling",
+        /// `broken`
         Broken = "broken",
     }
 }
@@ -177,7 +181,9 @@ object! {
 string_enum! {
     /// `default` has all tools. `read-only` has those that their providers mark with `readOnlyHint`.
     pub enum McpServer {
+        /// `default`
         Default = "default",
+        /// `read-only`
         ReadOnly = "read-only",
     }
 }

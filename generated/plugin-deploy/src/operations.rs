@@ -9,14 +9,25 @@ use super::{method, problem, types};
 counterpart_grpc::errors! {
     /// Errors of `DeployAppPhase`.
     DeployAppPhaseError of method::DEPLOY_APP_PHASE, types::OperationError {
+        /// `INVALID`: The request does not say what the contract asks for; `problems` say where.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan not the envelope it
+        /// was made for.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud does not accept the credentials; sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: What the request names does not exist.
         NotFound(problem::NotFound),
+        /// `CONFLICT`: Somebody else holds the stack, or it is not in a state that the operation
+        /// starts from.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud failed or refused.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The deadline passed before the operation ended.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The caller cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider itself failed.
         Internal(problem::Internal),
     }
 }

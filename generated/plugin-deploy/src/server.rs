@@ -12,6 +12,8 @@ use super::{events, operations, types};
 use super::transport::deploy_server;
 
 /// Runs the steps of a deployment. A provider that serves it lists `deploy-app-phase` in `Describe`.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Deploy: Send + Sync + 'static {
     /// Runs one phase, such as a migration. It does not change the state of the stack.
     ///

@@ -9,10 +9,15 @@ use super::{method, problem, types};
 counterpart_grpc::errors! {
     /// Errors of `Describe`.
     DescribeError of method::DESCRIBE, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `COMPATIBILITY`: The version or the operation is not supported.
         Compatibility(problem::Compatibility),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -20,10 +25,15 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `ValidateConfig`.
     ValidateConfigError of method::VALIDATE_CONFIG, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `COMPATIBILITY`: The version or the operation is not supported.
         Compatibility(problem::Compatibility),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -31,14 +41,24 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Plan`.
     PlanError of method::PLAN, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `COMPATIBILITY`: The version or the operation is not supported.
         Compatibility(problem::Compatibility),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -46,13 +66,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Preview`.
     PreviewError of method::PREVIEW, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -60,13 +89,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Apply`.
     ApplyError of method::APPLY, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -74,13 +112,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Destroy`.
     DestroyError of method::DESTROY, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -88,13 +135,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Refresh`.
     RefreshError of method::REFRESH, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -102,13 +158,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Outputs`.
     OutputsError of method::OUTPUTS, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -116,13 +181,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `RedactedOutputs`.
     RedactedOutputsError of method::REDACTED_OUTPUTS, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -130,13 +204,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Status`.
     StatusError of method::STATUS, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -144,13 +227,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Logs`.
     LogsError of method::LOGS, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -158,14 +250,24 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Exec`.
     ExecError of method::EXEC, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -173,14 +275,24 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Backup`.
     BackupError of method::BACKUP, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -188,14 +300,24 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Restore`.
     RestoreError of method::RESTORE, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -203,13 +325,21 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `Teardown`.
     TeardownError of method::TEARDOWN, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `CONFLICT`: The stack is locked, or its state does not allow the operation.
         Conflict(problem::Conflict),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }
@@ -217,13 +347,22 @@ counterpart_grpc::errors! {
 counterpart_grpc::errors! {
     /// Errors of `RefreshCredentials`.
     RefreshCredentialsError of method::REFRESH_CREDENTIALS, types::OperationError {
+        /// `INVALID`: The request is invalid. `problems` lists the violations.
         Invalid(problem::Invalid),
+        /// `INTEGRITY`: The stored state does not match its digest, or the plan does not match its
+        /// envelope.
         Integrity(problem::Integrity),
+        /// `CREDENTIAL`: The cloud rejected the credentials. The user has to sign in again.
         Credential(problem::Credential),
+        /// `NOT_FOUND`: Something that the request refers to does not exist.
         NotFound(problem::NotFound),
+        /// `UPSTREAM`: The cloud returned an error.
         Upstream(problem::Upstream),
+        /// `TIMEOUT`: The operation did not finish in time.
         Timeout(problem::Timeout),
+        /// `CANCELLED`: The host cancelled the operation.
         Cancelled(problem::Cancelled),
+        /// `INTERNAL`: The provider failed.
         Internal(problem::Internal),
     }
 }

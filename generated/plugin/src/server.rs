@@ -12,6 +12,8 @@ use super::{events, operations, types, version};
 use super::transport::provider_server;
 
 /// Plans, changes and operates the stacks of a cloud.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Provider: Send + Sync + 'static {
     /// The version that the handlers are written for: `version::V1_0_0`.
     type Implements: version::Provider;

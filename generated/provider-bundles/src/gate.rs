@@ -40,6 +40,8 @@ problems! {
 }
 
 /// Checks permissions.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Gate: Send + Sync + 'static {
     /// Returns an error unless the caller has the permission.
     fn check(

@@ -26,6 +26,8 @@ pub struct Credentials {
 }
 
 /// Authenticates callers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Authenticator: Send + Sync + 'static {
     /// Returns the caller that the credentials belong to.
     fn authenticate(
@@ -36,6 +38,8 @@ pub trait Authenticator: Send + Sync + 'static {
 }
 
 /// Stores audit records.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Audit: Send + Sync + 'static {
     /// Returns the context of a record about `ListProviderBundles`.
     fn list_provider_bundles(

@@ -57,10 +57,15 @@ string_enum! {
     /// The provider that the packages belong to.
     #[derive(PartialOrd, Ord)]
     pub enum CloudProvider {
+        /// `aws`
         Aws = "aws",
+        /// `azure`
         Azure = "azure",
+        /// `gcp`
         Gcp = "gcp",
+        /// `hetzner`
         Hetzner = "hetzner",
+        /// `openstack`
         Openstack = "openstack",
     }
 }
@@ -161,8 +166,11 @@ string_enum! {
     /// all others receive `out_of_scope`, whether the object exists or not.
     #[derive(PartialOrd, Ord)]
     pub enum DenialReason {
+        /// `out_of_scope`
         OutOfScope = "out_of_scope",
+        /// `insufficient_relation`
         InsufficientRelation = "insufficient_relation",
+        /// `caveat_violation`
         CaveatViolation = "caveat_violation",
     }
 }
@@ -447,8 +455,11 @@ string_enum! {
     /// `items`
     #[derive(PartialOrd, Ord)]
     pub enum PatchProviderBundleAuditFieldsItem {
+        /// `display_name`
         DisplayName = "display_name",
+        /// `provider_packages`
         ProviderPackages = "provider_packages",
+        /// `provider_config_api_version`
         ProviderConfigApiVersion = "provider_config_api_version",
     }
 }
@@ -457,10 +468,15 @@ string_enum! {
     /// `items`
     #[derive(PartialOrd, Ord)]
     pub enum PatchCloudAuditFieldsItem {
+        /// `display_name`
         DisplayName = "display_name",
+        /// `provider_bundle_id`
         ProviderBundleId = "provider_bundle_id",
+        /// `provider_bundle_version`
         ProviderBundleVersion = "provider_bundle_version",
+        /// `provider_packages`
         ProviderPackages = "provider_packages",
+        /// `provider_config_api_version`
         ProviderConfigApiVersion = "provider_config_api_version",
     }
 }

@@ -11,6 +11,8 @@ use crate::operations::*;
 use crate::surface::SURFACE;
 
 /// Planning, applying and inspecting resources.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Provisioner: Send + Sync + 'static {
     /// The version that the handlers are written for: `version::V0_2_0`.
     type Implements: version::Provisioner;

@@ -33,10 +33,15 @@ text_type! {
 string_enum! {
     /// The category of a resource.
     pub enum Kind {
+        /// `target`
         Target = "target",
+        /// `tool`
         Tool = "tool",
+        /// `deployment`
         Deployment = "deployment",
+        /// `managed-resource`
         ManagedResource = "managed-resource",
+        /// `consumed-resource`
         ConsumedResource = "consumed-resource",
     }
 }
@@ -44,8 +49,11 @@ string_enum! {
 string_enum! {
     /// The change to make to a resource.
     pub enum Action {
+        /// `created`
         Created = "created",
+        /// `updated`
         Updated = "updated",
+        /// `removed`
         Removed = "removed",
     }
 }
@@ -53,7 +61,9 @@ string_enum! {
 string_enum! {
     /// The outcome of finished work.
     pub enum WorkOutcome {
+        /// `succeeded`
         Succeeded = "succeeded",
+        /// `failed`
         Failed = "failed",
     }
 }
@@ -61,8 +71,11 @@ string_enum! {
 string_enum! {
     /// The outcome of accepted work.
     pub enum OperationState {
+        /// `in_progress`
         InProgress = "in_progress",
+        /// `succeeded`
         Succeeded = "succeeded",
+        /// `failed`
         Failed = "failed",
     }
 }
@@ -70,8 +83,11 @@ string_enum! {
 string_enum! {
     /// The state of a resource.
     pub enum ResourceState {
+        /// `present`
         Present = "present",
+        /// `absent`
         Absent = "absent",
+        /// `unknown`
         Unknown = "unknown",
     }
 }

@@ -1,5 +1,6 @@
 //! Tests of generating and publishing through the library.
 
+mod comments;
 mod for_clients;
 mod long_chains;
 mod new_errors;

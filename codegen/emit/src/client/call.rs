@@ -10,14 +10,14 @@
 use counterpart_model::Operation;
 
 use super::list::List;
+use super::method_docs::method_docs;
 use super::names::{method_name, setter_name};
 use super::wait::Work;
 use crate::operations::{Input, inputs, output, request_fields};
 use crate::print::Sheet;
-use crate::print::docs::{Paragraphs, one_line};
+use crate::print::docs::Paragraphs;
 use crate::print::literal::joined;
 use crate::scope::Scope;
-use crate::server::operation_docs;
 
 /// Clippy's limit, without `self`.
 const MOST_ARGUMENTS: usize = 6;
@@ -55,13 +55,9 @@ fn print_method(
     sheet: &mut Sheet,
 ) {
     let Arguments { parameters, request } = Arguments::new(operation, inputs, scope);
-    let mut docs = operation_docs(operation);
-    if let Some(url) = scope.contract.own_url(operation) {
-        docs = docs.and(format!("It has its own server, `{}`.", one_line(&url)));
-    }
 
     sheet.blank();
-    sheet.docs(&docs);
+    sheet.docs(&method_docs(operation, inputs, scope));
     crate::deprecation::print_for_method(operation, scope, sheet);
     if parameters.len() - 1 > MOST_ARGUMENTS {
         sheet.line("#[allow(clippy::too_many_arguments, reason = \"all are required\")]");

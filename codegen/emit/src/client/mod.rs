@@ -4,6 +4,7 @@
 //! |---|---|
 //! | this one | the client and its constructor |
 //! | `call.rs` | the method and the call type of an operation |
+//! | `method_docs.rs` | the documentation of that method |
 //! | `list.rs`, `wait.rs` | further methods of a call: `items`, `pages` and `wait` |
 //! | `credential.rs`, `servers.rs` | setters for security schemes, and for servers of operations |
 //! | `idempotent.rs`, `secrets.rs` | names that the constructor passes to the runtime |
@@ -18,6 +19,7 @@ mod disabled;
 mod idempotent;
 mod legacy;
 mod list;
+mod method_docs;
 mod names;
 mod secrets;
 mod servers;
@@ -131,7 +133,6 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         sheet.line("#[allow(unused_imports, reason = \"a program may not need to name it\")]");
     }
     sheet.line("pub use counterpart::client::Error;");
-    print_declaration("Client", &client_docs(contract), sheet);
 
     let constants = servers::constants(contract);
     let kind = if modules.is_tolerant { "tolerant " } else { "" };
@@ -160,12 +161,10 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     if !modules.is_split() {
         modules.whole(|part, root| print_part(part, root, scope, sheet));
     }
+    print_declaration("Client", &client_docs(contract), sheet);
 }
 
 fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let docs = Paragraphs::sentence("Sends webhooks and callbacks to one URL.");
-    print_declaration("Sender", &docs, sheet);
-
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
     sheet.blank();
     sheet.open("impl Sender {");
@@ -183,6 +182,9 @@ fn print_sender(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     if scope.names().next().is_some() {
         scope.module("super", "types");
     }
+
+    let docs = Paragraphs::sentence("Sends webhooks and callbacks to one URL.");
+    print_declaration("Sender", &docs, sheet);
 }
 
 fn client_docs(contract: &Contract) -> Paragraphs {
@@ -193,6 +195,8 @@ fn client_docs(contract: &Contract) -> Paragraphs {
     Paragraphs::of(&contract.docs).or(&title)
 }
 
+/// Prints the struct, with the settings that all clients have. It comes last in its file, so that
+/// rustdoc lists `new` and the operations before those settings.
 fn print_declaration(client: &str, docs: &Paragraphs, sheet: &mut Sheet) {
     sheet.blank();
     sheet.open("counterpart::generated_client! {");

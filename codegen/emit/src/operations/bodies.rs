@@ -2,13 +2,13 @@
 //! bodies.
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Content, Media, Part, Presence};
+use counterpart_model::{Content, Docs, Media, Part, Presence};
 
 use super::{content, parameter, traits};
 use crate::decoding::decode_value;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, abridged};
 use crate::print::literal::string;
 use crate::scope::Scope;
 use crate::types::building::{self, Settable};
@@ -87,8 +87,11 @@ fn declare_multipart(name: &str, parts: &[Part], scope: &mut Scope<'_>) -> Decla
 
     if scope.interface.has(Difference::Setters) {
         let optional = parts.iter().zip(&entries).filter(|(_, entry)| !entry.required);
-        let fields = optional.filter_map(|(part, entry)| settable(part, entry, scope)).collect();
-        declaration.setters = building::setters(fields, &entries);
+        let fields = optional.filter_map(|(part, entry)| {
+            let docs = part_docs(&abridged(&part.docs), part, scope);
+            Some(Settable { docs, ..settable(part, entry, scope)? })
+        });
+        declaration.setters = building::setters(fields.collect(), &entries);
 
         let required = parts.iter().filter(|part| part.presence == Presence::Required);
         let fields = fields_struct(name, required.map(|part| kind(part, scope)), scope);
@@ -169,14 +172,19 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
         (false, false) => (ty.within("Option", scope), "optional"),
     };
     let space = if decoding.is_empty() { "" } else { " " };
-    let mut docs = crate::types::named_docs(&part.docs, &part.name);
-    if let Content::Text(ty) | Content::Json(ty) = &part.content {
-        docs = with_limits(docs, ty, &part.presence, scope);
-    }
     let entry = Entry::new(
-        docs,
+        part_docs(&part.docs, part, scope),
         format!("pub {}: {ty}", part.name.rust),
         format!("{content} => {presence}{space}{decoding}"),
     );
     Entry { required, ..entry }
+}
+
+/// `text`, followed by the limits of the part.
+fn part_docs(text: &Docs, part: &Part, scope: &Scope<'_>) -> Paragraphs {
+    let docs = crate::types::named_docs(text, &part.name);
+    match &part.content {
+        Content::Text(ty) | Content::Json(ty) => with_limits(docs, ty, &part.presence, scope),
+        _ => docs,
+    }
 }

@@ -7,6 +7,7 @@ use counterpart_model::{
 use crate::decoding::{decode_value, text_literal};
 use crate::own::{Declared, shows_secret};
 use crate::print::declaration::Entry;
+use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, list, string};
 use crate::scope::Scope;
 use crate::types::limits::{default_value, with_limits};
@@ -57,6 +58,15 @@ pub(super) fn parameter(
             right = format!("{right} => {}", string(&value));
         }
     }
+    let docs = parameter_docs(parameter, scope);
+    let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
+    let required = parameter.presence == Presence::Required;
+    let deprecated = parameter.deprecated && !required && crate::deprecation::marks_fields(scope);
+    Entry { required, deprecated, ..Entry::new(docs, left, right) }
+}
+
+/// The documentation of a parameter, for its field and for its argument or setter.
+pub(super) fn parameter_docs(parameter: &Parameter, scope: &Scope<'_>) -> Paragraphs {
     let docs = named_docs(&parameter.docs, &parameter.name);
     let docs = with_limits(docs, &parameter.ty, &parameter.presence, scope);
     let docs = match parameter.segments.as_deref() {
@@ -64,11 +74,7 @@ pub(super) fn parameter(
         Some("**") => docs.and("The value may have several segments, whose slashes are kept."),
         Some(pattern) => docs.and(format!("The value has the form `{pattern}`.")),
     };
-    let docs = if parameter.deprecated { docs.and("Deprecated.") } else { docs };
-    let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
-    let required = parameter.presence == Presence::Required;
-    let deprecated = parameter.deprecated && !required && crate::deprecation::marks_fields(scope);
-    Entry { required, deprecated, ..Entry::new(docs, left, right) }
+    if parameter.deprecated { docs.and("Deprecated.") } else { docs }
 }
 
 /// `pub name: Type`

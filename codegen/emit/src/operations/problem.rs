@@ -125,11 +125,10 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
     for member in &problem.members {
         entries.push(self::member(problem, &member.wire, &member.source, scope));
     }
-    let lead = format!("`{} {}`", problem.status, problem.code);
     let legacy = legacy::problem_clause(scope);
     Declaration {
         keyword: "problem",
-        docs: Paragraphs::labelled(&lead, &problem.docs),
+        docs: Paragraphs::labelled(&status_and_code(problem), &problem.docs),
         attributes: scope.non_exhaustive().into_iter().collect(),
         head,
         entries: Some(entries),
@@ -141,6 +140,11 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
             .collect(),
         ..Declaration::default()
     }
+}
+
+/// `409 kiln_full`, as Markdown code.
+pub(super) fn status_and_code(problem: &Problem) -> String {
+    types::code(&format!("{} {}", problem.status, problem.code))
 }
 
 /// The field that `new` takes, if a problem needs nothing but an explanation.

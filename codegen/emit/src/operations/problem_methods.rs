@@ -81,8 +81,7 @@ pub(super) fn print_setters(problem: &Problem, scope: &mut Scope<'_>, sheet: &mu
     let entry = |one: &Member| Entry { left: format!("{}: _", one.name.rust), ..Entry::default() };
     let entries: Vec<Entry> = fields_of(problem).map(entry).collect();
     let optional = fields_of(problem).filter(|one| one.presence != Presence::Required);
-    let optional: Vec<_> =
-        optional.map(|one| Settable::new(&one.name.rust, &one.ty, scope)).collect();
+    let optional: Vec<_> = optional.map(|one| Settable::property(one, scope)).collect();
     if optional.is_empty() {
         return;
     }

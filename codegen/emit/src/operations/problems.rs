@@ -5,6 +5,7 @@ use counterpart_model::{
     Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId,
 };
 
+use super::problem::status_and_code;
 use super::responses::Answer;
 use super::{content, traits};
 use crate::print::declaration::{Declaration, Entry};
@@ -107,9 +108,7 @@ pub(super) fn error_entry(stem: &str, case: &ErrorCase, scope: &mut Scope<'_>) -
 
 fn coded(case: &ErrorCase, id: ProblemId, scope: &mut Scope<'_>) -> Entry {
     let Some(problem) = problem(id, scope) else { return Entry::default() };
-    // The type of the problem has the same documentation.
-    let docs =
-        if case.docs == problem.docs { Paragraphs::default() } else { Paragraphs::of(&case.docs) };
+    let docs = Paragraphs::of(&case.docs).or(&problem.docs).with_label(&status_and_code(problem));
     let status = status::literal(case.status);
     let code = string(&problem.code);
     let left = format!("{status} {code} {}(problem::{})", case.rust, problem.rust);

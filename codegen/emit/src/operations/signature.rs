@@ -3,11 +3,10 @@
 use counterpart_model::{Operation, Presence, Response, Status, Type};
 
 use super::content::body_type;
+use super::parameter::parameter_docs;
 use super::{place_in_request, request_fields};
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
-use crate::types::limits::with_limits;
-use crate::types::named_docs;
 
 /// A parameter or the body.
 pub(crate) struct Input<'c> {
@@ -45,11 +44,10 @@ pub(crate) fn inputs<'c>(operation: &'c Operation, scope: &mut Scope<'_>) -> Vec
     for parameter in &operation.parameters {
         let is_required = parameter.presence == Presence::Required;
         let scope = hidden.as_mut().filter(|_| is_required).unwrap_or(scope);
-        let docs = named_docs(&parameter.docs, &parameter.name);
         inputs.push(Input {
             field: &parameter.name.rust,
             ty: spelled(&parameter.ty, scope),
-            docs: with_limits(docs, &parameter.ty, &parameter.presence, scope),
+            docs: parameter_docs(parameter, scope),
             is_required,
             is_deprecated: parameter.deprecated,
             is_unchecked: false,

@@ -42,12 +42,21 @@ impl Sheet {
     }
 
     /// Opens a trait that the user implements.
-    pub(crate) fn open_trait(&mut self, name: &str) {
+    pub(crate) fn open_trait(&mut self, docs: Paragraphs, name: &str) {
+        self.trait_docs(docs);
         self.open(format!("pub trait {name}: Send + Sync + 'static {{"));
         self.outline.traits.push(TraitOutline { name: name.to_owned(), ..TraitOutline::default() });
     }
 
-    /// Prints a method of that trait.
+    /// Prints the documentation of such a trait, and how to implement it. Editors insert a method
+    /// with the trait's signature, with which an ordinary body does not compile.
+    pub(crate) fn trait_docs(&mut self, docs: Paragraphs) {
+        self.docs(&docs.and(
+            "Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.",
+        ));
+    }
+
+    /// Prints a method of the open trait.
     pub(crate) fn required_method(&mut self, docs: &Paragraphs, signature: String) {
         self.docs(docs);
         self.code(format!("{signature};"));

@@ -9,7 +9,7 @@ use super::folder::{ServiceFolder, sheet};
 use super::rust_type;
 use crate::options::File;
 use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, abridged};
 
 pub(super) fn error_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet = sheet(input, "Errors of each method.");
@@ -33,6 +33,7 @@ fn print_error(service: &Service, method: &Method, sheet: &mut Sheet) {
     sheet.open(format!("{name}Error of method::{rpc}, {detail} {{"));
     for code in service.codes(method) {
         let variant = &code.name.rust;
+        sheet.docs(&Paragraphs::labelled(&format!("`{}`", code.name.wire), &abridged(&code.docs)));
         sheet.line(format!("{variant}(problem::{variant}),"));
     }
     sheet.close("}");

@@ -52,11 +52,11 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 
 fn print_trait(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    sheet.docs(&Paragraphs::of_or(
+    let docs = Paragraphs::of_or(
         &service.docs,
         format!("Handlers of the methods of `{}`.", service.name.wire),
-    ));
-    sheet.open_trait(&service.name.rust);
+    );
+    sheet.open_trait(docs, &service.name.rust);
     if input.options.evolution.is_some() {
         sheet.required_version(&input.contract.version.rust, &service.name.rust);
     }

@@ -45,8 +45,10 @@ fn print_authenticator(
     let caller = scope.import("counterpart::server::Caller");
     let unauthenticated = scope.import("counterpart::server::Unauthenticated");
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Authenticates callers."));
-    sheet.open_trait(&own_name("Authenticator", contract));
+    sheet.open_trait(
+        Paragraphs::sentence("Authenticates callers."),
+        &own_name("Authenticator", contract),
+    );
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
     let scopes = if scope.interface.has(Difference::RequiredScopes) {

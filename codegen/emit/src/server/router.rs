@@ -245,8 +245,7 @@ fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut
 /// Prints the trait that stores audit records, and adds what the contract wants in them.
 fn print_audit(contract: &Contract, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Stores audit records."));
-    sheet.open_trait(&own_name("Audit", contract));
+    sheet.open_trait(Paragraphs::sentence("Stores audit records."), &own_name("Audit", contract));
     for operation in contract.operations.iter().filter(|operation| has_audit_context(operation)) {
         let context = crate::operations::audit_context_name(operation);
         scope.glob(&format!("{root}::operations"));

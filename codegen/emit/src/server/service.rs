@@ -28,11 +28,11 @@ pub(super) fn print_trait(
     let Some(service) = contract.services.get(index) else { return };
     scope.glob(&format!("{root}::operations"));
     sheet.blank();
-    sheet.docs(&Paragraphs::of_or(
+    let docs = Paragraphs::of_or(
         &service.docs,
         format!("Handlers of the operations of `{}`.", service.wire),
-    ));
-    sheet.open_trait(&service.rust);
+    );
+    sheet.open_trait(docs, &service.rust);
     if modules.is_published {
         scope.module(root, "version");
         sheet.required_version(&contract.version.rust, &service.rust);

@@ -10,12 +10,14 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::Type;
 use counterpart_model::interface::Difference;
+use counterpart_model::{Member, Type};
 
+use super::limits::with_limits;
+use super::named_docs;
 use crate::own::Own;
 use crate::print::declaration::Entry;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, abridged};
 use crate::print::free_name::with_suffix;
 use crate::print::literal::joined;
 use crate::scope::Scope;
@@ -34,6 +36,13 @@ pub(crate) struct Settable<'a> {
 }
 
 impl<'a> Settable<'a> {
+    /// The field of a property. Its setter shows the first paragraph of its text, and its limits.
+    pub(crate) fn property(member: &'a Member, scope: &mut Scope<'_>) -> Self {
+        let docs = named_docs(&abridged(&member.docs), &member.name);
+        let docs = with_limits(docs, &member.ty, &member.presence, scope);
+        Self { docs, ..Self::new(&member.name.rust, &member.ty, scope) }
+    }
+
     /// A field that is an `Option` of this type. The setter takes the value without the `Option`
     /// for `null`, and without a `Box`, so that a call means the same if the type gains either.
     pub(crate) fn new(field: &'a str, ty: &Type, scope: &mut Scope<'_>) -> Self {

@@ -38,11 +38,7 @@ pub(crate) fn declare_enum(
             ("integer_enum", Literal::Integer(value)) => integer(*value),
             (_, value) => string(&value.to_json()),
         };
-        Entry::new(
-            value_docs(&variant.docs, &variant.value, &variant.rust),
-            variant.rust.clone(),
-            wire,
-        )
+        Entry::new(value_docs(&variant.docs, &variant.value), variant.rust.clone(), wire)
     });
     Declaration {
         keyword: declared,
@@ -62,7 +58,7 @@ pub(crate) fn declare_listed_strings(
 ) -> Declaration {
     let entries = union.variants.iter().filter_map(|variant| {
         let Type::Literal(value) = &variant.ty else { return None };
-        let docs = value_docs(&variant.docs, value, &variant.rust);
+        let docs = value_docs(&variant.docs, value);
         Some(Entry::new(docs, variant.rust.clone(), string(value.as_str()?)))
     });
     let other = union.variants.last().map_or("", |variant| variant.rust.as_str());

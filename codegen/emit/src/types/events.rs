@@ -2,13 +2,12 @@
 
 use counterpart_model::{Definition, Text, Type, UntaggedUnion};
 
-use super::definition_docs;
 use super::union::free_name;
+use super::{definition_docs, variant_docs};
 use crate::decoding::decode_value;
 use crate::options::Enums;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
-use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
 
@@ -24,7 +23,7 @@ pub(super) fn declare_events(
         let form = if variant.ty == Type::Text(Text::default()) { "text" } else { "json" };
         let left = format!("{}({})", variant.rust, Declared::hiding(&variant.ty, scope));
         let right = format!("{name} {form} {}", decode_value(&variant.ty, scope).declared());
-        Entry::new(Paragraphs::of(&variant.docs), left, right)
+        Entry::new(variant_docs(variant), left, right)
     });
     let entries = entries.collect();
     let keeps_others = enums == Enums::Open && definition.direction.response;

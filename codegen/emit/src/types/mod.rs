@@ -19,7 +19,9 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::interface::Difference;
-use counterpart_model::{Contract, Definition, Docs, Literal, Name, Presence, Shape, Type};
+use counterpart_model::{
+    Contract, Definition, Docs, Literal, Name, Presence, Shape, Type, UnionVariant,
+};
 
 use crate::arrange::lists_strings;
 use crate::features::{Features, Grouping, print_groups};
@@ -28,6 +30,8 @@ use crate::options::{Enums, File, Sides};
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
+use crate::print::free_name::with_suffix;
+use crate::print::literal::joined;
 use crate::scope::Scope;
 use traits::Implementations;
 
@@ -235,18 +239,22 @@ pub(crate) fn named_docs(docs: &Docs, name: &Name) -> Paragraphs {
     if spells(&name.rust, &name.wire) {
         Paragraphs::of(docs)
     } else {
-        Paragraphs::of_or(docs, format!("`{}`", name.wire))
+        Paragraphs::of_or(docs, code(&name.wire))
     }
 }
 
-/// The documentation of a value. Without any, it is the value itself, unless the Rust name spells
-/// it.
-fn value_docs(docs: &Docs, value: &Literal, rust: &str) -> Paragraphs {
-    let text = match value {
-        Literal::String(text) => text.clone(),
-        other => other.to_json(),
-    };
-    if spells(rust, &text) { Paragraphs::of(docs) } else { Paragraphs::of_or(docs, code(&text)) }
+/// The value of an enumeration's variant, followed by its documentation.
+fn value_docs(docs: &Docs, value: &Literal) -> Paragraphs {
+    // Without quotes, an empty string and spaces at its ends would be invisible.
+    let plain = value.as_str().filter(|text| !text.is_empty() && text.trim() == *text);
+    Paragraphs::labelled(&plain.map_or_else(|| code(&value.to_json()), code), docs)
+}
+
+/// The values that select a variant of a union, followed by its documentation.
+fn variant_docs(variant: &UnionVariant) -> Paragraphs {
+    let docs = Paragraphs::of(&variant.docs);
+    let tags = joined(variant.tags.iter().map(|tag| code(tag)));
+    if tags.is_empty() { docs } else { docs.with_label(&tags) }
 }
 
 /// Returns true if a Rust name has the letters and digits of a name on the wire, in any case:
@@ -268,7 +276,8 @@ pub(crate) fn code(text: &str) -> String {
     if text.is_empty() {
         "The empty string.".to_owned()
     } else if text.contains('`') {
-        format!("`` {text} ``")
+        let fence = with_suffix("``", "`", |fence| text.contains(fence));
+        format!("{fence} {text} {fence}")
     } else {
         format!("`{text}`")
     }

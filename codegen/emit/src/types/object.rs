@@ -84,8 +84,7 @@ fn setters(
     let optional = object.members.iter().zip(entries).filter(|(_, entry)| !entry.required);
     let fields = optional.map(|(member, entry)| Settable {
         is_deprecated: entry.deprecated,
-        docs: with_limits(Paragraphs::default(), &member.ty, &member.presence, scope),
-        ..Settable::new(&member.name.rust, &member.ty, scope)
+        ..Settable::property(member, scope)
     });
     building::setters(fields.collect(), entries)
 }

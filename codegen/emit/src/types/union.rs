@@ -5,14 +5,13 @@ use counterpart_model::{
     Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion,
 };
 
-use super::{assertion, definition_docs};
+use super::{assertion, definition_docs, variant_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::decoding::decode_value;
 use crate::interface::Interface;
 use crate::options::Enums;
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
-use crate::print::docs::Paragraphs;
 use crate::print::free_name::with_suffix;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
@@ -35,7 +34,7 @@ pub(crate) fn declare_tagged_union(
             Some(Discriminator::Free) => "sets",
             _ => "=",
         };
-        Entry { joint, ..Entry::new(Paragraphs::of(&variant.docs), left, tags.join(" | ")) }
+        Entry { joint, ..Entry::new(variant_docs(variant), left, tags.join(" | ")) }
     });
     let entries = entries.collect();
     Declaration {
@@ -72,7 +71,7 @@ pub(crate) fn declare_untagged_union(
     let open = open_clause(definition, &union.variants, enums, scope.interface);
     let entries = union.variants.iter().map(|variant| {
         let left = format!("{}({})", variant.rust, Declared::hiding(&variant.ty, scope));
-        Entry::new(Paragraphs::of(&variant.docs), left, decode_value(&variant.ty, scope).declared())
+        Entry::new(variant_docs(variant), left, decode_value(&variant.ty, scope).declared())
     });
     let entries = entries.collect();
     Declaration {

@@ -22,12 +22,6 @@ pub use self::users::*;
 
 pub use counterpart::client::Error;
 
-counterpart::generated_client! {
-    /// A platform for articles. Users write articles and comments, follow each other, and mark
-    /// favorites. The API is the one of the RealWorld project.
-    pub struct Client;
-}
-
 impl Client {
     /// Creates a client. `server` is the base URL, or a transport such as a service in the same
     /// process.
@@ -47,4 +41,10 @@ impl Client {
     pub fn with_token(self, value: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("Token", Credential::header("Authorization", value)))
     }
+}
+
+counterpart::generated_client! {
+    /// A platform for articles. Users write articles and comments, follow each other, and mark
+    /// favorites. The API is the one of the RealWorld project.
+    pub struct Client;
 }

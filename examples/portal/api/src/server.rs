@@ -15,6 +15,8 @@ mod problem;
 pub use self::problem::Problem;
 
 /// Portal
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Api: Send + Sync + 'static {
     /// Returns all repositories of the team.
     ///

@@ -11,11 +11,6 @@ use crate::operations::*;
 
 pub use counterpart::client::Error;
 
-counterpart::generated_client! {
-    /// Client of Billing.
-    pub struct Client;
-}
-
 impl Client {
     /// Creates a tolerant client. `server` is the base URL, or a transport such as a service in the
     /// same process.
@@ -48,6 +43,12 @@ impl Client {
     /// Adds a charge to the caller's invoice.
     ///
     /// `POST /charges`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The body of the request.
+    ///
+    /// Gives `()`. The documented errors are [`CreateChargeError`].
     #[inline]
     pub fn create_charge(&self, body: types::Charge) -> CreateChargeCall {
         self.call(CreateChargeRequest { body, idempotency_key: None })
@@ -62,4 +63,9 @@ call! {
         idempotency_key(idempotency_key: String),
     }
     output () = drop;
+}
+
+counterpart::generated_client! {
+    /// Client of Billing.
+    pub struct Client;
 }

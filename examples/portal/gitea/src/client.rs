@@ -13,11 +13,6 @@ use crate::operations::*;
 
 pub use counterpart::client::Error;
 
-counterpart::generated_client! {
-    /// Client of Gitea.
-    pub struct Client;
-}
-
 impl Client {
     /// Creates a tolerant client. `server` is the base URL, or a transport such as a service in the
     /// same process.
@@ -44,6 +39,8 @@ impl Client {
     /// Returns one page of the caller's repositories.
     ///
     /// `GET /user/repos`
+    ///
+    /// Gives [`Vec<types::Repository>`](types::Repository). The contract documents no errors.
     #[inline]
     pub fn user_current_list_repos(&self) -> UserCurrentListReposCall {
         self.call(UserCurrentListReposRequest { page: None, limit: None })
@@ -52,6 +49,8 @@ impl Client {
     /// Adds an empty repository that belongs to the caller.
     ///
     /// `POST /user/repos`
+    ///
+    /// Gives [`types::Repository`]. The documented errors are [`CreateCurrentUserRepoError`].
     #[inline]
     pub fn create_current_user_repo(&self) -> CreateCurrentUserRepoCall {
         self.call(CreateCurrentUserRepoRequest { body: None })
@@ -96,4 +95,9 @@ call! {
         body(body: types::CreateRepoOption),
     }
     output types::Repository = CreateCurrentUserRepoResponse::into_inner;
+}
+
+counterpart::generated_client! {
+    /// Client of Gitea.
+    pub struct Client;
 }

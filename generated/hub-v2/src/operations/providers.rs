@@ -24,8 +24,13 @@ responses! {
 problems! {
     /// Errors of `ListProviders`.
     pub enum ListProvidersError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -51,13 +56,23 @@ responses! {
 problems! {
     /// Errors of `HeartbeatProvider`.
     pub enum HeartbeatProviderError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_this_provider`: The token belongs to another account than that of the provider.
         403 "not_this_provider" NotThisProvider(problem::NotThisProvider),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

@@ -35,12 +35,23 @@ responses! {
 problems! {
     /// Errors of `CreatePageToken`.
     pub enum CreatePageTokenError by "code" {
+        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace
+        /// that has enabled it.
         403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -64,13 +75,25 @@ passed_response! {
 problems! {
     /// Errors of `ProxyProviderUi`.
     pub enum ProxyProviderUiError by "code" {
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `404 provider_has_no_ui`: The provider has no user interface.
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
+        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
+        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was
+        /// not passed on.
         503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }
@@ -98,16 +121,34 @@ passed_response! {
 problems! {
     /// Errors of `ProxyProviderBackend`.
     pub enum ProxyProviderBackendError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `403 provider_not_enabled`: The provider has an API, and the request names no workspace
+        /// that has enabled it.
         403 "provider_not_enabled" ProviderNotEnabled(problem::ProviderNotEnabled),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `404 provider_has_no_backend`: The provider has no backend.
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
+        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
+        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        /// `503 provider_overloaded`: Too many requests are waiting for this provider. This one was
+        /// not passed on.
         503 "provider_overloaded" ProviderOverloaded(problem::ProviderOverloaded),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }

@@ -24,8 +24,12 @@ responses! {
 problems! {
     /// Errors of `BeginSignIn`.
     pub enum BeginSignInError by "code" {
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }
@@ -49,12 +53,21 @@ responses! {
 problems! {
     /// Errors of `CompleteSignIn`.
     pub enum CompleteSignInError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token
+        /// is not valid for the hub.
         400 "sign_in_rejected" SignInRejected(problem::SignInRejected),
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }
@@ -78,12 +91,21 @@ responses! {
 problems! {
     /// Errors of `RenewSignIn`.
     pub enum RenewSignInError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `400 sign_in_rejected`: The issuer rejects the code or the refresh token, or its token
+        /// is not valid for the hub.
         400 "sign_in_rejected" SignInRejected(problem::SignInRejected),
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 issuer_unavailable`: The issuer does not respond, or its response is invalid.
         502 "issuer_unavailable" IssuerUnavailable(problem::IssuerUnavailable),
     }
 }

@@ -43,14 +43,26 @@ bodies! {
 problems! {
     /// Errors of `CallMcp`.
     pub enum CallMcpError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `403 origin_not_allowed`: The request comes from a web page of another site.
         403 "origin_not_allowed" OriginNotAllowed(problem::OriginNotAllowed),
+        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -72,7 +84,10 @@ responses! {
 problems! {
     /// Errors of `DescribeHubResource`.
     pub enum DescribeHubResourceError by "code" {
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
@@ -99,9 +114,15 @@ responses! {
 problems! {
     /// Errors of `DescribeMcpResource`.
     pub enum DescribeMcpResourceError by "code" {
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `404 sign_in_not_configured`: The hub has no OpenID Connect issuer or client, so callers
+        /// bring their tokens from elsewhere.
         404 "sign_in_not_configured" SignInNotConfigured(problem::SignInNotConfigured),
+        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }

@@ -27,9 +27,16 @@ responses! {
 problems! {
     /// Errors of `ListWorkspaces`.
     pub enum ListWorkspacesError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+        /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the control plane does not allow
+        /// the caller to do this in it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented}
 use crate::operations::*;
 
 /// The providers that a tenant's workspace uses.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Enablement: Send + Sync + 'static {
     /// Lists the providers that a workspace uses, sorted by name.
     ///

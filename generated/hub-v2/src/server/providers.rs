@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented}
 use crate::operations::*;
 
 /// The catalogue of providers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Providers: Send + Sync + 'static {
     /// Lists all providers, sorted by name.
     ///

@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, OriginalReques
 use crate::operations::*;
 
 /// User interfaces and backends of providers.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Proxies: Send + Sync + 'static {
     /// Creates a token for the user interface of a provider.
     ///

@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented}
 use crate::operations::*;
 
 /// Tokens of the platform's OpenID Connect issuer.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait SignIn: Send + Sync + 'static {
     /// Begins the authorization code flow with PKCE.
     ///

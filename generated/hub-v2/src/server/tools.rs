@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented}
 use crate::operations::*;
 
 /// The tools of providers for AI assistants.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Tools: Send + Sync + 'static {
     /// Handles a message of the Model Context Protocol.
     ///

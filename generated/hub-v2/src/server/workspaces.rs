@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented}
 use crate::operations::*;
 
 /// The workspaces of the caller.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Workspaces: Send + Sync + 'static {
     /// Lists the workspaces that the caller may enter, sorted by organization and name.
     ///

@@ -38,11 +38,18 @@ responses! {
 problems! {
     /// Errors of `ListEnabledProviders`.
     pub enum ListEnabledProvidersError by "code" {
+        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -89,21 +96,42 @@ responses! {
 problems! {
     /// Errors of `EnableProvider`.
     pub enum EnableProviderError by "code" {
+        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `400 claim_not_declared`: The request accepts a permission claim that the provider does
+        /// not declare.
         400 "claim_not_declared" ClaimNotDeclared(problem::ClaimNotDeclared),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `409 provider_has_no_export`: The provider has no API that a workspace could use.
         409 "provider_has_no_export" ProviderHasNoExport(problem::ProviderHasNoExport),
+        /// `409 dependencies_missing`: The provider requires others that are not enabled in the
+        /// workspace.
         409 "dependencies_missing" DependenciesMissing(problem::DependenciesMissing),
+        /// `409 provider_not_provisioned`: The provider has not created its API yet.
         409 "provider_not_provisioned" ProviderNotProvisioned(problem::ProviderNotProvisioned),
+        /// `409 disable_in_progress`: The provider is being disabled in the workspace. It can be
+        /// enabled again afterwards.
         409 "disable_in_progress" DisableInProgress(problem::DisableInProgress),
+        /// `409 binding_name_taken`: The workspace has an API binding with the provider's name that
+        /// refers to another API.
         409 "binding_name_taken" BindingNameTaken(problem::BindingNameTaken),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -148,13 +176,23 @@ responses! {
 problems! {
     /// Errors of `DisableProvider`.
     pub enum DisableProviderError by "code" {
+        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `409 required_by_others`: Other enabled providers require this one.
         409 "required_by_others" RequiredByOthers(problem::RequiredByOthers),
+        /// `409 not_a_provider_binding`: The API binding with this name does not belong to the
+        /// provider, so it is not deleted.
         409 "not_a_provider_binding" NotAProviderBinding(problem::NotAProviderBinding),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

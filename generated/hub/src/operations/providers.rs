@@ -24,7 +24,9 @@ responses! {
 problems! {
     /// Errors of `ListProviders`.
     pub enum ListProvidersError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }
@@ -50,12 +52,19 @@ responses! {
 problems! {
     /// Errors of `HeartbeatProvider`.
     pub enum HeartbeatProviderError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_this_provider`: The token belongs to another account than that of the provider.
         403 "not_this_provider" NotThisProvider(problem::NotThisProvider),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
     }
 }

@@ -41,12 +41,20 @@ responses! {
 problems! {
     /// Errors of `CreatePageToken`.
     pub enum CreatePageTokenError by "code" {
+        /// `400 tenant_header_missing`: The request lacks `X-Kedge-Org` or `X-Kedge-Workspace`.
         400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        /// `400 tenant_mismatch`: The tenant headers name another workspace than the path.
         400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }
@@ -73,10 +81,17 @@ responses! {
 problems! {
     /// Errors of `ProxyProviderUi`.
     pub enum ProxyProviderUiError by "code" {
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `404 provider_has_no_ui`: The provider has no user interface.
         404 "provider_has_no_ui" ProviderHasNoUi(problem::ProviderHasNoUi),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
+        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
+        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
     }
 }
@@ -107,13 +122,23 @@ responses! {
 problems! {
     /// Errors of `ProxyProviderBackend`.
     pub enum ProxyProviderBackendError by "code" {
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `404 provider_not_found`: The catalogue has no provider with this name.
         404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        /// `404 provider_has_no_backend`: The provider has no backend.
         404 "provider_has_no_backend" ProviderHasNoBackend(problem::ProviderHasNoBackend),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `502 provider_unreachable`: The connection to the provider failed, or ended before its
+        /// response.
         502 "provider_unreachable" ProviderUnreachable(problem::ProviderUnreachable),
+        /// `503 provider_not_ready`: The provider has an invalid address, fails its health check,
+        /// or has stopped sending heartbeats.
         503 "provider_not_ready" ProviderNotReady(problem::ProviderNotReady),
+        /// `504 provider_timed_out`: The provider did not respond in time.
         504 "provider_timed_out" ProviderTimedOut(problem::ProviderTimedOut),
     }
 }

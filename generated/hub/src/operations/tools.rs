@@ -32,13 +32,22 @@ responses! {
 problems! {
     /// Errors of `CallMcp`.
     pub enum CallMcpError by "code" {
+        /// `400 invalid_body`: The request body is malformed, or a property is missing or invalid.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 not_a_member`: The workspace does not exist, or the caller does not administer it.
         403 "not_a_member" NotAMember(problem::NotAMember),
+        /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
         404 "mcp_server_not_found" McpServerNotFound(problem::McpServerNotFound),
+        /// `413 body_too_large`: The request body is too large.
         413 "body_too_large" BodyTooLarge(problem::BodyTooLarge),
+        /// `415 unsupported_media_type`: The request body is not `application/json`.
         415 "unsupported_media_type" UnsupportedMediaType(problem::UnsupportedMediaType),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `503 control_plane_unavailable`: The control plane does not respond. The request may
+        /// have had an effect; repeat it to complete it.
         503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
     }
 }

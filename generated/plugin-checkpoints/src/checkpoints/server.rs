@@ -15,6 +15,8 @@ use super::super::{grpc, types};
 /// A provider serves it next to `provider.v1.Provider`. Hosts accept `UNIMPLEMENTED` from each
 /// method,
 /// and providers accept a host that never calls it.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Handlers: Send + Sync + 'static {
     /// Streams the checkpoints of all running operations.
     ///
@@ -61,6 +63,8 @@ pub trait Handlers: Send + Sync + 'static {
 
 /// Implement this in place of [`Handlers`] to serve only some methods. The others respond with `UNIMPLEMENTED`,
 /// so the compiler does not report a method that is added to the contract.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait PartialHandlers: Send + Sync + 'static {
     /// See [`Handlers::watch`].
     fn watch(

@@ -37,18 +37,35 @@ problems! {
     /// Errors of `CreateCloud`.
     #[derive(Clone, PartialEq)]
     pub enum CreateCloudError by "code" {
+        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request
+        /// contains both a bundle and a configuration.
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `409 cloud_slug_conflict`: Another Cloud has this slug.
         409 "cloud_slug_conflict" CloudSlugConflict(problem::CloudSlugConflict),
+        /// `409 cloud_conflict`: A value other than the slug must be unique but is not.
         409 "cloud_conflict" CloudConflict(problem::CloudConflict),
+        /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
         409 "provider_bundle_unavailable" ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
+        /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
         409 "provider_mismatch" ProviderMismatch(problem::ProviderMismatch),
+        /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
+        /// request.
         409 "provider_bundle_version_unknown" ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
+        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -81,12 +98,22 @@ problems! {
     /// Errors of `ListClouds`.
     #[derive(Clone, PartialEq)]
     pub enum ListCloudsError by "code" {
+        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
+        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
+        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -122,12 +149,21 @@ problems! {
     /// Errors of `GetCloud`.
     #[derive(Clone, PartialEq)]
     pub enum GetCloudError by "code" {
+        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -157,22 +193,44 @@ problems! {
     /// Errors of `PatchCloud`.
     #[derive(Clone, PartialEq)]
     pub enum PatchCloudError by "code" {
+        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
+        /// `400 invalid_cloud`: A property of the Cloud is missing or invalid, or the request
+        /// contains both a bundle and a configuration.
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
+        /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
         400 "slug_immutable" SlugImmutable(problem::SlugImmutable),
+        /// `400 provider_immutable`: The patch contains the provider, which cannot be changed
+        /// because all references to the bundle depend on it.
         400 "provider_immutable" ProviderImmutable(problem::ProviderImmutable),
+        /// `400 empty_patch`: The patch contains no change.
         400 "empty_patch" EmptyPatch(problem::EmptyPatch),
+        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
+        /// `409 cloud_stale`: The Cloud was changed by another request at the same time.
         409 "cloud_stale" CloudStale(problem::CloudStale),
+        /// `409 provider_bundle_unavailable`: The bundle in the request has been deleted.
         409 "provider_bundle_unavailable" ProviderBundleUnavailable(problem::ProviderBundleUnavailable),
+        /// `409 provider_mismatch`: The bundle and the Cloud have different providers.
         409 "provider_mismatch" ProviderMismatch(problem::ProviderMismatch),
+        /// `409 provider_bundle_version_unknown`: The bundle has no version with the number in the
+        /// request.
         409 "provider_bundle_version_unknown" ProviderBundleVersionUnknown(problem::ProviderBundleVersionUnknown),
+        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -207,12 +265,21 @@ problems! {
     /// Errors of `DeleteCloud`.
     #[derive(Clone, PartialEq)]
     pub enum DeleteCloudError by "code" {
+        /// `400 invalid_cloud_id`: The id in the path is not a version 7 UUID.
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 cloud_not_found`: The Cloud has been deleted.
         404 "cloud_not_found" CloudNotFound(problem::CloudNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 clouds_not_provisioned`: The operations on Clouds are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "clouds_not_provisioned" CloudsNotProvisioned(problem::CloudsNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }

@@ -37,15 +37,27 @@ problems! {
     /// Errors of `CreateProviderBundle`.
     #[derive(Clone, PartialEq)]
     pub enum CreateProviderBundleError by "code" {
+        /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
+        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `409 provider_bundle_slug_conflict`: Another bundle has this slug.
         409 "provider_bundle_slug_conflict" ProviderBundleSlugConflict(problem::ProviderBundleSlugConflict),
+        /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
         409 "provider_bundle_conflict" ProviderBundleConflict(problem::ProviderBundleConflict),
+        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -78,12 +90,22 @@ problems! {
     /// Errors of `ListProviderBundles`.
     #[derive(Clone, PartialEq)]
     pub enum ListProviderBundlesError by "code" {
+        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
+        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
+        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -119,12 +141,21 @@ problems! {
     /// Errors of `GetProviderBundle`.
     #[derive(Clone, PartialEq)]
     pub enum GetProviderBundleError by "code" {
+        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -155,20 +186,38 @@ problems! {
     /// Errors of `PatchProviderBundle`.
     #[derive(Clone, PartialEq)]
     pub enum PatchProviderBundleError by "code" {
+        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
+        /// `400 invalid_provider_bundle`: A property of the bundle is missing or invalid.
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
+        /// `400 slug_immutable`: The patch contains the slug, which cannot be changed.
         400 "slug_immutable" SlugImmutable(problem::SlugImmutable),
+        /// `400 provider_immutable`: The patch contains the provider, which cannot be changed
+        /// because all references to the bundle depend on it.
         400 "provider_immutable" ProviderImmutable(problem::ProviderImmutable),
+        /// `400 empty_patch`: The patch contains no change.
         400 "empty_patch" EmptyPatch(problem::EmptyPatch),
+        /// `400 invalid_body`: The request body is malformed or has the wrong structure.
         400 "invalid_body" InvalidBody(problem::InvalidBody),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
+        /// `409 provider_bundle_stale`: The bundle was changed by another request at the same time.
         409 "provider_bundle_stale" ProviderBundleStale(problem::ProviderBundleStale),
+        /// `409 provider_bundle_conflict`: A value other than the slug must be unique but is not.
         409 "provider_bundle_conflict" ProviderBundleConflict(problem::ProviderBundleConflict),
+        /// `413 request_body_too_large`: The request body is too large.
         413 "request_body_too_large" RequestBodyTooLarge(problem::RequestBodyTooLarge),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -203,13 +252,23 @@ problems! {
     /// Errors of `DeleteProviderBundle`.
     #[derive(Clone, PartialEq)]
     pub enum DeleteProviderBundleError by "code" {
+        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
+        /// `409 provider_bundle_referenced`: Clouds still use the bundle.
         409 "provider_bundle_referenced" ProviderBundleReferenced(problem::ProviderBundleReferenced),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -244,15 +303,28 @@ problems! {
     /// Errors of `ListProviderBundleClouds`.
     #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleCloudsError by "code" {
+        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
+        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
+        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
+        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
+        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }
@@ -294,15 +366,28 @@ problems! {
     /// Errors of `ListProviderBundleVersions`.
     #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleVersionsError by "code" {
+        /// `400 invalid_provider_bundle_id`: The id in the path is not a version 7 UUID.
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
+        /// `400 invalid_limit`: The limit is not an integer from 1 to 200.
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
+        /// `400 invalid_cursor`: The cursor was changed, or it was issued by a different operation
+        /// or path.
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
+        /// `401 unauthenticated`: The credentials of the request are missing or invalid.
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        /// `403 permission_denied`: The caller lacks the permission that the operation requires.
         403 "permission_denied" PermissionDenied(problem::PermissionDenied),
+        /// `403 cursor_binding_mismatch`: The cursor was issued to another caller.
         403 "cursor_binding_mismatch" CursorBindingMismatch(problem::CursorBindingMismatch),
+        /// `404 provider_bundle_not_found`: The bundle has been deleted.
         404 "provider_bundle_not_found" ProviderBundleNotFound(problem::ProviderBundleNotFound),
+        /// `500 internal`: The server failed. The reason is in its log.
         500 "internal" Internal(problem::Internal),
+        /// `501 provider_bundles_not_provisioned`: The operations on bundles are disabled in this
+        /// installation. The detail contains the name of the operation.
         501 "provider_bundles_not_provisioned" ProviderBundlesNotProvisioned(problem::ProviderBundlesNotProvisioned),
+        /// `503 authz_unavailable`: The authorization backend is unavailable, so permissions cannot
+        /// be checked.
         503 "authz_unavailable" AuthzUnavailable(problem::AuthzUnavailable),
     }
 }

@@ -12,6 +12,8 @@ use crate::operations::*;
 use super::Audit;
 
 /// Clouds and their relation to bundles.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Clouds: Send + Sync + 'static {
     /// The version that the handlers are written for: `version::V1_0_0`.
     type Implements: version::Clouds;

@@ -12,6 +12,8 @@ use crate::operations::*;
 use super::Audit;
 
 /// Bundles, their versions, and the Clouds that use them.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait ProviderBundles: Send + Sync + 'static {
     /// The version that the handlers are written for: `version::V1_0_0`.
     type Implements: version::ProviderBundles;

@@ -11,6 +11,8 @@ use super::super::{grpc, types};
 /// Handlers of all methods of `authzed.api.v1.PermissionsService`.
 ///
 /// Stores relationships, and decides checks.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Handlers: Send + Sync + 'static {
     /// Decides up to 10,000 checks.
     ///
@@ -49,6 +51,8 @@ pub trait Handlers: Send + Sync + 'static {
 
 /// Implement this in place of [`Handlers`] to serve only some methods. The others respond with `UNIMPLEMENTED`,
 /// so the compiler does not report a method that is added to the contract.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait PartialHandlers: Send + Sync + 'static {
     /// See [`Handlers::check_bulk_permissions`].
     fn check_bulk_permissions(

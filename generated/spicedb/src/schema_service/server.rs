@@ -11,6 +11,8 @@ use super::super::{grpc, types};
 /// Handlers of all methods of `authzed.api.v1.SchemaService`.
 ///
 /// Stores the one schema that all applications of a SpiceDB share.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Handlers: Send + Sync + 'static {
     /// Fails with `NOT_FOUND` if there is no schema.
     ///
@@ -38,6 +40,8 @@ pub trait Handlers: Send + Sync + 'static {
 
 /// Implement this in place of [`Handlers`] to serve only some methods. The others respond with `UNIMPLEMENTED`,
 /// so the compiler does not report a method that is added to the contract.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait PartialHandlers: Send + Sync + 'static {
     /// See [`Handlers::read_schema`].
     fn read_schema(

@@ -16,6 +16,17 @@ impl Line {
         Self::Prose { text, margin: String::new() }
     }
 
+    /// Moves the line into a list item. `start` is the item's marker, or as many spaces.
+    pub(super) fn indented(self, start: &str) -> Self {
+        match self {
+            Self::Prose { text, margin } => Self::Prose {
+                text: format!("{start}{text}"),
+                margin: " ".repeat(start.len()) + &margin,
+            },
+            Self::Verbatim(text) => Self::Verbatim(format!("{start}{text}").trim_end().to_owned()),
+        }
+    }
+
     /// Appends the wrapped line. It is never broken before a word that would begin a new block.
     pub(super) fn wrap(&self, width: usize, out: &mut Vec<String>) {
         let (text, margin) = match self {

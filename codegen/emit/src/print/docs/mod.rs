@@ -57,14 +57,30 @@ impl Paragraphs {
     /// Puts a status or a name before the documentation in the contract:
     /// `` `404 Not Found`: No such pet. ``
     pub(crate) fn labelled(lead: &str, docs: &Docs) -> Self {
-        let mut paragraphs = Self::of(docs);
-        match paragraphs.parts.first_mut().and_then(|part| part.first_mut()) {
-            Some(Line::Prose { text, margin }) if margin.is_empty() => {
-                text.insert_str(0, &format!("{}: ", one_line(lead)));
-                paragraphs
-            }
-            _ => Self::sentence(lead).and_docs(docs),
+        Self::of(docs).with_label(lead)
+    }
+
+    /// Puts `lead` at the start of the first sentence, or above a list, a table or code.
+    #[must_use]
+    pub(crate) fn with_label(mut self, lead: &str) -> Self {
+        match self.parts.first_mut().and_then(|part| leading_sentence(part)) {
+            Some(text) => text.insert_str(0, &format!("{}: ", one_line(lead))),
+            None => self.parts.insert(0, vec![Line::prose(one_line(lead))]),
         }
+        self
+    }
+
+    /// Appends a list. Each item has to begin with a [label](Self::with_label).
+    #[must_use]
+    pub(crate) fn and_list(mut self, items: Vec<Self>) -> Self {
+        let mut list = Vec::new();
+        for item in items {
+            let mut lines = item.parts.join(&Line::Verbatim(String::new())).into_iter();
+            list.extend(lines.next().map(|line| line.indented("- ")));
+            list.extend(lines.map(|line| line.indented("  ")));
+        }
+        self.parts.push(list);
+        self
     }
 
     /// Appends documentation from the contract.
@@ -111,6 +127,27 @@ impl Paragraphs {
     }
 }
 
+/// The first line of a part, if that part begins with ordinary text.
+fn leading_sentence(part: &mut [Line]) -> Option<&mut String> {
+    match part {
+        [Line::Prose { text, margin }, ..] => margin.is_empty().then_some(text),
+        [Line::Verbatim(text)] => text.starts_with(char::is_alphabetic).then_some(text),
+        _ => None,
+    }
+}
+
+/// The summary, and the first paragraph of the description.
+pub(crate) fn abridged(docs: &Docs) -> Docs {
+    let first_paragraph = |text: &str| {
+        let lines = text.trim().lines().take_while(|line| !line.trim().is_empty());
+        lines.collect::<Vec<_>>().join("\n")
+    };
+    Docs {
+        summary: docs.summary.clone(),
+        description: docs.description.as_deref().map(first_paragraph),
+    }
+}
+
 /// Text that can be in a comment of one line.
 pub(crate) fn one_line(text: &str) -> String {
     escape::clean(text).replace('\n', " ")
@@ -123,6 +160,24 @@ mod tests {
     fn check(text: &str) -> String {
         let docs = Docs { summary: None, description: Some(text.to_owned()) };
         Paragraphs::of(&docs).lines(60).join("\n")
+    }
+
+    /// The text as the first of two items of a list.
+    fn check_item(text: &str) -> String {
+        let docs = Docs { summary: None, description: Some(text.to_owned()) };
+        let items = vec![Paragraphs::labelled("`a`", &docs), Paragraphs::sentence("`b`")];
+        Paragraphs::default().and_list(items).lines(60).join("\n")
+    }
+
+    #[test]
+    fn all_blocks_of_an_item_stay_in_it() {
+        assert_eq!(
+            check_item("One\ntwo.\n\n[Three]"),
+            "- `a`: One\n  two.\n\n  \\[Three\\]\n- `b`"
+        );
+        assert_eq!(check_item("* c\nd"), "- `a`\n\n  * c\n    d\n- `b`");
+        assert_eq!(check_item("```\nrun()"), "- `a`\n\n  ```text\n  run()\n  ```\n- `b`");
+        assert_eq!(check_item("c | d\n-|-"), "- `a`\n\n  c | d\n  -|-\n- `b`");
     }
 
     #[test]
@@ -215,7 +270,7 @@ mod tests {
             state = state.wrapping_mul(1_103_515_245).wrapping_add(12_345);
             PIECES[(state >> 16) % PIECES.len()]
         };
-        for _ in 0..1_000 {
+        for check in [check, check_item].repeat(1_000) {
             let text: String = (0..16).map(|_| piece()).collect();
             let comment = check(&text);
             assert_eq!(comment.matches('Q').count(), text.matches('Q').count(), "{text:?}");

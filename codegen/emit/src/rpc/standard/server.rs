@@ -87,8 +87,7 @@ fn print_handlers(
     sheet: &mut Sheet,
 ) {
     let lead = Paragraphs::sentence(format!("Handlers of all methods of `{}`.", service.name.wire));
-    sheet.docs(&lead.and_docs(&service.docs));
-    sheet.open_trait("Handlers");
+    sheet.open_trait(lead.and_docs(&service.docs), "Handlers");
     print_version(input, service, sheet);
     for handler in handlers {
         sheet.blank();
@@ -104,7 +103,7 @@ fn print_partial_handlers(
     sheet: &mut Sheet,
 ) {
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(
+    sheet.trait_docs(Paragraphs::sentence(
         "Implement this in place of [`Handlers`] to serve only some methods. The others respond \
          with `UNIMPLEMENTED`, so the compiler does not report a method that is added to the \
          contract.",

@@ -231,28 +231,53 @@ macro_rules! __initial {
 #[macro_export]
 macro_rules! __setters {
     ($name:ident {
-        $($(#[$meta:meta])* $setter:ident($field:ident: $type:ty $(,)?) $(.$convert:ident $argument:tt)* $(or $null:ident)?,)*
+        $($(#$attribute:tt)* $setter:ident($field:ident: $type:ty $(,)?) $(.$convert:ident $argument:tt)* $(or $null:ident)?,)*
     }) => {
         impl $name {$(
-            /// Sets the value; with `None`, it is absent.
+            $(#$attribute)*
             ///
-            $(#[$meta])*
+            /// Sets the value; with `None`, it is absent.
             #[must_use]
             #[inline]
             pub fn $setter(mut self, $field: impl $crate::Optional<$type>) -> Self {
                 self.$field = $field.into_option()$(.$convert $argument)*;
                 self
             }
-            $(
-                /// Sends `null` as the value.
-                #[must_use]
-                #[inline]
-                pub fn $null(mut self) -> Self {
-                    self.$field = Some(None);
-                    self
-                }
-            )?
+            $crate::__null_setter!($field $($null)?; $(#$attribute)*);
         )*}
+    };
+}
+
+/// Implements the setter for `null`, if it has a name, with the documentation of the setter for
+/// values. It is never deprecated, since that would fail programs that deny warnings.
+///
+/// ```
+/// struct Pot {
+///     note: Option<Option<String>>,
+/// }
+/// counterpart::__setters!(Pot {
+///     /// A remark.
+///     #[deprecated]
+///     with_note(note: String).map(Some) or with_null_note,
+/// });
+/// #[deny(deprecated)]
+/// let pot = Pot { note: None }.with_null_note();
+/// assert_eq!(pot.note, Some(None));
+/// ```
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __null_setter {
+    ($field:ident; $($attributes:tt)*) => {};
+    ($field:ident $name:ident; $(#[doc = $doc:literal])* $(#[deprecated])?) => {
+        $(#[doc = $doc])*
+        ///
+        /// Sends `null` as the value.
+        #[must_use]
+        #[inline]
+        pub fn $name(mut self) -> Self {
+            self.$field = Some(None);
+            self
+        }
     };
 }
 

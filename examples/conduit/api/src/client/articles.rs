@@ -15,6 +15,8 @@ impl Client {
     /// With a token, `favorited` tells which articles are favorites of the caller.
     ///
     /// `GET /articles`
+    ///
+    /// Gives [`types::ArticlesResponse`]. The documented errors are [`ListArticlesError`].
     #[inline]
     pub fn list_articles(&self) -> ListArticlesCall {
         self.call(ListArticlesRequest {
@@ -29,6 +31,12 @@ impl Client {
     /// Publishes an article.
     ///
     /// `POST /articles`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::ArticleResponse`]. The documented errors are [`CreateArticleError`].
     #[inline]
     pub fn create_article(&self, body: types::CreateArticleBody) -> CreateArticleCall {
         self.call(CreateArticleRequest { body })
@@ -37,6 +45,8 @@ impl Client {
     /// Lists articles of the users that the caller follows, newest first.
     ///
     /// `GET /articles/feed`
+    ///
+    /// Gives [`types::ArticlesResponse`]. The documented errors are [`GetFeedError`].
     #[inline]
     pub fn get_feed(&self) -> GetFeedCall {
         self.call(GetFeedRequest { offset: None, limit: None })
@@ -45,6 +55,12 @@ impl Client {
     /// Returns an article.
     ///
     /// `GET /articles/{slug}`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    ///
+    /// Gives [`types::ArticleResponse`]. The documented errors are [`GetArticleError`].
     #[inline]
     pub fn get_article(&self, slug: impl Into<String>) -> GetArticleCall {
         self.call(GetArticleRequest { slug: slug.into() })
@@ -55,6 +71,13 @@ impl Client {
     /// Only the author can do this. A new title also changes the slug.
     ///
     /// `PUT /articles/{slug}`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::ArticleResponse`]. The documented errors are [`UpdateArticleError`].
     #[inline]
     pub fn update_article(
         &self,
@@ -69,6 +92,12 @@ impl Client {
     /// Only the author can do this.
     ///
     /// `DELETE /articles/{slug}`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    ///
+    /// Gives `()`. The documented errors are [`DeleteArticleError`].
     #[inline]
     pub fn delete_article(&self, slug: impl Into<String>) -> DeleteArticleCall {
         self.call(DeleteArticleRequest { slug: slug.into() })

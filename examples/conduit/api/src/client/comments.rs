@@ -13,6 +13,12 @@ impl Client {
     /// Lists the comments on an article, oldest first.
     ///
     /// `GET /articles/{slug}/comments`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    ///
+    /// Gives [`types::CommentsResponse`]. The documented errors are [`ListCommentsError`].
     #[inline]
     pub fn list_comments(&self, slug: impl Into<String>) -> ListCommentsCall {
         self.call(ListCommentsRequest { slug: slug.into() })
@@ -21,6 +27,13 @@ impl Client {
     /// Comments on an article.
     ///
     /// `POST /articles/{slug}/comments`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::CommentResponse`]. The documented errors are [`CreateCommentError`].
     #[inline]
     pub fn create_comment(
         &self,
@@ -35,6 +48,13 @@ impl Client {
     /// Only its author can do this.
     ///
     /// `DELETE /articles/{slug}/comments/{id}`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    /// - `id`: ID of the comment.
+    ///
+    /// Gives `()`. The documented errors are [`DeleteCommentError`].
     #[inline]
     pub fn delete_comment(&self, slug: impl Into<String>, id: i64) -> DeleteCommentCall {
         self.call(DeleteCommentRequest { slug: slug.into(), id })

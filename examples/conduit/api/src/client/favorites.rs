@@ -13,6 +13,12 @@ impl Client {
     /// Adds an article to the caller's favorites.
     ///
     /// `POST /articles/{slug}/favorite`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    ///
+    /// Gives [`types::ArticleResponse`]. The documented errors are [`AddFavoriteError`].
     #[inline]
     pub fn add_favorite(&self, slug: impl Into<String>) -> AddFavoriteCall {
         self.call(AddFavoriteRequest { slug: slug.into() })
@@ -21,6 +27,12 @@ impl Client {
     /// Removes an article from the caller's favorites.
     ///
     /// `DELETE /articles/{slug}/favorite`
+    ///
+    /// Arguments:
+    ///
+    /// - `slug`: Slug of the article.
+    ///
+    /// Gives [`types::ArticleResponse`]. The documented errors are [`RemoveFavoriteError`].
     #[inline]
     pub fn remove_favorite(&self, slug: impl Into<String>) -> RemoveFavoriteCall {
         self.call(RemoveFavoriteRequest { slug: slug.into() })

@@ -15,6 +15,12 @@ impl Client {
     /// With a token, `following` tells whether the caller follows the user.
     ///
     /// `GET /profiles/{username}`
+    ///
+    /// Arguments:
+    ///
+    /// - `username`: Name of the user.
+    ///
+    /// Gives [`types::ProfileResponse`]. The documented errors are [`GetProfileError`].
     #[inline]
     pub fn get_profile(&self, username: impl Into<String>) -> GetProfileCall {
         self.call(GetProfileRequest { username: username.into() })
@@ -23,6 +29,12 @@ impl Client {
     /// Follows a user.
     ///
     /// `POST /profiles/{username}/follow`
+    ///
+    /// Arguments:
+    ///
+    /// - `username`: Name of the user.
+    ///
+    /// Gives [`types::ProfileResponse`]. The documented errors are [`FollowError`].
     #[inline]
     pub fn follow(&self, username: impl Into<String>) -> FollowCall {
         self.call(FollowRequest { username: username.into() })
@@ -31,6 +43,12 @@ impl Client {
     /// Stops following a user.
     ///
     /// `DELETE /profiles/{username}/follow`
+    ///
+    /// Arguments:
+    ///
+    /// - `username`: Name of the user.
+    ///
+    /// Gives [`types::ProfileResponse`]. The documented errors are [`UnfollowError`].
     #[inline]
     pub fn unfollow(&self, username: impl Into<String>) -> UnfollowCall {
         self.call(UnfollowRequest { username: username.into() })

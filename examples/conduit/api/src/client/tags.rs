@@ -13,6 +13,8 @@ impl Client {
     /// Lists the tags of all articles.
     ///
     /// `GET /tags`
+    ///
+    /// Gives [`types::TagsResponse`]. The documented errors are [`ListTagsError`].
     #[inline]
     pub fn list_tags(&self) -> ListTagsCall {
         self.call(ListTagsRequest {})

@@ -13,6 +13,12 @@ impl Client {
     /// Creates a user and logs in.
     ///
     /// `POST /users`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::UserResponse`]. The documented errors are [`RegisterError`].
     #[inline]
     pub fn register(&self, body: types::RegisterBody) -> RegisterCall {
         self.call(RegisterRequest { body })
@@ -21,6 +27,12 @@ impl Client {
     /// Logs in with an email address and a password.
     ///
     /// `POST /users/login`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::UserResponse`]. The documented errors are [`LoginError`].
     #[inline]
     pub fn login(&self, body: types::LoginBody) -> LoginCall {
         self.call(LoginRequest { body })
@@ -29,6 +41,8 @@ impl Client {
     /// Returns the caller.
     ///
     /// `GET /user`
+    ///
+    /// Gives [`types::UserResponse`]. The documented errors are [`GetCurrentUserError`].
     #[inline]
     pub fn get_current_user(&self) -> GetCurrentUserCall {
         self.call(GetCurrentUserRequest {})
@@ -37,6 +51,12 @@ impl Client {
     /// Changes the caller's properties that the request contains.
     ///
     /// `PUT /user`
+    ///
+    /// Arguments:
+    ///
+    /// - `body`: The body of the request.
+    ///
+    /// Gives [`types::UserResponse`]. The documented errors are [`UpdateCurrentUserError`].
     #[inline]
     pub fn update_current_user(&self, body: types::UpdateCurrentUserBody) -> UpdateCurrentUserCall {
         self.call(UpdateCurrentUserRequest { body })

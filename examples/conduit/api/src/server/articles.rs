@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Articles and the feed.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Articles: Send + Sync + 'static {
     /// Lists articles, newest first.
     ///

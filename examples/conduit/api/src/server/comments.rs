@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Comments on articles.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Comments: Send + Sync + 'static {
     /// Lists the comments on an article, oldest first.
     ///

@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Favorite articles of a user.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Favorites: Send + Sync + 'static {
     /// Adds an article to the caller's favorites.
     ///

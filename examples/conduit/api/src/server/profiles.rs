@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Public profiles of users.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Profiles: Send + Sync + 'static {
     /// Returns a user's profile.
     ///

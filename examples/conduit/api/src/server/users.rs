@@ -8,6 +8,8 @@ use counterpart::server::{Call, Exchange, HandlerFuture, Unimplemented};
 use crate::operations::*;
 
 /// Registration and login.
+///
+/// Where a method returns `impl Future<Output = T>`, write an `async fn` that returns `T`.
 pub trait Users: Send + Sync + 'static {
     /// Creates a user and logs in.
     ///

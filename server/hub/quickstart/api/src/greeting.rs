@@ -9,7 +9,9 @@ use counterpart::{object, string_enum};
 string_enum! {
     /// The style of the message.
     pub enum GreetingSpecTone {
+        /// `friendly`
         Friendly = "friendly",
+        /// `formal`
         Formal = "formal",
     }
 }

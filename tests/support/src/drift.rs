@@ -23,6 +23,8 @@ pub enum Expected {
     /// The error that names the contract's new version, at the implementation of this trait and at
     /// no other.
     VersionOf(&'static str),
+    /// No error contains this text.
+    NoMention(&'static str),
     /// No error.
     Nothing,
 }
@@ -176,6 +178,10 @@ fn compare(expected: &[Expected], found: &[&CompilerError], version: VersionErro
                 wrong.extend(other.map(|error| {
                     format!("not only `{name}` has a new version: {}", error.rendered)
                 }));
+            }
+            Expected::NoMention(text) => {
+                let errors = found.iter().filter(|error| error.rendered.contains(text));
+                wrong.extend(errors.map(|error| format!("{text:?} is in {}", error.rendered)));
             }
             Expected::Nothing if found.is_empty() => {}
             Expected::Nothing => wrong.push(format!("it should compile; found: {}", list(found))),

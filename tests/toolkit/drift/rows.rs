@@ -1,6 +1,6 @@
 //! Changes of an OpenAPI contract, and the compiler errors that each one must cause on both sides.
 
-use counterpart_test_support::drift::Expected::{Code, Nothing, Version, VersionOf};
+use counterpart_test_support::drift::Expected::{Code, NoMention, Nothing, Version, VersionOf};
 use counterpart_test_support::drift::Row;
 
 pub(crate) const ROWS: &[Row] = &[
@@ -166,7 +166,10 @@ pub(crate) const ROWS: &[Row] = &[
                 "[invalid_request, permission_denied, chest_not_found, chest_full, gate",
             ),
         ],
-        server: &[Code("E0277", "FillChestError", "fn fill_chest")],
+        server: &[
+            Code("E0277", "FillChestError", "fn fill_chest"),
+            NoMention("`Failure<E>` implements"),
+        ],
         client: &[Code("E0599", "ChestFull", "fn refused")],
     },
     Row {

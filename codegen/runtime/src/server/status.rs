@@ -48,6 +48,7 @@ macro_rules! statuses {
             }
         }
 
+        #[diagnostic::do_not_recommend]
         impl<B, E: From<$name<B>>> From<$name<B>> for Failure<E> {
             fn from(response: $name<B>) -> Self {
                 Self::Problem(response.into())

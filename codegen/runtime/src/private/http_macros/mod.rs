@@ -89,7 +89,8 @@ macro_rules! __inline_without_server {
 #[macro_export]
 macro_rules! problem_bodies {
     ($($name:ty),* $(,)?) => {
-        $(impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
+        $(#[diagnostic::do_not_recommend]
+        impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
             fn from(body: $name) -> Self { Self::Problem(E::from(body)) }
         })*
     };

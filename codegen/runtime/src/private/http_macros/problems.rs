@@ -286,6 +286,7 @@ macro_rules! __return_status {
 macro_rules! __error_conversions {
     ($name:ident) => {
         $crate::__on_server! {
+        #[diagnostic::do_not_recommend]
         impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
             fn from(problem: $name) -> Self { Self::Problem(E::from(problem)) }
         }

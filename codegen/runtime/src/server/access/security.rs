@@ -117,6 +117,7 @@ impl fmt::Display for Unauthenticated {
     }
 }
 
+#[diagnostic::do_not_recommend]
 impl<E: From<Unauthenticated>> From<Unauthenticated> for Failure<E> {
     fn from(reason: Unauthenticated) -> Self {
         Self::Problem(reason.into())

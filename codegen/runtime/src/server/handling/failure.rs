@@ -61,6 +61,9 @@ pub enum Failure<E> {
     Internal(Internal),
 }
 
+// All other conversions to `Failure` have `do_not_recommend`, or the compiler would answer an
+// undeclared error with a list of further undeclared ones. This one lacks it, so that the compiler
+// still reports a foreign error that does not implement `Error`.
 impl<E, C: Into<Cause>> From<C> for Failure<E> {
     #[track_caller]
     fn from(cause: C) -> Self {
@@ -68,12 +71,14 @@ impl<E, C: Into<Cause>> From<C> for Failure<E> {
     }
 }
 
+#[diagnostic::do_not_recommend]
 impl<E> From<Internal> for Failure<E> {
     fn from(failure: Internal) -> Self {
         Self::Internal(failure)
     }
 }
 
+#[diagnostic::do_not_recommend]
 impl<E> From<ConstraintError> for Failure<E> {
     fn from(error: ConstraintError) -> Self {
         Self::Invalid(error)

@@ -42,10 +42,11 @@ problems! {
     }
 }
 
-request! { pub struct ChargeRequest: POST "/charges" {} }
-request! { pub struct CancelRequest: DELETE "/charges" {} }
+request! { #[derive(Clone)] pub struct ChargeRequest: POST "/charges" {} }
+request! { #[derive(Clone)] pub struct CancelRequest: DELETE "/charges" {} }
 request! { pub struct BalanceRequest: GET "/balance" {} }
 request! {
+    #[derive(Clone)]
     pub struct TransferRequest: POST "/transfers" {
         pub key: Option<String> = header("Idempotency-Key") => optional string,
     }

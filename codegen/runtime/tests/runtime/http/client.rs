@@ -1,4 +1,5 @@
-//! The client of the test contract, written like generated code.
+//! The client of the test contract, written like the code of the interfaces before `v4`. New tests
+//! use that of `present.rs`.
 
 use super::operations::*;
 use super::types;

@@ -2,8 +2,9 @@
 
 use super::harness::logged;
 use super::ping::{PingError, PingResponse};
+use super::present::{Client, calls};
 use super::wire::exchange;
-use counterpart::client::{AccessToken, Client, Credential, TestDouble, TokenSource};
+use counterpart::client::{AccessToken, Credential, TestDouble, TokenSource};
 use counterpart::server::{
     ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Fault, Handler,
     HandlerFuture, Operation, Options, Phase, PreparedResponse, PresentedCredentials, Scheme,
@@ -23,6 +24,10 @@ request! {
     }
 }
 problems! { pub enum ExpiredError { 401 Unauthorized, } }
+calls! {
+    HealthCall: Health => PingResponse | PingError;
+    SessionCall: Session => PingResponse | PingError;
+}
 
 const ADMIN: Operation = Operation {
     security: &[&[(0, &["admin", "read"])]],
@@ -188,8 +193,8 @@ async fn a_public_operation_depends_on_no_credentials() {
     assert_eq!(get(&service(), "/health", "broken").await, "204");
     assert_eq!(get(&service(), "/expired", "broken").await, "500");
     let source = TokenSource::renewable(|| async { Err::<AccessToken, _>("no network") });
-    let client = Client::new(service()).with_credential("oauth", Credential::bearer(source));
-    client.call::<_, PingResponse, PingError>(&Health {}).await.unwrap();
+    let client = Client::new(service()).with_scheme("oauth", Credential::bearer(source));
+    client.call(Health {}).await.unwrap();
 }
 
 #[tokio::test]
@@ -202,11 +207,10 @@ async fn cookies_keep_the_characters_that_they_allow() {
     ];
     for (key, sent) in KEYS.into_iter().zip(sent) {
         let double = TestDouble::default();
-        let request = Session { note: Some(key.to_owned()) };
         double.respond::<Session>(204, &());
         for client in [Client::new(double.clone()), Client::new(service())] {
-            let client = client.with_credential("session", Credential::cookie("sid", key));
-            client.call::<_, PingResponse, PingError>(&request).await.unwrap();
+            let client = client.with_scheme("session", Credential::cookie("sid", key));
+            client.call(Session { note: Some(key.to_owned()) }).await.unwrap();
         }
         assert_eq!(double.requests::<Session>()[0].headers()["cookie"], sent);
     }

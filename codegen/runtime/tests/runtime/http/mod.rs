@@ -38,6 +38,7 @@ mod pages;
 mod ping;
 mod policies;
 mod postponed;
+mod present;
 mod problem;
 #[cfg(target_os = "linux")]
 mod progress;

@@ -2,14 +2,16 @@
 
 use super::credentials::{Health, Session};
 use super::ping::{PingError, PingRequest, PingResponse};
+use super::present::Client;
 use axum::response::{IntoResponse, Redirect};
 use counterpart::Body;
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error,
-    Repetition, ReqwestTransport, TokenSource, Transport, TransportError, TransportFuture, Verdict,
+    ClientOptions, Credential, Error, ErrorKind, MiddlewareTransport, OAuth2, OAuth2Error,
+    ReqwestTransport, TokenSource, Transport, TransportFuture, Verdict,
 };
 use http::{Request, Response, StatusCode};
 use std::collections::VecDeque;
+use std::error::Error as _;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::time::{advance, sleep};
@@ -49,7 +51,7 @@ impl Script {
     }
 
     fn client(&self, token: impl Into<TokenSource>) -> Client {
-        Client::new(self.clone()).with_credential("login", Credential::bearer(token))
+        Client::new(self.clone()).with_scheme("login", Credential::bearer(token))
     }
 }
 
@@ -65,15 +67,16 @@ impl Transport for Script {
     }
 }
 
-async fn ping(client: &Client) -> Result<PingResponse, CallError<PingError>> {
-    client.call(&PingRequest {}).await
+async fn ping(client: &Client) -> Result<PingResponse, Error<PingError>> {
+    client.call(PingRequest {}).await
 }
 
+/// The reason why a single attempt gets no token.
 async fn failure(client: &Client) -> OAuth2Error {
-    let error = ping(client).await.unwrap_err();
-    assert!(error.is_not_sent() && !format!("{error:?} {client:?}").contains(SECRET), "{error:?}");
-    let CallError::Transport(TransportError::Token(cause)) = error else { panic!("{error:?}") };
-    *cause.downcast().unwrap()
+    let error = ping(&client.clone().without_repetition()).await.unwrap_err();
+    assert!(error.is_not_done() && !format!("{error:?} {client:?}").contains(SECRET), "{error:?}");
+    assert_eq!(error.kind(), ErrorKind::Token);
+    error.source().unwrap().downcast_ref::<OAuth2Error>().unwrap().clone()
 }
 
 #[tokio::test(start_paused = true)]
@@ -193,13 +196,7 @@ async fn refused_credentials_are_not_sent_again() {
         let issuer = Script::new(&[(status, ""); 3]);
         let client =
             Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
-        let client =
-            client.with_options(ClientOptions::default().with_repetition(Repetition::default()));
-        let error = client
-            .call::<_, PingResponse, PingError>(&PingRequest {})
-            .detailed()
-            .await
-            .unwrap_err();
+        let error = ping(&client).await.unwrap_err();
         assert_eq!((issuer.take().len(), error.verdict()), (requests, verdict), "{status}");
     }
 }
@@ -305,7 +302,7 @@ async fn serve(log: Script) -> String {
 
 fn signed_in(transport: impl Transport + 'static, url: &str) -> Client {
     let login = OAuth2::client_credentials("app", SECRET).with_secret_in_body().with_token_url(url);
-    Client::new(transport).with_credential("login", Credential::bearer(login))
+    Client::new(transport).with_scheme("login", Credential::bearer(login))
 }
 
 #[tokio::test]
@@ -349,17 +346,29 @@ async fn the_secret_follows_no_redirect() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_credential_of_the_options_is_sent_where_no_other_one_applies() {
+async fn an_undocumented_credential_is_sent_unless_the_operation_is_public() {
+    let api = Script::default();
+    let client = Client::new(api.clone()).with_credential(Credential::basic("ada", "pw"));
+    ping(&client).await.unwrap();
+    client.call(Health {}).await.unwrap();
+    let client = client.with_scheme("session", Credential::cookie("sid", "1"));
+    client.call(Session { note: None }).await.unwrap();
+    assert_eq!(api.take(), ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_earlier_client_sends_an_undocumented_credential_only_where_no_other_one_applies() {
     let api = Script::default();
     let options = ClientOptions::default().with_credential(Credential::basic("ada", "pw"));
-    let client = Client::new(api.clone()).with_options(options);
+    let client = counterpart::client::Client::new(api.clone()).with_options(options);
     let session = Session { note: None };
-    ping(&client).await.unwrap();
+    client.call::<_, PingResponse, PingError>(&PingRequest {}).await.unwrap();
     client.call::<_, PingResponse, PingError>(&Health {}).await.unwrap();
     client.call::<_, PingResponse, PingError>(&session).await.unwrap();
     let client = client.with_credential("session", Credential::cookie("sid", "1"));
     client.call::<_, PingResponse, PingError>(&session).await.unwrap();
-    ping(&client.with_options(ClientOptions::default())).await.unwrap();
+    let client = client.with_options(ClientOptions::default());
+    client.call::<_, PingResponse, PingError>(&PingRequest {}).await.unwrap();
     assert_eq!(
         api.take(),
         ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3", "/session -", "/ping -"]

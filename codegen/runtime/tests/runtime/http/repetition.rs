@@ -1,15 +1,16 @@
 //! Repeating calls: the conditions, keys, the budget, the deadline and rejected tokens.
 
-use super::bank::{CancelRequest, ChargeRequest, Script, TransferRequest, call, repeating};
+use super::bank::{BankError, CancelRequest, ChargeRequest, Script, TransferRequest};
 use super::operations::{GetJobRequest, GetJobResponse, StartJobRequest};
+use super::ping::PingResponse;
+use super::present::{Client, calls};
 use super::shop::Iter;
 use super::types::Job;
 use axum::body::Bytes;
 use counterpart::client::{
-    AccessToken, CallError, Client, ClientOptions, Credential, IdempotencyKeys, Repetition,
-    RetryPolicy, TestDouble, TokenSource, TransportError, Verdict, WaitError, WaitOutcome,
+    AccessToken, CallOptions, Credential, ErrorKind, IdempotencyKeys, Operation, Repetition,
+    TestDouble, TokenSource, Verdict, WaitOutcome,
 };
-use counterpart::message::{Request, Write};
 use counterpart::{Body, Uuid, request};
 use std::io::Error;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -21,6 +22,7 @@ request! {
         pub body: Body = bytes("application/octet-stream") => required,
     }
 }
+calls! { StoreCall: StoreRequest => PingResponse | BankError; }
 
 fn upload() -> StoreRequest {
     StoreRequest {
@@ -29,37 +31,27 @@ fn upload() -> StoreRequest {
 }
 
 async fn attempts(
-    request: &(impl Request + Write),
-    options: ClientOptions,
+    request: impl Operation<Client = Client, Call: Future>,
+    repetition: Repetition,
     steps: &[&'static str],
 ) -> usize {
     let script = Script::new(steps);
-    drop(call(&script.client(options), request).await);
+    Client::new(script.clone()).with_repetition(repetition).call(request).await;
     script.attempts()
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_post_is_only_repeated_if_it_had_no_effect() {
-    let mut released = ClientOptions::default();
-    released.retry_policy = Some(RetryPolicy::default());
     for (step, expected) in
         [("refused", 3), ("429", 3), ("broken", 1), ("408", 1), ("503", 1), ("404", 1), ("204", 1)]
     {
         assert_eq!(
-            attempts(&ChargeRequest {}, repeating(Repetition::default()), &[step]).await,
+            attempts(ChargeRequest {}, Repetition::default(), &[step]).await,
             expected,
             "{step}"
         );
-        assert_eq!(
-            attempts(&TransferRequest { key: None }, released.clone(), &[step]).await,
-            1,
-            "{step}"
-        );
     }
-    assert_eq!(
-        attempts(&ChargeRequest {}, repeating(Repetition::default()), &["429", "504", "204"]).await,
-        2
-    );
+    assert_eq!(attempts(ChargeRequest {}, Repetition::default(), &["429", "504", "204"]).await, 2);
 }
 
 #[tokio::test(start_paused = true)]
@@ -69,35 +61,43 @@ async fn the_settings_select_attempts_and_statuses() {
         [("500", 5), ("broken", 5), ("503", 1), ("204", 1), ("503 busy", 3), ("500 3600", 1)]
     {
         assert_eq!(
-            attempts(&CancelRequest {}, repeating(repetition.clone()), &[step]).await,
+            attempts(CancelRequest {}, repetition.clone(), &[step]).await,
             expected,
             "{step}"
         );
     }
-    assert_eq!(attempts(&upload(), repeating(repetition.clone()), &["500"]).await, 1);
-    let mut disabled = repeating(repetition);
-    disabled.retries = false;
-    assert_eq!(attempts(&CancelRequest {}, disabled, &["500"]).await, 1);
+    assert_eq!(attempts(upload(), repetition.clone(), &["500"]).await, 1);
+
+    let script = Script::new(&["500"]);
+    let client = Client::new(script.clone()).with_repetition(repetition).without_repetition();
+    client.call(CancelRequest {}).await.unwrap_err();
+    assert_eq!(script.attempts(), 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_post_can_be_declared_idempotent() {
     let script = Script::new(&["504"]);
-    let client = script.client(repeating(Repetition::default()));
-    let error = call(&client, &ChargeRequest {}).idempotent().detailed().await.unwrap_err();
-    assert_eq!((script.attempts(), error.verdict()), (3, Verdict::Repeat));
-    call(&client.with_idempotent_requests(&["ChargeRequest"]), &ChargeRequest {})
+    let client = Client::new(script.clone());
+    let error = client
+        .call(ChargeRequest {})
+        .with_options(CallOptions::default().idempotent())
         .await
         .unwrap_err();
+    assert_eq!((script.attempts(), error.verdict()), (3, Verdict::Repeat));
+    client.with_idempotent_requests(&["ChargeRequest"]).call(ChargeRequest {}).await.unwrap_err();
     assert_eq!(script.attempts(), 6);
 }
 
 /// The keys that two calls send to a server whose connections break.
-async fn keys(request: &(impl Request + Write), keys: IdempotencyKeys) -> Vec<String> {
+async fn keys(
+    request: impl Operation<Client = Client, Call: Future> + Clone,
+    keys: IdempotencyKeys,
+) -> Vec<String> {
     let script = Script::new(&["broken"]);
-    let client = script.client(repeating(Repetition::default().attempts(2).idempotency_keys(keys)));
+    let client = Client::new(script.clone())
+        .with_repetition(Repetition::default().attempts(2).idempotency_keys(keys));
     for _ in 0..2 {
-        call(&client, request).await.unwrap_err();
+        client.call(request.clone()).await;
     }
     script.sent("idempotency-key")
 }
@@ -107,9 +107,9 @@ async fn each_call_has_one_key_for_all_attempts() {
     use IdempotencyKeys::{Always, Documented, Never};
     let transfer = |key: Option<&str>| TransferRequest { key: key.map(str::to_owned) };
     for sent in [
-        keys(&transfer(None), Documented).await,
-        keys(&transfer(Some("")), Documented).await,
-        keys(&ChargeRequest {}, Always).await,
+        keys(transfer(None), Documented).await,
+        keys(transfer(Some("")), Documented).await,
+        keys(ChargeRequest {}, Always).await,
     ] {
         assert!(
             sent.len() == 4 && sent[0] == sent[1] && sent[1] != sent[2] && sent[2] == sent[3],
@@ -117,30 +117,30 @@ async fn each_call_has_one_key_for_all_attempts() {
         );
         assert_eq!(sent[0].parse::<Uuid>().unwrap().get_version_num(), 4);
     }
-    assert_eq!(keys(&transfer(Some("mine")), Always).await, ["mine"; 4]);
-    assert_eq!(keys(&transfer(None), Never).await, [""; 2]);
-    assert_eq!(keys(&ChargeRequest {}, Documented).await, [""; 2]);
-    assert_eq!(keys(&CancelRequest {}, Always).await, [""; 4]);
+    assert_eq!(keys(transfer(Some("mine")), Always).await, ["mine"; 4]);
+    assert_eq!(keys(transfer(None), Never).await, [""; 2]);
+    assert_eq!(keys(ChargeRequest {}, Documented).await, [""; 2]);
+    assert_eq!(keys(CancelRequest {}, Always).await, [""; 4]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_conflict_with_an_earlier_attempt_passes() {
-    let transfer = TransferRequest { key: None };
+    let transfer = || TransferRequest { key: None };
     let steps = ["silent", "409", "204"];
-    assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps).await, 3);
-    assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps[1..]).await, 1);
-    assert_eq!(attempts(&CancelRequest {}, repeating(Repetition::default()), &steps).await, 2);
+    assert_eq!(attempts(transfer(), Repetition::default(), &steps).await, 3);
+    assert_eq!(attempts(transfer(), Repetition::default(), &steps[1..]).await, 1);
+    assert_eq!(attempts(CancelRequest {}, Repetition::default(), &steps).await, 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn clones_share_a_budget_that_successes_refill() {
     let script =
         Script::new(&[["503"; 6].as_slice(), &["204"; 5], &["503", "204", "503"]].concat());
-    let client = script.client(repeating(Repetition::default().budget(3)));
+    let client = Client::new(script.clone()).with_repetition(Repetition::default().budget(3));
     let mut counts = Vec::new();
     for _ in 0..11 {
         let before = script.attempts();
-        drop(call(&client.clone().tolerant(), &CancelRequest {}).await);
+        drop(client.clone().tolerant().call(CancelRequest {}).await);
         counts.push(script.attempts() - before);
     }
     assert_eq!(counts, [3, 2, 1, 1, 1, 1, 1, 1, 2, 2, 1]);
@@ -148,11 +148,15 @@ async fn clones_share_a_budget_that_successes_refill() {
 
 #[tokio::test(start_paused = true)]
 async fn the_deadline_limits_the_whole_call() {
-    let repetition = Repetition::default().attempts(9).deadline(Duration::from_secs(10));
+    let client = |step| {
+        Client::new(Script::new(&[step]))
+            .with_repetition(Repetition::default().attempts(9))
+            .with_deadline(Duration::from_secs(10))
+    };
     for (step, seconds, status) in [("silent", 10, None), ("429 4", 8, Some(429))] {
-        let client = Script::new(&[step]).client(repeating(repetition.clone()));
         let start = Instant::now();
-        let error = call(&client, &CancelRequest {})
+        let error = client(step)
+            .call(CancelRequest {})
             .with_timeout(Duration::from_secs(7))
             .await
             .unwrap_err();
@@ -162,36 +166,25 @@ async fn the_deadline_limits_the_whole_call() {
             "{step}"
         );
     }
-    for options in [ClientOptions::default(), repeating(repetition)] {
-        let client = Script::new(&["silent"]).client(options);
-        let start = Instant::now();
-        let error = call(&client, &CancelRequest {})
-            .with_deadline(Duration::from_secs(2))
-            .await
-            .unwrap_err();
-        assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
-        assert_eq!(start.elapsed().as_secs(), 2);
-    }
+
+    let start = Instant::now();
+    let call = client("silent").call(CancelRequest {}).with_deadline(Duration::from_secs(2));
+    assert_eq!(call.await.unwrap_err().kind(), ErrorKind::TimedOut);
+    assert_eq!(start.elapsed().as_secs(), 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_deadline_includes_the_request_for_a_token() {
     let source = TokenSource::renewable(std::future::pending::<Result<AccessToken, Error>>);
-    let client = Script::new(&["204"])
-        .client(ClientOptions::default())
-        .with_credential("a", Credential::bearer(source));
+    let client = Client::new(Script::new(&["204"])).with_scheme("a", Credential::bearer(source));
     let start = Instant::now();
-    let error = call(&client, &ChargeRequest {})
-        .with_deadline(Duration::from_secs(2))
-        .detailed()
-        .await
-        .unwrap_err();
+    let error =
+        client.call(ChargeRequest {}).with_deadline(Duration::from_secs(2)).await.unwrap_err();
     assert_eq!((start.elapsed().as_secs(), error.is_not_done()), (2, true));
 }
 
-/// Gives a client the tokens `t1`, `t2` and so on, except that the request for the number `failing`
-/// fails.
-fn with_tokens(client: Client, failing: Option<u32>) -> Client {
+/// The tokens `t1`, `t2` and so on, except that the request for the number `failing` fails.
+fn tokens(failing: Option<u32>) -> Credential {
     let count = AtomicU32::new(1);
     let source = TokenSource::renewable(move || {
         let number = count.fetch_add(1, Ordering::Relaxed);
@@ -202,77 +195,166 @@ fn with_tokens(client: Client, failing: Option<u32>) -> Client {
         };
         std::future::ready(token)
     });
-    client.with_credential("a", Credential::header("x-token", source))
+    Credential::header("x-token", source)
 }
 
 #[tokio::test(start_paused = true)]
 async fn only_a_rejected_token_is_replaced() {
     for (failing, expected) in [(None, ["t1", "t2", "t2"]), (Some(2), ["t1", "t3", "t3"])] {
         let script = Script::new(&["401", "503", "204"]);
-        let client =
-            with_tokens(script.client(repeating(Repetition::default().attempts(4))), failing);
-        call(&client, &CancelRequest {}).await.unwrap();
+        let client = Client::new(script.clone())
+            .with_repetition(Repetition::default().attempts(4))
+            .with_scheme("a", tokens(failing));
+        client.call(CancelRequest {}).await.unwrap();
         assert_eq!(script.sent("x-token"), expected);
     }
 }
 
-#[tokio::test]
-async fn the_next_call_does_not_send_a_token_that_was_rejected_last() {
-    let script = Script::new(&["401", "401", "204"]);
-    let client = with_tokens(script.client(ClientOptions::default()), None);
-    call(&client, &CancelRequest {}).await.unwrap_err();
-    call(&client, &CancelRequest {}).await.unwrap();
-    assert_eq!(script.sent("x-token"), ["t1", "t2", "t3"]);
+#[tokio::test(start_paused = true)]
+async fn a_rejected_replacement_of_a_token_is_kept_for_a_while() {
+    let script = Script::new(&["401", "401", "401", "401", "204"]);
+    let client = Client::new(script.clone()).with_scheme("a", tokens(None));
+    client.call(CancelRequest {}).await.unwrap_err();
+    client.call(CancelRequest {}).await.unwrap_err();
+    tokio::time::advance(Duration::from_secs(100)).await;
+    client.call(CancelRequest {}).await.unwrap();
+    assert_eq!(script.sent("x-token"), ["t1", "t2", "t2", "t2", "t3"]);
 }
 
 #[tokio::test]
 async fn a_token_that_an_upload_finds_rejected_is_replaced() {
     let script = Script::new(&["401", "204"]);
-    let client = with_tokens(script.client(ClientOptions::default()), None);
-    assert_eq!(call(&client, &upload()).await.unwrap_err().status().unwrap(), 401);
-    call(&client, &upload()).await.unwrap();
+    let client = Client::new(script.clone()).with_scheme("a", tokens(None));
+    assert_eq!(client.call(upload()).await.unwrap_err().status().unwrap(), 401);
+    client.call(upload()).await.unwrap();
     assert_eq!(script.sent("x-token"), ["t1", "t2"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn waiting_resumes_after_a_failed_poll_and_after_a_timeout() {
     let double = TestDouble::default();
-    let client = super::client::Client::new(double.clone());
-    let request = StartJobRequest { body: "paint".to_owned() };
-    let mut refused = client.start_job_wait(&request);
-    assert!(matches!((&mut refused).await, Err(WaitError::Call(_))));
-    assert!(refused.poll_request().is_none() && refused.resume().is_none());
+    let client = Client::new(double.clone()).without_repetition();
+    let start = || client.call(StartJobRequest { body: "paint".to_owned() }).wait();
+    let mut refused = start();
+    assert_eq!((&mut refused).await.unwrap_err().kind(), ErrorKind::Transport);
+    assert!(refused.poll_request().is_none());
 
     double.respond::<StartJobRequest>(202, &Job { id: 7, running: true });
     double.fail::<GetJobRequest>();
     double.respond::<GetJobRequest>(200, &Job { id: 7, running: true });
-    let mut waiting = client.start_job_wait(&request);
-    assert!(matches!((&mut waiting).await, Err(WaitError::Poll(_))));
-    let mut waiting = waiting.resume().unwrap();
-    assert!(matches!((&mut waiting).await, Err(WaitError::TimedOut)));
+    let mut waiting = start();
+    assert_eq!((&mut waiting).await.unwrap_err().kind(), ErrorKind::Transport);
+    assert_eq!((&mut waiting).await.unwrap_err().kind(), ErrorKind::TimedOut);
     assert_eq!(waiting.poll_request().unwrap().id, 7);
 
     double.respond::<GetJobRequest>(200, &Job { id: 7, running: false });
-    let outcome = waiting.resume().unwrap().await.unwrap();
+    let outcome = waiting.await.unwrap();
     assert!(matches!(outcome, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
     assert_eq!(double.requests::<StartJobRequest>().len(), 1);
 }
 
 request! { pub struct SudoRequest: GET "/user" [["token"], ["login"], ["sudo"]] {} }
+calls! { SudoCall: SudoRequest => PingResponse | BankError; }
 
 #[tokio::test]
-async fn only_an_option_sends_more_than_the_first_alternative() {
-    for (options, sudo) in
-        [(ClientOptions::default(), ""), (ClientOptions::default().with_all_credentials(), "bob")]
-    {
-        let script = Script::new(&["204"]);
-        let client = script
-            .client(options)
-            .with_credential("login", Credential::basic("ada", "secret"))
-            .with_credential("token", Credential::bearer("t"))
-            .with_credential("sudo", Credential::header("sudo", "bob"));
-        call(&client, &SudoRequest {}).await.unwrap();
-        assert_eq!(script.sent("authorization"), ["Bearer t"]);
-        assert_eq!(script.sent("sudo"), [sudo]);
+async fn all_alternatives_are_sent_unless_they_need_the_same_header() {
+    let script = Script::new(&["204"]);
+    let client = Client::new(script.clone())
+        .with_scheme("login", Credential::basic("ada", "secret"))
+        .with_scheme("token", Credential::bearer("t"))
+        .with_scheme("sudo", Credential::header("sudo", "bob"));
+    client.call(SudoRequest {}).await.unwrap();
+    assert_eq!(script.sent("authorization"), ["Bearer t"]);
+    assert_eq!(script.sent("sudo"), ["bob"]);
+}
+
+/// What differs in the clients of the interfaces before `v4`.
+mod legacy {
+    use super::*;
+    use crate::http::bank::{call, repeating};
+    use counterpart::client::{CallError, ClientOptions, RetryPolicy, TransportError, WaitError};
+
+    #[tokio::test(start_paused = true)]
+    async fn a_retry_policy_repeats_no_post() {
+        let mut options = ClientOptions::default();
+        options.retry_policy = Some(RetryPolicy::default());
+        for step in ["refused", "429", "broken", "408", "503", "404", "204"] {
+            let script = Script::new(&[step]);
+            drop(call(&script.client(options.clone()), &TransferRequest { key: None }).await);
+            assert_eq!(script.attempts(), 1, "{step}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_method_of_the_call_declares_it_idempotent() {
+        let script = Script::new(&["504"]);
+        let client = script.client(repeating(Repetition::default()));
+        call(&client, &ChargeRequest {}).idempotent().await.unwrap_err();
+        assert_eq!(script.attempts(), 3);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_repetition_has_the_deadline_unless_the_call_has_one() {
+        let repetition = Repetition::default().deadline(Duration::from_secs(10));
+        let client = Script::new(&["silent"]).client(repeating(repetition));
+        let cancel = || call(&client, &CancelRequest {});
+        for (call, seconds) in [(cancel(), 10), (cancel().with_deadline(Duration::from_secs(2)), 2)]
+        {
+            let start = Instant::now();
+            let error = call.await.unwrap_err();
+            assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
+            assert_eq!(start.elapsed().as_secs(), seconds);
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn waiting_resumes_after_a_failed_poll_and_after_a_timeout() {
+        let double = TestDouble::default();
+        let client = crate::http::client::Client::new(double.clone());
+        let request = StartJobRequest { body: "paint".to_owned() };
+        let mut refused = client.start_job_wait(&request);
+        assert!(matches!((&mut refused).await, Err(WaitError::Call(_))));
+        assert!(refused.poll_request().is_none() && refused.resume().is_none());
+
+        double.respond::<StartJobRequest>(202, &Job { id: 7, running: true });
+        double.fail::<GetJobRequest>();
+        double.respond::<GetJobRequest>(200, &Job { id: 7, running: true });
+        let mut waiting = client.start_job_wait(&request);
+        assert!(matches!((&mut waiting).await, Err(WaitError::Poll(_))));
+        let mut waiting = waiting.resume().unwrap();
+        assert!(matches!((&mut waiting).await, Err(WaitError::TimedOut)));
+        assert_eq!(waiting.poll_request().unwrap().id, 7);
+
+        double.respond::<GetJobRequest>(200, &Job { id: 7, running: false });
+        let outcome = waiting.resume().unwrap().await.unwrap();
+        assert!(matches!(outcome, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
+        assert_eq!(double.requests::<StartJobRequest>().len(), 1);
+    }
+
+    #[tokio::test]
+    async fn the_next_call_does_not_send_a_token_that_was_rejected_last() {
+        let script = Script::new(&["401", "401", "204"]);
+        let client = script.client(ClientOptions::default()).with_credential("a", tokens(None));
+        call(&client, &CancelRequest {}).await.unwrap_err();
+        call(&client, &CancelRequest {}).await.unwrap();
+        assert_eq!(script.sent("x-token"), ["t1", "t2", "t3"]);
+    }
+
+    #[tokio::test]
+    async fn only_an_option_sends_more_than_the_first_alternative() {
+        for (options, sudo) in [
+            (ClientOptions::default(), ""),
+            (ClientOptions::default().with_all_credentials(), "bob"),
+        ] {
+            let script = Script::new(&["204"]);
+            let client = script
+                .client(options)
+                .with_credential("login", Credential::basic("ada", "secret"))
+                .with_credential("token", Credential::bearer("t"))
+                .with_credential("sudo", Credential::header("sudo", "bob"));
+            call(&client, &SudoRequest {}).await.unwrap();
+            assert_eq!(script.sent("authorization"), ["Bearer t"]);
+            assert_eq!(script.sent("sudo"), [sudo]);
+        }
     }
 }

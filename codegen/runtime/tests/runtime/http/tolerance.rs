@@ -1,13 +1,19 @@
 //! Clients that accept responses which depart from the contract.
 
-use super::client::Client;
 use super::operations::*;
+use super::ping::PingRequest;
+use super::present::Client;
 use super::shop::{Shop, next};
 use super::types::Pet;
-use counterpart::client::{CallError, ClientOptions, Tolerance, Transport, TransportFuture};
-use counterpart::message::{Read, Response};
+use counterpart::client::{
+    Conversions, Error, ErrorKind, Operation, PageErrorKind, PendingCall, Tolerance, Transport,
+    TransportFuture,
+};
+use counterpart::message::{Draft, Read, Request, RequestSpec, Response, Write};
 use counterpart::{Body, decode_tolerantly};
+use std::convert::identity;
 use std::fmt::Debug;
+use std::marker::PhantomData;
 
 const ADVICE: &str = "`counterpart generate --tolerant`";
 
@@ -27,22 +33,46 @@ impl Transport for Reply {
 }
 
 fn tolerant(transport: impl Transport + 'static) -> Client {
-    Client(Client::new(transport).0.tolerant())
-}
-
-fn with_tolerance(client: Client, tolerance: Tolerance) -> Client {
-    let mut options = ClientOptions::default();
-    options.tolerance = tolerance;
-    client.with_options(options)
+    Client::new(transport).tolerant()
 }
 
 async fn odd(client: Client) -> String {
-    let error = client.odd(&OddRequest { base: 409, head: "a".to_owned() }).await.unwrap_err();
-    if let CallError::Problem(problem) = &error {
-        format!("{problem:?}")
-    } else {
-        error.to_string()
-    }
+    let error = client.call(OddRequest { base: 409, head: "a".to_owned() }).await.unwrap_err();
+    error.problem().map_or_else(|| error.to_string(), |problem| format!("{problem:?}"))
+}
+
+/// The request of an operation with the responses `R` and the errors `E`.
+struct AnyRequest<R, E>(PhantomData<fn() -> (R, E)>);
+
+impl<R, E> Request for AnyRequest<R, E> {
+    const SPEC: &'static RequestSpec = PingRequest::SPEC;
+}
+
+impl<R, E> Write for AnyRequest<R, E> {
+    fn write(&self, _: &mut Draft) {}
+}
+
+impl<R, E> Operation for AnyRequest<R, E>
+where
+    R: Response + Read + 'static,
+    E: Response + Read + Send + Sync + 'static,
+{
+    type Client = Client;
+    type Call = PendingCall<Self>;
+    type Response = R;
+    type Problem = E;
+    type Output = R;
+    const CONVERSIONS: Conversions<Self> =
+        Conversions { into_call: identity, into_output: identity };
+}
+
+async fn receive<R, E>(client: &Client) -> Result<R, Error<E>>
+where
+    R: Response + Read + 'static,
+    E: Response + Read + Send + Sync + 'static,
+{
+    let mut call = client.call(AnyRequest::<R, E>(PhantomData));
+    std::future::poll_fn(|context| call.poll(context)).await
 }
 
 #[tokio::test]
@@ -60,8 +90,8 @@ async fn an_optional_header_of_an_error_may_be_null_empty_or_unreadable() {
 async fn headers_keep_valid_texts_and_may_exceed_limits() {
     let headers = &[("etag", "null"), ("x-counts", "0,1,2,3,4,5,6,7,8,9")];
     let reply = Reply { status: 200, headers, body: "\u{feff}{\"id\":1,\"name\":\"Rex\"}" };
-    let client = tolerant(reply).with_bearer("a");
-    let response = client.get_pet(&GetPetRequest { id: 1, if_none_match: None }).await.unwrap();
+    let client = tolerant(reply);
+    let response = client.call(GetPetRequest { id: 1, if_none_match: None }).await.unwrap();
     let GetPetResponse::Ok { etag, counts, body } = response else { panic!("{response:?}") };
     assert_eq!(
         (etag.as_deref(), counts, &*body.name),
@@ -76,9 +106,10 @@ async fn a_problem_is_found_after_a_byte_order_mark() {
         headers: &[],
         body: "\u{feff}{\"code\":\"internal\",\"detail\":\"a\"}",
     };
-    let request = FailRequest { how: "a".to_owned() };
-    assert_eq!(tolerant(reply).fail(&request).await.unwrap_err().to_string(), "internal (500): a");
-    assert!(Client::new(reply).fail(&request).await.unwrap_err().to_string().contains(ADVICE));
+    let request = || FailRequest { how: "a".to_owned() };
+    let error = tolerant(reply).call(request()).await.unwrap_err();
+    assert_eq!(error.problem().unwrap().to_string(), "internal (500): a");
+    assert!(Client::new(reply).call(request()).await.unwrap_err().to_string().contains(ADVICE));
 }
 
 #[tokio::test]
@@ -91,10 +122,10 @@ async fn the_advice_is_only_given_if_the_whole_response_is_tolerable() {
             headers: &[("x-request-id", "a"), ("content-length", "100")],
             body,
         };
-        let request = HeadersRequest { length: None };
-        let error = Client::new(reply).headers(&request).await.unwrap_err();
+        let request = || HeadersRequest { length: None };
+        let error = Client::new(reply).call(request()).await.unwrap_err();
         assert_eq!(error.to_string().contains(ADVICE), is_tolerable, "{error}");
-        assert_eq!(tolerant(reply).headers(&request).await.is_ok(), is_tolerable, "{body}");
+        assert_eq!(tolerant(reply).call(request()).await.is_ok(), is_tolerable, "{body}");
     }
 }
 
@@ -112,7 +143,7 @@ counterpart::responses! {
 async fn the_advice_covers_enumerations_and_streamed_responses() {
     let reply = Reply { status: 200, headers: &[("x-color", "red")], body: "GIF89a" };
     for (client, is_advised) in [(Client::new(reply), true), (tolerant(reply), false)] {
-        let call = client.0.call::<_, Download, HeadersError>(&HeadersRequest { length: None });
+        let call = receive::<Download, HeadersError>(&client);
         let text = call.await.unwrap_err().to_string();
         assert!(
             text.contains("must be one of black, white") && text.contains(ADVICE) == is_advised,
@@ -123,7 +154,7 @@ async fn the_advice_covers_enumerations_and_streamed_responses() {
 
 /// The numbers in a stream, and for each error whether it has the advice.
 async fn ticks(client: Client) -> Vec<Result<i32, bool>> {
-    let mut response = client.stream(&StreamRequest { how: "a".to_owned() }).await.unwrap();
+    let mut response = client.call(StreamRequest { how: "a".to_owned() }).await.unwrap();
     let mut ticks = Vec::new();
     loop {
         let tick = match &mut response {
@@ -149,12 +180,8 @@ async fn events_and_lines() {
         let tolerantly = [Ok(1001), Err(false), Ok(1)];
         assert_eq!(ticks(Client::new(reply)).await, strictly);
         assert_eq!(ticks(tolerant(reply)).await, tolerantly);
-        assert_eq!(ticks(tolerant(reply).with_options(ClientOptions::default())).await, tolerantly);
-        assert_eq!(ticks(with_tolerance(tolerant(reply), Tolerance::Strict)).await, strictly);
-        assert_eq!(
-            ticks(with_tolerance(Client::new(reply), Tolerance::Tolerant)).await,
-            tolerantly
-        );
+        assert_eq!(ticks(tolerant(reply).with_tolerance(Tolerance::Strict)).await, strictly);
+        assert_eq!(ticks(Client::new(reply).with_tolerance(Tolerance::Tolerant)).await, tolerantly);
     }
 }
 
@@ -164,8 +191,8 @@ async fn a_null_or_empty_cursor_ends_the_pages() {
         r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":null}"#,
         r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":""}"#,
     ] {
-        let client = tolerant(Reply { status: 200, headers: &[], body }).with_bearer("a");
-        let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
+        let client = tolerant(Reply { status: 200, headers: &[], body });
+        let mut pages = client.call(ListPetsRequest { cursor: None, limit: None }).items();
         assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
         assert!(pages.next().await.is_none(), "{body}");
     }
@@ -174,16 +201,13 @@ async fn a_null_or_empty_cursor_ends_the_pages() {
 #[tokio::test]
 async fn a_repeated_cursor_is_an_error_after_the_items() {
     let body = r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":"again"}"#;
-    let client = Client::new(Reply { status: 200, headers: &[], body }).with_bearer("a");
-    let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
+    let client = Client::new(Reply { status: 200, headers: &[], body });
+    let mut pages = client.call(ListPetsRequest { cursor: None, limit: None }).items();
     for _ in 0..2 {
         assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
     }
     let error = pages.next().await.unwrap().unwrap_err();
-    assert_eq!(
-        error.to_string(),
-        "the request cannot be sent: the server sent the same cursor for the second time"
-    );
+    assert_eq!(error.page_error().unwrap().kind(), PageErrorKind::Repeated);
     assert!(pages.next().await.is_none());
 }
 
@@ -198,17 +222,17 @@ async fn a_server_in_the_same_process_stays_strict() {
     ] {
         let pet: Pet = decode_tolerantly(text.as_bytes()).unwrap();
         let outcome =
-            client.upload(&UploadRequest { accept: None, body: Some(UploadBody::Json(pet)) }).await;
+            client.call(UploadRequest { accept: None, body: Some(UploadBody::Json(pet)) }).await;
         assert_eq!(outcome.err().map(|error| error.status().unwrap().as_u16()), status, "{text}");
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn errors_have_the_status_of_their_response() {
     let status = async |status, body| {
         let client = Client::new(Reply { status, headers: &[], body });
-        let plain = client.odd(&OddRequest { base: 200, head: "a".to_owned() }).await.unwrap_err();
-        let coded = client.fail(&FailRequest { how: "a".to_owned() }).await.unwrap_err();
+        let plain = client.call(OddRequest { base: 200, head: "a".to_owned() }).await.unwrap_err();
+        let coded = client.call(FailRequest { how: "a".to_owned() }).await.unwrap_err();
         [plain.status(), coded.status()].map(|status| status.map(|status| status.as_u16()))
     };
     for code in [404, 409, 410, 418, 500, 502] {
@@ -216,7 +240,6 @@ async fn errors_have_the_status_of_their_response() {
             assert_eq!(status(code, body).await, [Some(code); 2], "{body}");
         }
     }
-    assert_eq!(CallError::<OddError>::InvalidRequest(Vec::new()).status(), None);
 }
 
 counterpart::object! {
@@ -282,17 +305,20 @@ async fn variants<R, E>(
     body: &'static str,
 ) -> String
 where
-    R: Response + Read + Debug,
-    E: Response + Read + Debug,
+    R: Response + Read + Debug + 'static,
+    E: Response + Read + Debug + Send + Sync + 'static,
 {
     let reply = Reply { status, headers, body };
     let mut names = Vec::new();
     for client in [Client::new(reply), tolerant(reply)] {
-        let shown = match client.0.call::<_, R, E>(&HeadersRequest { length: None }).await {
+        let shown = match receive::<R, E>(&client).await {
             Ok(response) => format!("{response:?}"),
-            Err(CallError::Problem(problem)) => format!("{problem:?}"),
-            Err(CallError::Undocumented(_)) => "undocumented".to_owned(),
-            Err(_) => "invalid".to_owned(),
+            Err(error) => match error.kind() {
+                ErrorKind::Problem => format!("{:?}", error.problem().unwrap()),
+                ErrorKind::Undocumented => "undocumented".to_owned(),
+                ErrorKind::InvalidResponse => "invalid".to_owned(),
+                _ => panic!("{error}"),
+            },
         };
         names.extend(shown.split(['(', ' ']).next().map(str::to_owned));
     }
@@ -378,10 +404,8 @@ async fn a_stream_with_an_unlisted_status_is_not_collected() {
         headers: &[("x-color", "black"), ("content-type", "image/gif")],
         body: "GIF89a",
     };
-    let mut options = ClientOptions::default();
-    options.body_limit = 1;
-    let client = tolerant(reply).with_options(options);
-    let response = client.0.call::<_, Download, RunError>(&HeadersRequest { length: None }).await;
+    let client = tolerant(reply).with_body_limit(1);
+    let response = receive::<Download, RunError>(&client).await;
     let Download::Ok { body, .. } = response.unwrap();
     assert_eq!(body.bytes(6).await.unwrap(), "GIF89a");
 }
@@ -390,11 +414,68 @@ async fn a_stream_with_an_unlisted_status_is_not_collected() {
 async fn the_advice_covers_repairs() {
     let reply = Reply { status: 200, headers: JSON, body: r#"{"id":1,"note":"hot \ud83d"}"# };
     let client = Client::new(reply);
-    let error =
-        client.0.call::<_, OneBody, RunError>(&HeadersRequest { length: None }).await.unwrap_err();
+    let error = receive::<OneBody, RunError>(&client).await.unwrap_err();
     assert!(
         error.to_string().contains("unpaired surrogate") && error.to_string().contains(ADVICE),
         "{error}"
     );
     assert_eq!(variants::<OneBody, RunError>(200, JSON, reply.body).await, "invalid, Ok");
+}
+
+/// What differs in the clients of the interfaces before `v4`.
+mod legacy {
+    use super::*;
+    use crate::http::client::Client;
+    use counterpart::client::{CallError, ClientOptions};
+
+    /// A tolerant client, which has to stay so although its options are replaced.
+    fn tolerant(reply: Reply) -> Client {
+        Client(Client::new(reply).0.tolerant()).with_options(ClientOptions::default())
+    }
+
+    #[tokio::test]
+    async fn a_null_or_empty_cursor_ends_the_pages() {
+        for body in [
+            r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":null}"#,
+            r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":""}"#,
+        ] {
+            let client = tolerant(Reply { status: 200, headers: &[], body }).with_bearer("a");
+            let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
+            assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
+            assert!(pages.next().await.is_none(), "{body}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_repeated_cursor_is_an_error_after_the_items() {
+        let body = r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":"again"}"#;
+        let client = Client::new(Reply { status: 200, headers: &[], body }).with_bearer("a");
+        let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
+        for _ in 0..2 {
+            assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
+        }
+        let error = pages.next().await.unwrap().unwrap_err();
+        assert_eq!(
+            error.to_string(),
+            "the request cannot be sent: the server sent the same cursor for the second time"
+        );
+        assert!(pages.next().await.is_none());
+    }
+
+    #[tokio::test]
+    async fn errors_have_the_status_of_their_response() {
+        let status = async |status, body| {
+            let client = Client::new(Reply { status, headers: &[], body });
+            let plain =
+                client.odd(&OddRequest { base: 200, head: "a".to_owned() }).await.unwrap_err();
+            let coded = client.fail(&FailRequest { how: "a".to_owned() }).await.unwrap_err();
+            [plain.status(), coded.status()].map(|status| status.map(|status| status.as_u16()))
+        };
+        for code in [404, 409, 410, 418, 500, 502] {
+            for body in [r#"{"message":"a","code":"internal","detail":"a"}"#, "{}"] {
+                assert_eq!(status(code, body).await, [Some(code); 2], "{body}");
+            }
+        }
+        assert_eq!(CallError::<OddError>::InvalidRequest(Vec::new()).status(), None);
+    }
 }

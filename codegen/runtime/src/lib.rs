@@ -104,6 +104,7 @@
 //! [axum]: https://docs.rs/axum
 
 #![warn(missing_docs)]
+#![cfg_attr(docsrs, feature(doc_cfg))]
 
 // Each part imports only from the lower ones, which `cargo xtask tidy` checks. From low to high:
 // clock, json, types, message, propagation, server, client, webhooks, private, legacy.

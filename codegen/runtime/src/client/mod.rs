@@ -3,10 +3,14 @@
 //! A generated crate has a `Client` for a URL or a [`Transport`], with a method for each operation.
 //! The method takes the required inputs, and returns a call with setters for the others:
 //!
-//! ```text
-//! let client = Client::new("https://pets.example");
-//! let pet = client.get_pet(id).await?;
-//! let cats = client.list_pets().tag("cat").items().collect_all().await?;
+//! ```
+//! # use gitea::prelude::*;
+//! # async fn example() -> Result<(), client::Error> {
+//! let client = Client::new("https://git.example/api/v1");
+//! let site = client.create_current_user_repo().body(types::CreateRepoOption::new("site")).await?;
+//! let all = client.user_current_list_repos().limit(50).items().collect_all().await?;
+//! # Ok(())
+//! # }
 //! ```
 //!
 //! Awaiting a call gives the body of the response or an [`Error`], and its method `reply` gives a

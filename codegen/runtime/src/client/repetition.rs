@@ -31,6 +31,7 @@ pub(crate) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 /// let client = client.with_repetition(patient).with_deadline(Duration::from_secs(20));
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[doc(alias = "retry", alias = "retries")]
 pub struct Repetition {
     pub(super) attempts: u32,
     pub(super) first_delay: Duration,
@@ -51,7 +52,9 @@ pub struct Repetition {
 pub enum IdempotencyKeys {
     /// The client generates no keys.
     Never,
-    /// Requests get a key if their operation documents this header parameter.
+    /// Requests get a key if their operation documents this header parameter as optional.
+    ///
+    /// A required one is an argument of the client's method, so the caller passes the key.
     #[default]
     Documented,
     /// Every `POST` and `PATCH` gets a key too, for APIs that honour keys without documenting them.

@@ -17,14 +17,22 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// A transport that responds without a network, for tests of code that calls an API.
 ///
-/// ```text
+/// ```
+/// use counterpart::client::TestDouble;
+/// use gitea::prelude::*;
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() {
 /// let double = TestDouble::default();
-/// double.succeed::<GetPetRequest>(pet);
-/// double.respond_with::<DeletePetRequest>(&DeletePetError::NotFound);
+/// double.succeed::<UserCurrentListReposRequest>(vec![types::Repository::new()]);
+/// double.respond_with::<CreateCurrentUserRepoRequest>(&CreateCurrentUserRepoError::Conflict);
 ///
 /// let client = Client::new(double.clone());
-/// // ... call the code that uses `client`
-/// assert_eq!(double.requests::<GetPetRequest>().len(), 1);
+/// assert_eq!(client.user_current_list_repos().await.unwrap().len(), 1);
+/// let error = client.create_current_user_repo().await.unwrap_err();
+/// assert_eq!(error.problem(), Some(&CreateCurrentUserRepoError::Conflict));
+/// assert_eq!(double.requests::<CreateCurrentUserRepoRequest>().len(), 1);
+/// # }
 /// ```
 ///
 /// The client repeats a call after a prepared failure as usual, but without a delay.

@@ -22,6 +22,37 @@ pub type TransportFuture<'t> =
 ///
 /// In a browser, write a transport for other options of `fetch`, such as cookies for another
 /// origin. Its future has to be `Send`, so wrap it in a `SendWrapper` of the crate `send_wrapper`.
+///
+/// This transport logs the requests of another one:
+///
+/// ```
+/// use counterpart::Body;
+/// use counterpart::client::{PlainHttpTransport, Transport, TransportFuture};
+///
+/// struct Logged<T>(T);
+///
+/// impl<T: Transport> Transport for Logged<T> {
+///     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
+///         Box::pin(async move {
+///             let method = request.method().clone();
+///             let response = self.0.send(request).await?;
+///             tracing::info!(%method, status = %response.status());
+///             Ok(response)
+///         })
+///     }
+///
+///     fn base_url(&self) -> Option<http::Uri> {
+///         self.0.base_url()
+///     }
+///
+///     fn may_send_again(&self) -> bool {
+///         self.0.may_send_again()
+///     }
+/// }
+///
+/// let transport = Logged(PlainHttpTransport::new("http://git.example/api/v1"));
+/// let client = gitea::client::Client::new(transport);
+/// ```
 pub trait Transport: Send + Sync {
     /// Sends a request. The future completes as soon as the header fields of the response have
     /// arrived.

@@ -35,13 +35,20 @@ pub enum WaitOutcome<R, S> {
 /// After an error, the work may go on. Await a reference to the future in order to keep track of
 /// it. If it has a [`poll_request`](Self::poll_request), await it again to continue:
 ///
-/// ```text
-/// let mut waiting = client.apply(resource).wait();
-/// if let Err(error) = (&mut waiting).await
-///     && let Some(poll) = waiting.poll_request()
-/// {
-///     println!("the operation {:?} may still be running: {error}", poll.operation_id);
-///     let outcome = waiting.await?;
+/// ```
+/// use counterpart::client::{Error, Operation, Wait, WaitOutcome};
+///
+/// /// `waiting` comes from a call, as in `client.apply(changes).wait()`.
+/// async fn wait_twice<Q: Operation, P: Operation>(
+///     mut waiting: Wait<Q, P>,
+/// ) -> Result<WaitOutcome<Q::Output, P::Output>, Error<Q::Problem>> {
+///     match (&mut waiting).await {
+///         Err(error) if waiting.poll_request().is_some() => {
+///             println!("the work may still be running: {error}");
+///             waiting.await
+///         }
+///         outcome => outcome,
+///     }
 /// }
 /// ```
 ///

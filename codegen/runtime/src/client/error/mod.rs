@@ -33,14 +33,19 @@ pub(crate) const UNSENDABLE: &str = "the request cannot be sent";
 /// `E` is the error enum of the operation. A `match` over [`problem`](Self::problem) stops
 /// compiling when the contract gives the operation another error:
 ///
-/// ```text
-/// match client.get_pet(id).await {
-///     Ok(pet) => println!("{}", pet.name),
+/// ```
+/// # use gitea::prelude::*;
+/// # async fn example(client: Client) -> Result<(), client::Error> {
+/// match client.create_current_user_repo().body(types::CreateRepoOption::new("site")).await {
+///     Ok(repository) => println!("{:?}", repository.clone_url),
 ///     Err(error) => match error.problem() {
-///         Some(GetPetError::NotFound) => println!("there is no such pet"),
+///         Some(CreateCurrentUserRepoError::Conflict) => println!("the name is taken"),
+///         Some(CreateCurrentUserRepoError::UnprocessableContent) => println!("the name is bad"),
 ///         None => return Err(error.into()),
 ///     },
 /// }
+/// # Ok(())
+/// # }
 /// ```
 ///
 /// Without its parameter, `Error` is the error of any operation, and `?` converts to it. So a

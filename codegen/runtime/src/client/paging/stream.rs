@@ -26,11 +26,15 @@ const MOST_EMPTY_PAGES: u32 = 1000;
 /// A call has the method `items` if a rule in `[[pages]]` of `counterpart.toml` covers its
 /// operation. `I` is an item, and `E` the error enum of the operation.
 ///
-/// ```text
-/// let mut orders = client.list_orders().status("open").items();
-/// while let Some(order) = orders.next().await {
-///     println!("{}", order?.id);
+/// ```
+/// # use gitea::prelude::*;
+/// # async fn example(client: Client) -> Result<(), client::Error> {
+/// let mut repositories = client.user_current_list_repos().limit(50).items();
+/// while let Some(repository) = repositories.next().await {
+///     println!("{:?}", repository?.name);
 /// }
+/// # Ok(())
+/// # }
 /// ```
 ///
 /// The timeout, the deadline and the header fields of the call apply to each page.

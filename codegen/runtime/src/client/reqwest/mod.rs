@@ -54,6 +54,9 @@ use std::sync::Arc;
 /// completed", and a `POST` is then not repeated. Set `pool_idle_timeout` of reqwest's builder
 /// below the server's keep-alive time, or turn reuse off with `pool_max_idle_per_host(0)`.
 ///
+/// With `block_on` of a current-thread runtime, that happens after every such pause, since nothing
+/// notices a closed connection between calls. Use a multi-thread runtime there.
+///
 /// The pool has no maximum size, and with HTTP/1.1 each concurrent call needs a connection. So
 /// after "too many open files", make fewer calls at once.
 ///

@@ -21,11 +21,15 @@ type Adjustment<'c, R, E> = Box<dyn Fn(CallFuture<'c, R, E>) -> CallFuture<'c, R
 /// `[[pages]]` of `counterpart.toml` covers. `R` and `E` are the response and the error of the
 /// operation, and `I` is an item.
 ///
-/// ```text
-/// let mut orders = client.list_orders_pager(&request);
-/// while let Some(order) = orders.next().await {
-///     println!("{}", order?.id);
+/// ```
+/// # use counterpart::client::{Pager, PagingError};
+/// # use gitea::operations::{UserCurrentListReposError as E, UserCurrentListReposResponse as R};
+/// # async fn example(mut names: Pager<'_, R, E, String>) -> Result<(), PagingError<E>> {
+/// while let Some(name) = names.next().await {
+///     println!("{}", name?);
 /// }
+/// # Ok(())
+/// # }
 /// ```
 #[doc(hidden)]
 #[must_use = "a stream does nothing unless it is polled"]

@@ -38,6 +38,26 @@ impl<T> From<T> for Event<T> {
 ///
 /// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it.
 /// Every other error ends the stream, and so does the data `[DONE]` if JSON is expected.
+///
+/// ```
+/// use counterpart::{Event, Events};
+/// use tokio_stream::StreamExt;
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() {
+/// // A handler returns the events of any stream, such as the receiver of a channel.
+/// let percentages = tokio_stream::iter([50, 100]);
+/// let mut events: Events<i64> = Events::new(percentages.map(Event::from));
+///
+/// // A caller reads them as a stream.
+/// while let Some(event) = events.next().await {
+///     match event {
+///         Ok(event) => println!("{} %", event.data),
+///         Err(error) => eprintln!("{error}"),
+///     }
+/// }
+/// # }
+/// ```
 #[derive(Debug)]
 pub struct Events<T> {
     items: Once<Event<T>>,

@@ -54,12 +54,14 @@ macro_rules! generated_client {
 
             /// Sets how calls are repeated after temporary failures. By default, a call has three
             /// attempts, if repeating it cannot do the work twice.
+            #[doc(alias = "retry", alias = "with_retry")]
             #[must_use]
             pub fn with_repetition(self, repetition: $crate::client::Repetition) -> Self {
                 Self(self.0.with_repetition(repetition))
             }
 
             /// Repeats no call after a failure, even if the contract allows it.
+            #[doc(alias = "retry", alias = "without_retry")]
             #[must_use]
             pub fn without_repetition(self) -> Self {
                 Self(self.0.without_repetition())

@@ -79,11 +79,22 @@ impl<P: Permission> Witness for Granted<P> {
 /// The context of a call: the caller, the id of the request, the deadline, and the proof of earlier
 /// phases.
 ///
-/// ```text
-/// async fn list_entries(&self, call: Call<()>, request: ListEntriesRequest) -> Result<ListEntriesResponse, Failure<ListEntriesError>> {
+/// ```
+/// # use api::prelude::*;
+/// # struct Portal;
+/// # impl Api for Portal {
+/// async fn list_repositories(
+///     &self,
+///     call: Call,
+///     _: ListRepositoriesRequest,
+/// ) -> ListRepositoriesResult {
 ///     tracing::info!(caller = call.caller().subject(), "listing");
-///     // ...
+///     Ok(Vec::new())
 /// }
+/// # async fn order_repository(&self, _: Call, _: OrderRepositoryRequest) -> OrderRepositoryResult {
+/// #     Err(types::Refusal::new("no orders today").into())
+/// # }
+/// # }
 /// ```
 ///
 /// To pass it to several handlers, clone it. Every clone refers to the same call. A call with the

@@ -59,6 +59,44 @@ impl Encode for Nothing {
 
 /// The transaction of a change. Applications implement it for the transaction type of their
 /// database.
+///
+/// A handler makes its change, passes the transaction to
+/// [`Call::record`](crate::server::Call::record), and then commits it. If the type is from another
+/// crate, wrap it:
+///
+/// ```
+/// use counterpart::encode_to_string;
+/// use counterpart::server::{AuditEntry, EventEntry, Transaction};
+/// # mod database {
+/// #     pub use std::io::Error;
+/// #     pub struct Transaction;
+/// #     impl Transaction {
+/// #         pub async fn execute(&mut self, _: &str, _: &[&str]) -> Result<(), Error> { Ok(()) }
+/// #     }
+/// # }
+///
+/// struct Change(database::Transaction);
+///
+/// impl Transaction for Change {
+///     type Error = database::Error;
+///
+///     async fn append(
+///         &mut self,
+///         audit: Option<AuditEntry>,
+///         event: Option<EventEntry>,
+///     ) -> Result<(), Self::Error> {
+///         if let Some(entry) = audit {
+///             let values = [entry.relation, entry.caller.subject()];
+///             self.0.execute("insert into audit values ($1, $2)", &values).await?;
+///         }
+///         if let Some(entry) = event {
+///             let json = encode_to_string(&entry.event);
+///             self.0.execute("insert into outbox values ($1, $2)", &[entry.name, &json]).await?;
+///         }
+///         Ok(())
+///     }
+/// }
+/// ```
 pub trait Transaction: Send {
     /// The error of the database.
     type Error;

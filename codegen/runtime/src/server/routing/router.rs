@@ -39,11 +39,24 @@ pub(crate) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Ser
 /// The router has a route for each operation, so that it can be merged with other routers, also of
 /// other contracts.
 ///
-/// ```text
-/// let app = axum::Router::new()
-///     .merge(pets)
-///     .merge(axum::Router::from(admin).layer(RequireVpn))
-///     .route("/health", get(|| async { "ok" }));
+/// ```
+/// use axum::extract::Request;
+/// use axum::middleware::{Next, from_fn};
+/// use axum::response::Response;
+/// use axum::routing::get;
+/// use counterpart::server::Service;
+///
+/// fn app(pets: Service, admin: Service) -> axum::Router {
+///     axum::Router::new()
+///         .merge(pets)
+///         .merge(axum::Router::from(admin).layer(from_fn(log_path)))
+///         .route("/health", get(|| async { "ok" }))
+/// }
+///
+/// async fn log_path(request: Request, next: Next) -> Response {
+///     tracing::info!(path = request.uri().path());
+///     next.run(request).await
+/// }
 /// ```
 ///
 /// Requests for other paths receive the response of the contract that was merged last, unless the

@@ -25,8 +25,8 @@ use crate::output::{LogLine, Output};
 use crate::process::{PATIENCE, Process};
 use crate::program::CopyGuard;
 
-/// Time for the end of the log after a regular end. It is short, because each stop takes that long
-/// if a process outlives the provider with its output.
+/// How long to wait for remaining log output after the provider has exited. It is short, because
+/// each stop takes that long if a child process of the provider keeps the output open.
 const LAST_LINES: Duration = Duration::from_secs(1);
 
 /// A running provider. Its operations are the methods of [`Client`].

@@ -180,7 +180,8 @@ impl Lowering {
     }
 }
 
-/// Returns false if the keywords of a schema itself have a meaning that the model lacks.
+/// Returns true if the model can validate values of this schema as Kubernetes does. It cannot for
+/// rules in CEL or formats that OpenAPI lacks, for example. Nested schemas are not examined.
 fn is_judged_alike(schema: &Schema) -> bool {
     let has_other_format = checked_format(schema).is_some_and(|format| {
         matches!(format, ValueFormat::Kubernetes(_)) && format.in_openapi().is_none()

@@ -32,12 +32,14 @@ impl Settings {
         }
     }
 
-    /// Whether a mask tells the keys of maps from the names of fields.
+    /// Returns true if a map's key in a `FieldMask`, such as `myKey` in `labels.myKey`, reaches the
+    /// handler unchanged. Otherwise it is converted to snake case, like the name of a field.
     pub(super) fn keeps_keys(&self, route: &Route) -> bool {
         route.defaults == Defaults::Strict || self.is_strict(route)
     }
 
-    /// A handler that receives the keys in masks can also return them.
+    /// How the responses of a route spell the names of fields and the paths of masks. A handler
+    /// that receives the keys of maps in a mask may return them, so such paths must be writable.
     pub(super) fn spelling(&self, route: &Route) -> Spelling {
         Spelling { names: self.names, writes_any_path: self.keeps_keys(route) }
     }

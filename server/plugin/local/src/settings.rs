@@ -184,8 +184,8 @@ impl Settings {
     }
 }
 
-/// Warnings about the settings outside the block that a cloud would observe, and this provider does
-/// not.
+/// Returns warnings about the general settings of a stack that this provider ignores, such as
+/// `region` and the time of expiry. A provider for a cloud would apply them.
 pub(crate) fn ignored(request: &PlanRequest) -> Vec<Problem> {
     let application = request.application.clone().unwrap_or_default();
     let envelope = request.envelope.clone().unwrap_or_default();

@@ -33,7 +33,9 @@ struct Preview {
     digest: String,
     pins: Pins,
     layout: Layout,
-    /// Only for a saved plan. Other applies work even if the module reads data that always differs.
+    /// The fingerprint of the plan's inputs, which `apply` compares to detect a stale plan. Only a
+    /// saved plan has one, so that other applies work even if the module reads data that always
+    /// differs.
     fingerprint: Option<Fingerprint>,
 }
 

@@ -10,8 +10,9 @@ use std::fmt;
 /// A shared secret for HS256, which signs and verifies.
 pub struct Secret {
     key: hmac::Key,
-    /// The key with the file's byte order mark and carriage return, which those who sign tokens may
-    /// include.
+    /// A second key for verifying, made from the secret together with its file's byte order mark
+    /// and carriage return, since other programs may sign without removing them. `None` if it would
+    /// equal `key`.
     whole_line: Option<Box<hmac::Key>>,
 }
 

@@ -34,8 +34,9 @@ pub(super) struct Pool {
     pub(super) options: PostgresOptions,
     permits: Arc<Semaphore>,
     idle: Mutex<Vec<IdleConnection>>,
-    /// The one connection beyond the limit, if a server's lock has it. Whoever opens one in its
-    /// place holds this mutex.
+    /// The connection that holds the server's lock, which does not count towards `max_connections`.
+    /// Without that lock, a task may open a temporary connection instead. It holds this mutex
+    /// meanwhile, so that the limit is exceeded by at most one.
     pub(super) outside: AsyncMutex<Weak<AsyncMutex<Connection>>>,
     lost_leases: Mutex<Vec<Uuid>>,
     pub(super) round_trips: AtomicU64,

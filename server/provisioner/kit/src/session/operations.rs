@@ -59,8 +59,8 @@ impl Session<'_> {
         }
     }
 
-    /// The body of a response, or the last one of the operation that it accepts. No rule is
-    /// checked.
+    /// Returns the result of a request, without checking any rule. That is the body of `response`,
+    /// or after a 202, the last body from polling the operation until it ends or the time is up.
     pub(crate) fn final_body(&mut self, response: &Response) -> Checked<Value> {
         let body = response.json().unwrap_or_default();
         let Some(id) = body["operationId"].as_str().filter(|_| response.status == 202) else {

@@ -57,7 +57,8 @@ impl Survey {
         })
     }
 
-    /// Returns true if a counter has passed the number in an address, so it would not assign it.
+    /// Returns true if the number in an address is below the first one that the survey found free.
+    /// A server that counts upwards would not give such a number to a new resource.
     pub(super) fn is_below_vacancy(&self, address: &Address) -> bool {
         self.vacancy.as_ref().is_some_and(|vacancy| precedes(address, vacancy))
     }

@@ -270,7 +270,8 @@ impl<'c> Session<'c> {
         own
     }
 
-    /// The newest has the highest number, which a resource of another kind is least likely to have.
+    /// Returns the resource of each kind that the run has created last. It has the highest number,
+    /// which a resource of another kind is least likely to have too.
     fn newest_of_each_kind(&self) -> Vec<Address> {
         let resources = &self.known.resources;
         let newest =

@@ -135,11 +135,11 @@ macro_rules! structure {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! enumeration {
-    ($(#[$meta:meta])* pub enum $name:ident { $($variant:ident = $value:literal,)* }) => {
+    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $variant:ident = $value:literal,)* }) => {
         $(#[$meta])*
         #[derive(Debug, Clone, PartialEq, Eq, Hash)]
         pub enum $name {
-            $($variant,)*
+            $($(#[$doc])* $variant,)*
             /// A value that this version of the definition does not list.
             Unrecognized(::std::string::String),
         }

@@ -115,6 +115,7 @@ impl Printer<'_> {
                 for (variant, value) in
                     identifiers::variants(&values, &["Unrecognized"]).iter().zip(values)
                 {
+                    self.text.push_str(&doc_comment(&format!("`{value:?}`"), 2));
                     self.text.push_str(&format!("        {variant} = {value:?},\n"));
                 }
             }

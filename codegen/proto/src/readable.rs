@@ -135,19 +135,21 @@ fn check_imports(
                 continue;
             }
             let general = format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
-            let origin = match buf_file {
-                Some(file) => Some(format!(
-                    "; `{}` is not read, so each of its other modules needs `-I`, and for its \
+            let origin = Library::of(name)
+                .map(|library| format!("if you do not have it, {}", library.advice()));
+            let about_buf = buf_file.map(|file| {
+                format!(
+                    "`{}` is not read, so each of its other modules needs `-I`, and for its \
                      `deps`, pass the result of `buf export` or `buf build`",
                     file.display()
-                )),
-                None => Library::of(name)
-                    .map(|library| format!("; if you do not have it, {}", library.advice())),
-            };
+                )
+            });
+            let advice: Vec<String> =
+                [general].into_iter().chain(origin).chain(about_buf).collect();
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
-                    .help(general + &origin.unwrap_or_default()),
+                    .help(advice.join("; ")),
             );
         }
     }

@@ -1,6 +1,6 @@
 //! Compiles `.proto` files without `protoc`.
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Sources, codes};
+use counterpart_diagnostic::{Diagnostics, SourceId, Sources};
 use counterpart_model::rpc::ExternPackage;
 use prost_reflect::{DescriptorPool, FileDescriptor};
 use protox::Compiler;
@@ -8,7 +8,7 @@ use protox::file::{File, FileResolver};
 
 use crate::documents::{Documents, Files, OPTIONS_NAME};
 use crate::place::Places;
-use crate::{failure, library, readable};
+use crate::{editions, failure, library, readable};
 
 pub(crate) struct Compiled {
     /// All files, including their options.
@@ -50,12 +50,12 @@ pub(crate) fn compile(
     diagnostics: &mut Diagnostics,
 ) -> Option<Compiled> {
     let files = documents.with_imports(roots);
-    let places = places(&files, sources);
+    let places = Places::new(&files, sources);
     readable::check(roots, &files, documents.buf_file.as_deref(), &places, diagnostics);
     if diagnostics.has_errors() {
         return None;
     }
-    let mut compiler = Compiler::with_file_resolver(Resolver { files });
+    let mut compiler = Compiler::with_file_resolver(Resolver { files: files.clone() });
     compiler.include_imports(true).include_source_info(true);
     let failures: Vec<_> = roots.iter().filter_map(|root| compiler.open_file(root).err()).collect();
     for failure in &failures {
@@ -64,12 +64,13 @@ pub(crate) fn compile(
     if !failures.is_empty() {
         return None;
     }
-    let encoded = compiler.encode_file_descriptor_set();
+    let encoded = if files.values().any(|file| file.edition.is_some()) {
+        editions::lower(&compiler.descriptor_pool(), &files, &places, diagnostics)?.encode_to_vec()
+    } else {
+        compiler.encode_file_descriptor_set()
+    };
     let Ok(pool) = DescriptorPool::decode(encoded.as_slice()) else {
-        diagnostics.push(Diagnostic::error(
-            codes::proto::SYNTAX,
-            "the compiled documents cannot be decoded",
-        ));
+        diagnostics.push(failure::undecodable());
         return None;
     };
     let declarations = documents.declarations.iter().map(|file| DeclarationFile {
@@ -80,13 +81,6 @@ pub(crate) fn compile(
     let declarations = declarations.collect();
     let extern_packages = documents.extern_packages.clone();
     Some(Compiled { pool, encoded, places, roots: roots.to_vec(), declarations, extern_packages })
-}
-
-fn places(files: &Files, sources: &mut Sources) -> Places {
-    Places::new(files.iter().map(|(name, document)| {
-        let text = &document.text.text;
-        (name.clone(), text.clone(), sources.add(document.shown.clone(), text.as_str()))
-    }))
 }
 
 /// Hands files to the compiler.

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use counterpart_model::rpc::{ExternPackage, ProstSettings};
 use protox::file::File;
 
+use crate::editions::{self, Edition};
 use crate::library;
 use crate::text::Text;
 
@@ -67,6 +68,8 @@ pub(crate) struct Document {
     /// Empty for a descriptor.
     pub(crate) text: Text,
     pub(crate) content: Content,
+    /// Set for a file with an edition, whose `content` is proto2 until it is lowered.
+    pub(crate) edition: Option<Edition>,
 }
 
 #[derive(Debug, Clone)]
@@ -158,6 +161,7 @@ impl Documents {
                 self.open(&name).or_else(|| (name == OPTIONS_NAME).then(options))
             {
                 open.extend_from_slice(document.imports());
+                files.extend(document.language_features());
                 files.insert(name, document);
             }
         }
@@ -185,9 +189,12 @@ impl Documents {
 impl Document {
     pub(crate) fn parse(name: &str, shown: String, bytes: &[u8]) -> Self {
         let text = Text::decode(bytes);
-        let content = File::from_source(name, &text.text)
-            .map_or(Content::Invalid, |file| Content::Parsed(file.into()));
-        Self { shown, text, content }
+        let edition = Edition::of_text(&text.text);
+        let mut document = Self { shown, text, content: Content::Invalid, edition };
+        if let Ok(file) = File::from_source(name, document.parser_input()) {
+            document.content = Content::Parsed(file.into());
+        }
+        document
     }
 
     pub(crate) fn of_content(name: &str, shown: String, content: &io::Result<Vec<u8>>) -> Self {
@@ -197,8 +204,14 @@ impl Document {
                 shown,
                 text: Text::default(),
                 content: Content::Unreadable(error.to_string()),
+                edition: None,
             },
         }
+    }
+
+    /// The text to which the positions of the compiler refer.
+    pub(crate) fn parser_input(&self) -> &str {
+        self.edition.as_ref().map_or(&self.text.text, |edition| &edition.proto2.text)
     }
 
     pub(crate) fn file(&self) -> Option<&File> {
@@ -214,6 +227,15 @@ impl Document {
 
     pub(crate) fn package(&self) -> &str {
         self.file().map_or("", |file| file.file_descriptor_proto().package())
+    }
+
+    /// Empty files in place of the imports with the features of other languages. Their uses have
+    /// been removed, and the real files need a newer compiler.
+    fn language_features(&self) -> impl Iterator<Item = (String, Arc<Self>)> {
+        let imports = self.imports().iter();
+        imports
+            .filter(|name| self.edition.is_some() && editions::defines_language_features(name))
+            .map(|name| (name.clone(), Arc::new(Self::parse(name, name.clone(), b"package pb;"))))
     }
 }
 

@@ -15,6 +15,11 @@ pub(crate) fn report(error: &protox::Error, places: &Places, diagnostics: &mut D
     }
 }
 
+/// The error for descriptors that exceed a limit of the decoder.
+pub(crate) fn undecodable() -> Diagnostic {
+    Diagnostic::error(codes::proto::SYNTAX, "the compiled documents cannot be decoded")
+}
+
 /// Skips diagnostics that were already reported, since an invalid file can be imported several
 /// times.
 fn push(diagnostic: Diagnostic, diagnostics: &mut Diagnostics) {
@@ -26,7 +31,7 @@ fn push(diagnostic: Diagnostic, diagnostics: &mut Diagnostics) {
 fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Diagnostic {
     let mut diagnostic = Diagnostic::error(codes::proto::SYNTAX, sentence(said));
     for label in said.labels().into_iter().flatten() {
-        if let Some(span) = places.range(file, label.offset(), label.len()) {
+        if let Some(span) = places.compiled_range(file, label.offset(), label.len()) {
             diagnostic = diagnostic.at(span, backticked(label.label().unwrap_or("here")));
         }
     }

@@ -22,6 +22,7 @@ mod compile;
 mod declarations;
 mod diff;
 mod documents;
+mod editions;
 mod failure;
 pub mod http;
 mod input;

@@ -3,11 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
-use counterpart_diagnostic::{SourceId, Span};
+use counterpart_diagnostic::{SourceId, Sources, Span};
 use counterpart_model::{Docs, Origin};
 use prost_reflect::FileDescriptor;
 use prost_types::FileDescriptorProto;
 use prost_types::source_code_info::Location;
+
+use crate::documents::Files;
+use crate::editions::Rewrite;
 
 /// All files that were read.
 #[derive(Debug, Default)]
@@ -19,15 +22,22 @@ pub(crate) struct Places {
 struct Document {
     source: SourceId,
     text: String,
+    /// The starts of the lines that the compiler has read.
     lines: Vec<usize>,
+    /// What the compiler has read in place of `text`, for a file with an edition.
+    rewrite: Option<Rewrite>,
 }
 
 impl Places {
-    pub(crate) fn new(documents: impl Iterator<Item = (String, String, SourceId)>) -> Self {
-        let documents = documents.map(|(name, text, source)| {
-            let breaks = text.match_indices('\n').map(|(at, _)| at + 1);
+    /// Adds the files to `sources`.
+    pub(crate) fn new(files: &Files, sources: &mut Sources) -> Self {
+        let documents = files.iter().map(|(name, file)| {
+            let text = file.text.text.clone();
+            let source = sources.add(file.shown.clone(), text.as_str());
+            let breaks = file.parser_input().match_indices('\n').map(|(at, _)| at + 1);
             let lines = std::iter::once(0).chain(breaks).collect();
-            (name, Document { source, text, lines })
+            let rewrite = file.edition.as_ref().map(|edition| edition.proto2.clone());
+            (name.clone(), Document { source, text, lines, rewrite })
         });
         Self { documents: documents.collect() }
     }
@@ -37,6 +47,14 @@ impl Places {
         let document = self.documents.get(document)?;
         let clamp = |at: usize| u32::try_from(at.min(document.text.len())).unwrap_or(u32::MAX);
         Some(Span::new(document.source, clamp(start), clamp(start.saturating_add(len))))
+    }
+
+    /// The span of a range of bytes that the compiler reports.
+    pub(crate) fn compiled_range(&self, document: &str, start: usize, len: usize) -> Option<Span> {
+        let rewrite = self.documents.get(document)?.rewrite.as_ref();
+        let [start, end] = [start, start + len]
+            .map(|at| rewrite.map_or(at, |rewrite| rewrite.original_offset(at)));
+        self.range(document, start, end.saturating_sub(start))
     }
 
     pub(crate) fn of(&self, file: &FileDescriptor) -> FilePlaces<'_> {
@@ -111,6 +129,11 @@ impl FilePlaces<'_> {
         .unwrap_or(span)
     }
 
+    /// Whether the file was written with an edition, which its descriptor no longer shows.
+    pub(crate) fn has_edition(&self) -> bool {
+        self.places.documents.get(&self.document).is_some_and(|document| document.rewrite.is_some())
+    }
+
     pub(crate) fn origin(&self, path: &[i32], full_name: &str) -> Origin {
         Origin { span: self.span(path), pointer: full_name.to_owned() }
     }
@@ -142,7 +165,7 @@ impl FilePlaces<'_> {
             [line, from, last, to] => (at(line, from)?, at(last, to)?),
             _ => return None,
         };
-        self.places.range(&self.document, start, end.saturating_sub(start))
+        self.places.compiled_range(&self.document, start, end.saturating_sub(start))
     }
 
     /// The start of the file. For files that are built into the compiler, the start of one of the

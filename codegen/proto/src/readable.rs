@@ -10,9 +10,9 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use protox::file::File;
 
 use crate::documents::{Content, Document, Files};
-use crate::failure;
 use crate::library::{self, Library};
 use crate::place::Places;
+use crate::{editions, failure};
 
 /// The number of the imports in `FileDescriptorProto`.
 const DEPENDENCY: i32 = 3;
@@ -72,7 +72,7 @@ fn imported_too_deeply<'f>(
 }
 
 fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mut Diagnostics) {
-    let Document { shown, text, content } = document;
+    let Document { shown, text, content, edition } = document;
     let place = |start: usize, length: usize| {
         places.range(name, start, length).expect("every file has a place")
     };
@@ -91,11 +91,17 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
                 .help("save the file as UTF-8"),
         );
     }
+    if let Some(edition) = edition {
+        for (range, error) in &edition.errors {
+            diagnostics.push(error.clone().at(place(range.start, range.len()), "here"));
+        }
+    } else {
+        for range in editions::feature_options(&text.text) {
+            diagnostics.push(features_without_edition(place(range.start, range.len())));
+        }
+    }
     match content {
         Content::Unreadable(reason) => diagnostics.push(unreadable(shown, reason)),
-        Content::Parsed(file) if file.file_descriptor_proto().syntax() == "editions" => {
-            diagnostics.push(edition(name, place(0, 0)));
-        }
         Content::Parsed(_) => {
             if let Some(at) = text.deeper_than(DEEPEST) {
                 let message = format!("a value or a name has more than {DEEPEST} levels");
@@ -106,9 +112,7 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
             }
         }
         Content::Invalid => {
-            if let Some(statement) = text.edition() {
-                diagnostics.push(edition(name, place(statement.start, statement.len())));
-            } else if let Err(error) = File::from_source(name, &text.text) {
+            if let Err(error) = File::from_source(name, document.parser_input()) {
                 // Errors of the compiler cannot be cloned, so the document does not keep them.
                 failure::report(&error, places, diagnostics);
             }
@@ -155,17 +159,11 @@ fn check_imports(
     }
 }
 
-fn edition(name: &str, place: Span) -> Diagnostic {
-    Diagnostic::error(
-        codes::proto::EDITION,
-        format!("`{name}` uses editions, which are not supported"),
-    )
-    .at(place, "only `proto2` and `proto3` can be generated")
-    .help(
-        "write `syntax = \"proto3\";`, remove the `features` options, and put reserved names in \
-         quotes; mark each single scalar or enum outside a `oneof` as `optional`, since in an \
-         edition it has presence unless `features.field_presence` is `IMPLICIT`",
-    )
+fn features_without_edition(place: Span) -> Diagnostic {
+    let message = "`features` has no effect in a file without an edition";
+    Diagnostic::warning(codes::proto::STRAY_FEATURES, message)
+        .at(place, "`protoc` refuses this option")
+        .help("remove the option, or convert the file to `edition = \"2023\";`")
 }
 
 pub(crate) fn not_utf8(shown: &str, place: Span) -> Diagnostic {

@@ -89,17 +89,6 @@ impl Text {
             at += length;
         }
     }
-
-    /// The statement `edition = "2023";`, which only comments can precede.
-    pub(crate) fn edition(&self) -> Option<Range<usize>> {
-        let mut rest = self.text.trim_start();
-        while let Some(length) = comment_length(rest) {
-            rest = rest.get(length..)?.trim_start();
-        }
-        let start = self.text.len() - rest.len();
-        let is_edition = rest.strip_prefix("edition")?.trim_start().starts_with('=');
-        is_edition.then(|| start..start + rest.find([';', '\n']).unwrap_or(rest.len()))
-    }
 }
 
 /// The comments of a file, in order. `//` in a string is none.
@@ -119,7 +108,7 @@ fn comments(text: &str) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// The length of the comment that a text begins with.
-fn comment_length(text: &str) -> Option<usize> {
+pub(crate) fn comment_length(text: &str) -> Option<usize> {
     let end = match text.get(..2)? {
         "//" => "\n",
         "/*" => "*/",
@@ -129,7 +118,7 @@ fn comment_length(text: &str) -> Option<usize> {
 }
 
 /// The length of the string that a text begins with, including its quotes.
-fn string_length(text: &str) -> usize {
+pub(crate) fn string_length(text: &str) -> usize {
     let mut characters = text.char_indices();
     let quote = characters.next().map(|(_, quote)| quote);
     while let Some((at, character)) = characters.next() {

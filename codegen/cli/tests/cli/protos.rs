@@ -386,3 +386,24 @@ fn the_openapi_document_replaces_only_an_earlier_one() {
     project.run("generate -o api", 0, "");
     assert_eq!(project.read("api/openapi.json"), "{\"swagger\": \"2.0\"}");
 }
+
+#[test]
+fn a_file_that_moves_to_an_edition_keeps_its_code_and_can_be_published() {
+    let project = Project::new("protos-edition");
+    let service = "package shop; service Shop { rpc Get(Item) returns (Item); }";
+    let proto3 = format!(
+        "syntax = 'proto3'; {service} message Item {{ optional int32 a = 1; repeated int32 b = 2; }}"
+    );
+    project.write("old/shop.proto", &proto3);
+    project.write("shop.proto", &proto3);
+    project.write("shop.counterpart.toml", "version = '1.0.0'");
+    project.run("generate shop.proto -o api --interface v4", 0, "files written");
+
+    let edition = proto3.replace("syntax = 'proto3'", "edition = '2024'").replace("optional ", "");
+    project.write("shop.proto", &edition);
+    project.run("generate --check -o api", 0, "is up to date");
+    project.run("diff old/shop.proto shop.proto", 0, "editions");
+    project.run("publish shop.proto", 0, "1.0.0");
+    assert_eq!(project.read("published/shop/1.0.0/shop.proto"), edition);
+    project.run("check shop.proto", 0, "1 service");
+}

@@ -217,24 +217,19 @@ crate::code::codes! {
     /// `get_extension`.
     IGNORED = "CP5035" "option without effect";
 
-    /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be
-    /// generated.
+    /// A file has an edition other than 2023 and 2024. A later edition can change the meaning of a
+    /// file, so it is not read as an earlier one.
     ///
     /// ```proto
-    /// edition = "2023";
+    /// edition = "2026";
     /// ```
     ///
-    /// Convert the file: remove its `features` options, and put reserved names in quotes, as in
-    /// `reserved "name";`.
-    ///
-    /// Also mark each single scalar or enum outside a `oneof` as `optional`. In an edition, it has
-    /// presence unless `features.field_presence` is `IMPLICIT`. Without `optional`, its zero is no
-    /// longer sent, and its validation rules also apply if it is not set.
+    /// If the file uses nothing that is new in its edition, name a supported one:
     ///
     /// ```proto
-    /// syntax = "proto3";
+    /// edition = "2024";
     /// ```
-    EDITION = "CP5040" "editions are not supported";
+    EDITION = "CP5040" "edition is not supported";
     /// A file is neither UTF-8 nor UTF-16. Save it as UTF-8.
     ///
     /// In a comment this is a warning, and the documentation has `�` in place of the character.
@@ -271,6 +266,57 @@ crate::code::codes! {
     /// This is a warning if the file has the package of an input. Nothing is reported for extern
     /// packages, and for well-known libraries such as `google/longrunning`.
     IMPORTED_SERVICES = "CP5044" "imported services are not generated";
+    /// prost knows only proto2 and proto3, so a file with an edition is generated as one of them.
+    /// Two uses of features fit neither.
+    ///
+    /// The first is `features.message_encoding = DELIMITED`. Declare such a field as a `group` in a
+    /// file of proto2, which has the same encoding.
+    ///
+    /// The second is implicit presence in a file that needs proto2. Those are the files with a
+    /// default value, `LEGACY_REQUIRED`, a closed enum or a field of one, or extensions other than
+    /// options.
+    ///
+    /// ```proto
+    /// int32 size = 1 [features.field_presence = IMPLICIT];
+    /// int32 limit = 2 [default = 10];
+    /// ```
+    ///
+    /// Move one of the two to another file, or give the field explicit presence. It is then an
+    /// `Option`, and a zero that is set is also sent.
+    ///
+    /// ```proto
+    /// int32 size = 1;
+    /// int32 limit = 2 [default = 10];
+    /// ```
+    FEATURE = "CP5045" "feature cannot be generated";
+    /// A file of proto2 or proto3 has the option `features`, which belongs to editions. It has no
+    /// effect on generated code, and `protoc` refuses the file.
+    ///
+    /// ```proto
+    /// syntax = "proto3";
+    /// message Page { int32 size = 1 [features.field_presence = EXPLICIT]; }
+    /// ```
+    ///
+    /// Convert the file to an edition, or use the words of its syntax:
+    ///
+    /// ```proto
+    /// syntax = "proto3";
+    /// message Page { optional int32 size = 1; }
+    /// ```
+    STRAY_FEATURES = "CP5046" "`features` without an edition";
+    /// A file with an edition has an open enum, and also something that needs proto2, such as a
+    /// default value. Generated code and `counterpart diff` treat the enum as open.
+    ///
+    /// ```proto
+    /// edition = "2023";
+    /// enum Order { ORDER_UNSPECIFIED = 0; }
+    /// message Page { int32 size = 1 [default = 10]; }
+    /// ```
+    ///
+    /// But `FILE_DESCRIPTOR_SET` has the file as proto2, whose enums are closed. A client of
+    /// reflection may then drop a number that the enum does not list, or refuse a file of proto3
+    /// that uses the enum. To avoid that, move the open enums to a file of their own.
+    OPEN_ENUM = "CP5047" "open enum is closed in reflection";
 
     /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps
     /// have rules of their own, and `unique` does not apply to messages.

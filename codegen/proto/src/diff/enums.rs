@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_check::verdict::{Breaks, Rule};
-use prost_reflect::{EnumDescriptor, EnumValueDescriptor, Syntax};
+use prost_reflect::{EnumDescriptor, EnumValueDescriptor};
 
 use super::difference::{Difference, Effect, Subject};
 use super::reserved::{Member, Reserved};
 use super::version::Version;
 use super::{Comparison, reserved, rules};
+use crate::editions;
 use crate::name;
 use crate::options::flag;
 
@@ -58,7 +59,7 @@ pub(super) fn differences(
     let position = comparison.new.position(&new.parent_file(), new.path());
     let subject = Subject { noun: "enum", name: new.full_name().to_owned(), position };
     differences.extend(reserved::differences(&subject, &reserved));
-    let is_closed = [old, new].map(|one| one.parent_file().syntax() == Syntax::Proto2);
+    let is_closed = [old, new].map(editions::is_closed);
     differences.extend(subject.became(&rules::OPENNESS_CHANGED, "closed", is_closed));
     differences
 }

@@ -3,12 +3,13 @@
 use std::ops::RangeInclusive;
 
 use counterpart_check::verdict::Breaks;
-use prost_reflect::{Kind, Syntax};
+use prost_reflect::Kind;
 
 use super::difference::{Difference, Effect, Subject};
 use super::field::Field;
 use super::version::Type;
 use super::{Comparison, rules};
+use crate::editions;
 
 const FORMATS: Breaks = Breaks::BINARY.and(Breaks::JSON);
 
@@ -116,8 +117,7 @@ fn misread(writer: &Kind, reader: &Kind) -> Breaks {
         read.contains(written.start()) && read.contains(written.end())
     });
     // A closed enum drops the numbers that it does not list.
-    let is_closed =
-        reader.as_enum().is_some_and(|one| one.parent_file().syntax() == Syntax::Proto2);
+    let is_closed = reader.as_enum().is_some_and(editions::is_closed);
     let binary = Encoding::of(writer) == Encoding::of(reader)
         && ((holds_all && !is_closed) || *reader == Kind::Bytes);
     // Parsers of JSON accept each integer as a number and as a string.

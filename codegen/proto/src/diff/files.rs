@@ -7,7 +7,7 @@ use prost_reflect::{FileDescriptor, ServiceDescriptor, Syntax};
 
 use super::difference::{Difference, Effect, Subject};
 use super::matching::successor_file;
-use super::version::Type;
+use super::version::{Type, Version};
 use super::{Comparison, rules};
 
 /// Fields of `FileDescriptorProto`.
@@ -28,17 +28,25 @@ pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<Difference> {
     for before in files.values() {
         let Some(after) = successor_file(before, old, new) else { continue };
         differences.extend(package(comparison, before, &after));
-        let [from, to] = [before, &after]
-            .map(|file| if file.syntax() == Syntax::Proto2 { "proto2" } else { "proto3" });
+        let syntaxes = [syntax(old, before), syntax(new, &after)];
         let subject = Subject {
             noun: "file",
             name: after.name().to_owned(),
             position: new.position(&after, &[SYNTAX]),
         };
-        differences.extend(subject.changed(&rules::SYNTAX_CHANGED, "syntax", [from, to]));
+        differences.extend(subject.changed(&rules::SYNTAX_CHANGED, "syntax", syntaxes));
     }
     differences.extend(moves(comparison));
     differences
+}
+
+/// The syntax that the user wrote, by its name in a descriptor of `protoc`.
+fn syntax(version: &Version<'_>, file: &FileDescriptor) -> &'static str {
+    match file.syntax() {
+        _ if version.has_edition(file) => "editions",
+        Syntax::Proto2 => "proto2",
+        Syntax::Proto3 => "proto3",
+    }
 }
 
 fn package(

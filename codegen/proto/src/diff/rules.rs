@@ -16,7 +16,7 @@ const ALL: Breaks = FORMATS.and(SOURCE);
 
 counterpart_check::rules! {
     PACKAGE_CHANGED = "package-changed", ALL, "A file has another package, which is a part of method paths and type URLs.";
-    SYNTAX_CHANGED = "syntax-changed", NOTHING, "A file moved between proto2 and proto3; the effects on fields are listed separately.";
+    SYNTAX_CHANGED = "syntax-changed", NOTHING, "A file moved between proto2, proto3 and editions; the effects on fields are listed separately.";
     DEFINITIONS_MOVED = "definitions-moved", NOTHING, "Definitions are in another file of their package, which only matters for imports.", Patch;
     RUST_PATH_CHANGED = "rust-path-changed", SOURCE, "A type or service has another path in the generated crate.";
     NOTATION_CHANGED = "notation-changed", NOTHING, "The only change has no effect, such as `optional` on a field of a message type.", Patch;
@@ -62,7 +62,7 @@ counterpart_check::rules! {
     PRESENCE_CHANGED = "presence-changed", SOURCE, "A field gained or lost the distinction between unset and zero.";
     REQUIRED_ADDED = "required-added", ALL, "A field with the label `required` was added, or a field got the label.";
     REQUIRED_REMOVED = "required-removed", ALL, "A field with the label `required` was removed, or a field lost the label.";
-    DEFAULT_CHANGED = "default-changed", FORMATS, "An unset field of proto2 is read as another value.";
+    DEFAULT_CHANGED = "default-changed", FORMATS, "An unset field is read as another value.";
     PACKING_CHANGED = "packing-changed", NOTHING, "A list is now, or no longer, packed; parsers accept both.", Patch;
     ONEOF_CHANGED = "oneof-changed", ALL, "A field now excludes, or no longer excludes, other fields.";
     ONEOF_RENAMED = "oneof-renamed", SOURCE, "A field is in another `oneof`, or in none, and excludes the same fields as before.";
@@ -72,7 +72,7 @@ counterpart_check::rules! {
     EXTENSION_RANGE_REMOVED = "extension-range-removed", SOURCE, "Numbers are no longer open to extensions.";
     EXTENSION_RANGE_ADDED = "extension-range-added", NOTHING, "More numbers are open to extensions.";
 
-    OPENNESS_CHANGED = "enum-openness-changed", SOURCE, "An enum moved between proto2, which drops unknown numbers, and proto3, which keeps them.";
+    OPENNESS_CHANGED = "enum-openness-changed", SOURCE, "An enum became closed, as in proto2, which drops unknown numbers, or open, which keeps them.";
     VALUE_ADDED = "enum-value-added", NOTHING, "An enum value or an alias was added.";
     VALUE_REMOVED = "enum-value-removed", ALL, "An enum value was removed, and its number is not reserved.";
     VALUE_NAME_FREED = "enum-value-name-freed", JSON.and(SOURCE), "An enum value or an alias was removed, and its name is not reserved.";

@@ -113,6 +113,10 @@ impl<'m> Version<'m> {
         is_in_entry && !is_namespace && !self.uses.is_referred_to(message.full_name())
     }
 
+    pub(super) fn has_edition(&self, file: &FileDescriptor) -> bool {
+        self.places.get(file.name()).is_some_and(FilePlaces::has_edition)
+    }
+
     pub(super) fn position(&self, file: &FileDescriptor, path: &[i32]) -> Position {
         self.position_at(
             self.places.get(file.name()).expect("every file of the pool has places").span(path),

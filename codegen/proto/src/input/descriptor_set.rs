@@ -11,6 +11,7 @@ use protox::file::File;
 
 use super::{InputFile, Role};
 use crate::documents::{Content, Document, Files};
+use crate::editions::Edition;
 use crate::library;
 use crate::text::Text;
 
@@ -49,7 +50,8 @@ pub(super) fn decode(
     sources: &mut Sources,
 ) -> Result<DescriptorSet, Box<Diagnostic>> {
     let shown = path.display().to_string();
-    let encoded = EncodedSet::decode(bytes.as_slice()).unwrap_or_default().files;
+    let mut encoded = EncodedSet::decode(bytes.as_slice()).unwrap_or_default().files;
+    let editions: Vec<_> = encoded.iter_mut().map(Edition::of_descriptor).collect();
     let decoded =
         encoded.iter().map(|file| File::decode_file_descriptor_proto(file.as_slice()).ok());
     let decoded: Vec<File> = decoded.collect::<Option<_>>().unwrap_or_default();
@@ -69,7 +71,7 @@ pub(super) fn decode(
         return Err(Box::new(diagnostic));
     }
     let roots = entries_of_image(&decoded, &encoded).unwrap_or_else(|| likely_entries(&decoded));
-    let files = decoded.into_iter().map(|file| {
+    let files = decoded.into_iter().zip(editions).map(|(file, edition)| {
         let name = file.name().to_owned();
         let shown = format!("{shown}: {name}");
         (
@@ -78,6 +80,7 @@ pub(super) fn decode(
                 shown,
                 text: Text::default(),
                 content: Content::Parsed(file.into()),
+                edition,
             }),
         )
     });

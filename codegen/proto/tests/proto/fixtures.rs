@@ -70,10 +70,10 @@ fn every_fixture_causes_only_its_own_diagnostic() {
     for name in names().iter().filter(|name| name.starts_with("CP")) {
         let code = name.split('_').next().expect("a name has a first part");
         let (loaded, codes, printed) = load(name);
-        // Rules that are not enforced or not served are no errors.
+        // Features and rules that have no effect are no errors.
         assert_eq!(
             loaded.is_some(),
-            matches!(code, "CP5063" | "CP5064" | "CP5070" | "CP5071"),
+            matches!(code, "CP5046" | "CP5047" | "CP5063" | "CP5064" | "CP5070" | "CP5071"),
             "{name}"
         );
         assert!(!codes.is_empty() && codes.iter().all(|found| *found == code), "{name}: {printed}");

@@ -236,10 +236,7 @@ fn a_descriptor_set_needs_neither_positions_nor_imports() {
     set.file[0].dependency = vec!["../t.proto".to_owned()];
     tree.write("sets/wrong.protoset", set.encode_to_vec());
     let wrong = tree.load("sets/wrong.protoset -Isets").diagnostics;
-    assert!(
-        wrong.contains("uses editions") && wrong.contains("import `../t.proto` not found"),
-        "{wrong}"
-    );
+    assert!(wrong.contains("CP5040") && wrong.contains("import `../t.proto` not found"), "{wrong}");
     for content in [b"".as_slice(), b"syntax = \"proto3\";", &whole[..whole.len() - 1]] {
         tree.write("sets/broken.pb", content);
         assert!(
@@ -364,11 +361,11 @@ fn depths_that_would_overflow_the_stack_are_errors() {
 }
 
 #[test]
-fn the_advice_for_an_edition_keeps_presence_and_reserved_names() {
-    let tree = Tree::new("edition", &[]);
-    tree.write("api.proto", "edition = \"2023\";\nmessage M { int32 size = 1; reserved old; }\n");
+fn a_missing_import_names_its_repository_next_to_a_buf_file() {
+    let tree = Tree::new("buf", &["api.proto: a google/api/http.proto"]);
+    tree.write("buf.yaml", "version: v2\n");
     let printed = tree.load("api.proto").diagnostics;
-    for advice in ["reserved names in quotes", "each single scalar or enum"] {
+    for advice in ["git clone https://github.com/googleapis/googleapis", "buf export"] {
         assert!(printed.contains(advice), "{printed}");
     }
 }

@@ -1,6 +1,7 @@
 //! Tests of reading protos.
 
 mod diff;
+mod editions;
 mod evolution;
 mod fixtures;
 mod inputs;

@@ -109,10 +109,7 @@ fn a_descriptor_set_is_compared_with_a_proto() {
 fn public_apis_equal_themselves() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let index = std::fs::read_to_string(protos.join("INDEX.tsv")).unwrap();
-    let rows = index
-        .lines()
-        .skip(1)
-        .filter(|row| !row.starts_with("imports/") && !row.starts_with("editions"));
+    let rows = index.lines().skip(1).filter(|row| !row.starts_with("imports/"));
     let rows: Vec<Vec<&str>> = rows.map(|row| row.split('\t').collect()).collect();
     for row in sample_within(rows, 200_000, |row| folder_size(&protos.join(row[0]))) {
         let [name, .., entries, includes] = row[..] else { unreachable!("a row has six columns") };

@@ -104,7 +104,7 @@ fn go_and_we_read_each_others_json_for_random_messages_of_public_apis() {
         .args(["build", "-buildvcs=false", "-o"])
         .arg(&program));
 
-    for api in apis(&protos).iter().filter(|api| api.name != "editions-tour") {
+    for api in &apis(&protos) {
         let descriptors = api.descriptors();
         std::fs::write(&set, &descriptors).unwrap();
         let seed = (seed() % 1_000_000).to_string();

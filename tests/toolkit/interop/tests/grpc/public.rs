@@ -57,17 +57,15 @@ pub(crate) fn api(protos: &Path, name: &str) -> Build {
 }
 
 #[test]
-fn all_apis_without_editions_compile_without_warnings() {
+fn all_apis_compile_without_warnings() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let workspace = folder("public");
     let mut members = Vec::new();
-    for Api { name, build, .. } in
-        apis(&protos).into_iter().filter(|api| api.name != "editions-tour")
-    {
+    for Api { name, build, .. } in apis(&protos) {
         write_generated(&as_crate(build, &format!("public-{name}")), &workspace.join(&name));
         members.push(name);
     }
-    assert_eq!(members.len(), 10);
+    assert_eq!(members.len(), 11);
     let compiled = sample_within(members, COMPILED_BYTES, |name| folder_size(&protos.join(name)));
     check_without_warnings(&workspace, &compiled);
 }

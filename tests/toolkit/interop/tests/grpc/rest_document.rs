@@ -219,7 +219,7 @@ fn the_documents_of_public_apis_are_valid_and_have_only_supported_operations() {
     let (Some(protos), Some(validator)) = (component("COUNTERPART_PROTOS"), validator) else {
         return;
     };
-    let chosen = |name: &str| sample_or_all(name == "etcd", name != "editions-tour");
+    let chosen = |name: &str| sample_or_all(name == "etcd", true);
     for api in apis(&protos).iter().filter(|api| chosen(&api.name)) {
         let folder = folder("documents").join(&api.name);
         let text = api.build.clone().interface(Interface::V4).rest_document().unwrap();

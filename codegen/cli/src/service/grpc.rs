@@ -34,6 +34,13 @@ const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
 
+/// The lines of the Dockerfile in place of [`PORT`].
+const IMAGE_SETTINGS: &str = "\
+# A load balancer still sends calls for a moment after SIGTERM.
+ENV SHUTDOWN_DELAY_SECONDS=5
+ENV ADDRESS=0.0.0.0:50051
+EXPOSE 50051";
+
 /// A part of the README, before its [`VARIABLES`].
 const ABOUT_REST: &str = "\
 The same port serves gRPC, gRPC-Web, and REST at the routes of `google.api.http`.
@@ -74,7 +81,7 @@ pub(super) fn code(
     let call = call.filter(|_| project.has_simple_client(generation));
 
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
-    parts.push((PORT, PORT.replace("8080", "50051")));
+    parts.push((PORT, IMAGE_SETTINGS.to_owned()));
     if let Some((service, call)) = &call {
         parts.extend([
             (CLIENT, format!("{api}::{}::Client", service.name.rust)),

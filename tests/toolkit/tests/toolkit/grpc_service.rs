@@ -1,5 +1,5 @@
-//! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, and
-//! it stops in time.
+//! `counterpart new --from shop.proto`: the project passes its own checks, `grpcurl` uses it, it
+//! logs its calls, and it stops in time without losing one. The proto has an edition.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
@@ -7,13 +7,18 @@ use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use counterpart_grpc::standard::{Channel, connect};
 use counterpart_test_support::components::{component, slow_tests};
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::root;
 use counterpart_test_support::sandbox::Sandbox;
 use counterpart_test_support::wait::eventually_blocking;
+use tonic_health::pb::HealthCheckRequest;
+use tonic_health::pb::health_check_response::ServingStatus;
+use tonic_health::pb::health_client::HealthClient;
+use tonic_prost::ProstCodec;
 
-const PROTO: &str = r#"syntax = "proto3";
+const PROTO: &str = r#"edition = "2024";
 package shop.v1;
 import "buf/validate/validate.proto";
 import "google/protobuf/empty.proto";
@@ -29,7 +34,7 @@ service Shop {
 service Type {}
 
 message GetOrderRequest { string id = 1 [(buf.validate.field).string.min_len = 3]; }
-message Order { string id = 1; }
+message Order { string id = 1 [features.field_presence = IMPLICIT]; }
 "#;
 
 const DECLARATIONS: &str = r#"[errors]
@@ -39,8 +44,8 @@ OrderNotFound = { status = "NOT_FOUND", reason = "ORDER_NOT_FOUND" }
 errors = ["OrderNotFound"]
 "#;
 
-const GET_ORDER: &str = r#"match _request.id.as_str() {
-    "first" => Ok(types::shop::v1::Order { id: _request.id }),
+const GET_ORDER: &str = r#"match _request.id() {
+    "first" => Ok(types::shop::v1::Order { id: _request.id().to_owned() }),
     _ => Err(grpc_shop_api::problem::OrderNotFound::new("no such order").into()),
 }"#;
 
@@ -65,6 +70,7 @@ fn grpcurl_uses_a_new_service() {
     });
     sandbox.run("cd grpc-shop && cargo build --quiet");
     let mut command = Command::new(sandbox.program("grpc-shop"));
+    command.env_remove("RUST_LOG");
     let command =
         command.env("ADDRESS", "127.0.0.1:0").env("SHUTDOWN_SECONDS", "2").stdout(Stdio::piped());
     let mut server = Program::start(command);
@@ -72,6 +78,68 @@ fn grpcurl_uses_a_new_service() {
     let client = Grpcurl { program: &grpcurl, address: &address };
     insta::assert_snapshot!(client.session());
     stops_despite_an_open_stream(&client, &mut server);
+
+    let log = std::io::read_to_string(server.stdout.take().unwrap()).unwrap();
+    for status in ["OK", "NOT_FOUND", "INVALID_ARGUMENT"] {
+        assert_eq!(logged_calls(&log, status), 1, "{log}");
+    }
+
+    let delay = sandbox.run("sed -n 's/^ENV SHUTDOWN_DELAY_SECONDS=//p' grpc-shop/Dockerfile");
+    assert_eq!(delay.trim(), "5");
+    loses_no_call_at_sigterm(Program::start(command.env("SHUTDOWN_DELAY_SECONDS", delay.trim())));
+}
+
+/// The number of lines for calls of `GetOrder` with this status.
+fn logged_calls(log: &str, status: &str) -> usize {
+    let parts = ["shop.v1.Shop/GetOrder", &format!("\"{status}\""), "time.busy"];
+    log.lines().filter(|line| parts.iter().all(|part| line.contains(part))).count()
+}
+
+fn loses_no_call_at_sigterm(mut server: Program) {
+    let url = format!("http://{}", server.read_address().unwrap());
+    let output = server.stdout.take().unwrap();
+    let log = std::thread::spawn(|| std::io::read_to_string(output).unwrap());
+
+    let calls = tokio::runtime::Runtime::new().unwrap().block_on(async {
+        let callers = [(); 4].map(|()| tokio::spawn(call_while_healthy(url.clone())));
+        let mut calls = 20;
+        for _ in 0..calls {
+            get_order(connect(&url).await.unwrap()).await;
+        }
+        assert!(Command::new("kill").arg(server.id().to_string()).status().unwrap().success());
+        for caller in callers {
+            calls += caller.await.unwrap().expect("the server reports `NotServing`");
+        }
+        calls
+    });
+    assert!(eventually_blocking("the server stops", || server.try_wait().unwrap()).success());
+    assert_eq!(logged_calls(&log.join().unwrap(), "OK"), calls);
+}
+
+/// Calls on new connections until three health checks have failed, as a balancer does. Returns the
+/// number of calls, or `None` if the server stays healthy.
+async fn call_while_healthy(url: String) -> Option<usize> {
+    let mut failed_checks = 0;
+    for calls in 1..5000 {
+        let channel = connect(&url).await.unwrap();
+        get_order(channel.clone()).await;
+        let health = HealthClient::new(channel).check(HealthCheckRequest::default()).await.unwrap();
+        failed_checks += usize::from(health.get_ref().status() == ServingStatus::NotServing);
+        if failed_checks == 3 {
+            return Some(calls);
+        }
+    }
+    None
+}
+
+/// Calls `GetOrder`. For prost, a `String` is a message that has it as field 1.
+async fn get_order(channel: Channel) {
+    let mut client = tonic::client::Grpc::new(channel);
+    client.ready().await.unwrap();
+    let request = tonic::Request::new("first".to_owned());
+    let path = "/shop.v1.Shop/GetOrder".parse().unwrap();
+    let order = client.unary(request, path, ProstCodec::<String, String>::default()).await;
+    assert_eq!(order.unwrap().into_inner(), "first");
 }
 
 struct Grpcurl<'a> {

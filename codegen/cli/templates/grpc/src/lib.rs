@@ -27,6 +27,7 @@ pub struct App {}
 pub struct Server {
     routes: Routes,
     health: HealthReporter,
+    shutdown_delay: Duration,
 }
 
 impl Server {
@@ -37,7 +38,15 @@ impl Server {
             .add_service(my_service_api::shop::service(app.clone()))
             .add_service(reflection().build_v1()?)
             .add_service(reflection().build_v1alpha()?);
-        Ok(Self { routes, health })
+        Ok(Self { routes, health, shutdown_delay: Duration::ZERO })
+    }
+
+    /// Sets how long the server still accepts calls after it reports `NotServing`.
+    ///
+    /// A load balancer needs this time to notice, and sends calls until then.
+    pub fn with_shutdown_delay(mut self, delay: Duration) -> Self {
+        self.shutdown_delay = delay;
+        self
     }
 
     /// A transport for clients in tests, which needs no socket.
@@ -45,7 +54,9 @@ impl Server {
         self.routes.clone()
     }
 
-    /// Serves until `stop` completes. Running calls then get the time `grace`, because a stream may never end.
+    /// Serves until `stop` has completed and the shutdown delay has passed.
+    ///
+    /// Running calls then get the time `grace`, because a stream may never end.
     pub async fn serve(
         self,
         listener: TcpListener,
@@ -61,6 +72,7 @@ impl Server {
         let deadline = async {
             stop.await;
             report(&self.health, ServingStatus::NotServing).await;
+            tokio::time::sleep(self.shutdown_delay).await;
             stopping.notify_one();
             tokio::time::sleep(grace).await;
         };

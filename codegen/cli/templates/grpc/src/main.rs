@@ -5,19 +5,38 @@ use std::time::Duration;
 
 use my_service::{App, Server};
 use tokio::net::TcpListener;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::fmt::format::FmtSpan;
+use tracing_subscriber::prelude::*;
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
-    tracing_subscriber::fmt::init();
+    start_log()?;
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "127.0.0.1:50051".to_owned());
-    let seconds = std::env::var("SHUTDOWN_SECONDS").map_or(Ok(10), |text| text.parse());
-    let grace = Duration::from_secs(seconds.map_err(|error| format!("SHUTDOWN_SECONDS: {error}"))?);
+    let delay = seconds("SHUTDOWN_DELAY_SECONDS", 0)?;
+    let grace = seconds("SHUTDOWN_SECONDS", 10)?;
 
-    let server = Server::new(App::default()).await?;
+    let server = Server::new(App::default()).await?.with_shutdown_delay(delay);
     let stop = stop_signal()?;
     let listener = TcpListener::bind(&address).await.map_err(|error| format!("cannot listen on {address}: {error}"))?;
     println!("listening on http://{}", listener.local_addr()?);
     server.serve(listener, stop, grace).await
+}
+
+/// Logs to standard output, at the levels in `RUST_LOG`.
+fn start_log() -> Result<(), String> {
+    let levels = std::env::var("RUST_LOG").unwrap_or_else(|_| "info".to_owned());
+    let levels: Targets = levels.parse().map_err(|error| format!("RUST_LOG: {error}"))?;
+    // Each call has a span `rpc`, whose close is a line with its method, status and time.
+    let lines = tracing_subscriber::fmt::layer().with_span_events(FmtSpan::CLOSE);
+    tracing_subscriber::registry().with(lines).with(levels).init();
+    Ok(())
+}
+
+/// Reads a number of seconds from an environment variable.
+fn seconds(variable: &str, default: u64) -> Result<Duration, String> {
+    let number = std::env::var(variable).map_or(Ok(default), |text| text.parse());
+    number.map(Duration::from_secs).map_err(|error| format!("{variable}: {error}"))
 }
 
 /// Completes at SIGTERM or Ctrl-C.

@@ -139,13 +139,13 @@ fn server_span(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Optio
 fn record_status(span: &Span, side: Side, code: Code) {
     // An exported span ends when it is left for the last time.
     let _entered = span.enter();
-    span.record("rpc.status_code", name(code));
+    span.record("rpc.status_code", code_name(code));
     let is_error = match side {
         Side::Client => code != Code::Ok,
         Side::Server => is_fault_of_server(code),
     };
     if is_error {
-        span.record("error.type", name(code));
+        span.record("error.type", code_name(code));
         span.record("otel.status_code", "error");
     }
 }
@@ -155,7 +155,8 @@ fn is_fault_of_server(code: Code) -> bool {
     matches!(code, Unknown | DeadlineExceeded | Unimplemented | Internal | Unavailable | DataLoss)
 }
 
-fn name(code: Code) -> &'static str {
+/// The name of a code in `google.rpc.Code`.
+pub(crate) fn code_name(code: Code) -> &'static str {
     match code {
         Code::Ok => "OK",
         Code::Cancelled => "CANCELLED",

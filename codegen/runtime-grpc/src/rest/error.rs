@@ -14,6 +14,7 @@ use tonic::body::Body;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 
+use super::connect::ConnectCall;
 use crate::bindings::Defaults;
 use crate::json::{EncodedJson, Spelling, Unset};
 
@@ -22,14 +23,24 @@ pub(super) fn json_media_type() -> HeaderValue {
 }
 
 /// The response to a request that reaches no service.
-pub(super) fn refusal(status: &Status) -> Response<Body> {
+pub(super) fn refusal(status: &Status, connect: Option<&ConnectCall>) -> Response<Body> {
+    if let Some(call) = connect {
+        return call.refusal(status);
+    }
     let body = status_json(status, Vec::new()).to_string();
     head(status).map(|()| Body::new(Full::new(Bytes::from(body))))
 }
 
 /// The response to a request for a path that only has these other methods.
-pub(super) fn wrong_method(allowed: &[&str], defaults: Defaults) -> Response<Body> {
-    let mut response = refusal(&Status::unimplemented("Method Not Allowed"));
+pub(super) fn wrong_method(
+    allowed: &[&str],
+    defaults: Defaults,
+    connect: Option<&ConnectCall>,
+) -> Response<Body> {
+    if let Some(call) = connect {
+        return call.unsupported(StatusCode::NOT_IMPLEMENTED);
+    }
+    let mut response = refusal(&Status::unimplemented("Method Not Allowed"), None);
     if defaults == Defaults::Strict
         && let Ok(allowed) = HeaderValue::from_str(&allowed.join(", "))
     {
@@ -39,8 +50,13 @@ pub(super) fn wrong_method(allowed: &[&str], defaults: Defaults) -> Response<Bod
     response
 }
 
-pub(super) fn not_found() -> Response<Body> {
-    refusal(&Status::not_found("Not Found"))
+/// The response to a request for an unknown path. To Connect, `NOT_FOUND` would mean that the
+/// method exists and has found nothing.
+pub(super) fn not_found(connect: Option<&ConnectCall>) -> Response<Body> {
+    match connect {
+        Some(call) => call.unsupported(StatusCode::NOT_FOUND),
+        None => refusal(&Status::not_found("Not Found"), None),
+    }
 }
 
 pub(super) fn head(status: &Status) -> Response<()> {
@@ -56,9 +72,13 @@ pub(super) fn head(status: &Status) -> Response<()> {
 }
 
 pub(super) fn to_json(status: &Status, pool: &DescriptorPool, spelling: Spelling) -> Json {
-    // Details that are no `google.rpc.Status` have no form in JSON.
-    let details = tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details;
+    let details = details(status);
     status_json(status, details.iter().map(|detail| detail_json(detail, pool, spelling)).collect())
+}
+
+/// The details of a status. Those that are no `google.rpc.Status` have no form in JSON.
+pub(super) fn details(status: &Status) -> Vec<Any> {
+    tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details
 }
 
 /// Logs the reason, and hides it from the caller.

@@ -20,13 +20,17 @@
 //! | one with the path of a binding, but another method | 405 |
 //! | any other | it reaches the program's own routes, if tonic's `Routes` has any |
 //!
+//! A client of Connect gets its errors in Connect's form. Only its unary calls in JSON are served,
+//! for methods without a route of their own, and the refusal of the others names gRPC-Web.
+//!
 //! Crates with an interface before `v4` follow the defaults of grpc-gateway instead.
 
 // A request finds its method in `routes`, or else goes to `own_routes`. `request` and `message`
 // build the call from the body and the `parameters`, with `losses` for a strict server, `masks`
 // for the masks that are sent, and `update_mask` for one that is not. `response` and `error`
-// convert the result.
+// convert the result, with `connect` for the clients of that protocol.
 mod builder;
+mod connect;
 mod error;
 mod frames;
 mod losses;
@@ -55,6 +59,7 @@ use tonic_web::GrpcWebLayer;
 use tower_layer::Layer;
 
 pub use self::builder::{Builder, server};
+use self::connect::ConnectCall;
 pub(crate) use self::request::BodyLimit;
 use self::response::Reply;
 use self::routes::{Matched, Routes, Unmatched};
@@ -217,20 +222,26 @@ where
             return inner.call(request);
         }
 
-        match layer.routes.find(request.method(), request.uri().path()) {
-            Ok(matched) => translate(request, matched, &layer.settings, inner),
-            Err(Unmatched::Method(allowed, defaults)) => {
-                respond(error::wrong_method(&allowed, defaults))
+        let unmatched = match layer.routes.find(request.method(), request.uri().path()) {
+            Ok(matched) => return translate(request, matched, &layer.settings, inner),
+            Err(unmatched) => unmatched,
+        };
+        let connect = ConnectCall::of_request(&request);
+        match unmatched {
+            Unmatched::Method(allowed, defaults) => {
+                respond(error::wrong_method(&allowed, defaults, connect.as_ref()))
             }
-            Err(Unmatched::Path) if shares_port => {
+            Unmatched::Path if shares_port => {
                 own_routes::bar_from_services(&mut request);
                 if layer.hides_versions() {
                     own_routes::hide_version(&mut request);
                 }
                 let responding = inner.call(request);
-                Box::pin(async { Ok(own_routes::convert(responding.await.map_err(Into::into))) })
+                Box::pin(async move {
+                    Ok(own_routes::convert(responding.await.map_err(Into::into), connect.as_ref()))
+                })
             }
-            Err(Unmatched::Path) => respond(error::not_found()),
+            Unmatched::Path => respond(error::not_found(connect.as_ref())),
         }
     }
 }
@@ -242,13 +253,25 @@ fn translate<E: Into<StdError> + Send + 'static>(
     settings: &Arc<Settings>,
     mut service: impl Service<http::Request<Body>, Future = Responding<E>>,
 ) -> Responding<E> {
+    // Connect posts only to the gRPC path. On any other route, `connect=v1` can be a field and
+    // `application/proto` an upload, so only the header counts there.
+    let is_grpc_path = request.uri().path() == matched.route.grpc_uri.path();
+    let connect = match ConnectCall::of_request(&request) {
+        Some(ConnectCall::Json) => Some(&ConnectCall::Json),
+        Some(call) if is_grpc_path => {
+            return respond(call.unsupported(http::StatusCode::UNSUPPORTED_MEDIA_TYPE));
+        }
+        _ => None,
+    };
+
     // tonic's server starts a timer after this call, and would report its expiry with the HTTP
     // status 200.
     let deadline = match request::deadline(request.headers()) {
         Ok(deadline) => deadline,
-        Err(status) => return respond(error::refusal(&status)),
+        Err(status) => return respond(error::refusal(&status, connect)),
     };
-    let reply = Reply::new(Arc::clone(&matched.route), Arc::clone(settings), request.headers());
+    let reply =
+        Reply::new(Arc::clone(&matched.route), Arc::clone(settings), request.headers(), connect);
     let responding = service.call(request::to_grpc(request, matched, Arc::clone(settings)));
 
     Box::pin(async move {

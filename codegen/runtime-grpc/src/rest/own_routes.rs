@@ -10,6 +10,7 @@ use tonic::codegen::{Service, StdError};
 use tonic::{Code, Status};
 use tower_layer::Layer;
 
+use super::connect::ConnectCall;
 use super::error::{self, internal};
 
 /// tonic's services take every request at their path for gRPC, whatever its method and media type,
@@ -19,22 +20,29 @@ pub(super) fn bar_from_services(request: &mut Request<Body>) {
     request.headers_mut().insert("grpc-encoding", HeaderValue::from_static("not-grpc"));
 }
 
-/// Gives the refusals of the router, its services and the layers the form of REST.
-pub(super) fn convert(response: Result<Response<Body>, StdError>) -> Response<Body> {
+/// Gives the refusals of the router, its services and the layers the form of REST or Connect.
+pub(super) fn convert(
+    response: Result<Response<Body>, StdError>,
+    connect: Option<&ConnectCall>,
+) -> Response<Body> {
     let response = match response {
         Ok(response) => response,
         Err(error) => {
-            return error::refusal(&Status::try_from_error(error).unwrap_or_else(internal));
+            return error::refusal(
+                &Status::try_from_error(error).unwrap_or_else(internal),
+                connect,
+            );
         }
     };
     let is_bare = !response.headers().contains_key(header::CONTENT_TYPE);
     match Status::from_header_map(response.headers()) {
-        Some(status) if status.code() == Code::Unimplemented => error::not_found(),
-        Some(status) => error::refusal(&status),
+        Some(status) if status.code() == Code::Unimplemented => error::not_found(connect),
+        Some(status) => error::refusal(&status, connect),
         // This is the fallback of axum.
         None if response.status() == StatusCode::NOT_FOUND && is_bare => {
             let (mut parts, _) = response.into_parts();
-            let (head, body) = error::not_found().into_parts();
+            let (head, body) = error::not_found(connect).into_parts();
+            parts.status = head.status;
             parts.headers.remove(header::CONTENT_LENGTH);
             parts.headers.extend(head.headers);
             Response::from_parts(parts, body)

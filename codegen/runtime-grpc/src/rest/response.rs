@@ -20,6 +20,7 @@ use tonic::codegen::http::{HeaderMap, HeaderName, HeaderValue, Response, header}
 use tonic::codegen::{StdError, tokio_stream};
 use tonic::{Code, Status};
 
+use super::connect::{self, ConnectCall};
 use super::error::{self, internal, json_media_type};
 use super::frames::{Messages, Received};
 use super::routes::{Part, Route};
@@ -47,6 +48,7 @@ pub(super) struct Reply {
     route: Arc<Route>,
     settings: Arc<Settings>,
     accepts_trailers: bool,
+    is_connect: bool,
 }
 
 /// One message as a part of a body.
@@ -56,7 +58,12 @@ struct Content {
 }
 
 impl Reply {
-    pub(super) fn new(route: Arc<Route>, settings: Arc<Settings>, headers: &HeaderMap) -> Self {
+    pub(super) fn new(
+        route: Arc<Route>,
+        settings: Arc<Settings>,
+        headers: &HeaderMap,
+        connect: Option<&ConnectCall>,
+    ) -> Self {
         let mut codings =
             headers.get_all(header::TE).iter().filter_map(|value| value.to_str().ok());
         Self {
@@ -64,6 +71,7 @@ impl Reply {
             settings,
             accepts_trailers: codings
                 .any(|coding| coding.to_ascii_lowercase().contains("trailers")),
+            is_connect: connect.is_some(),
         }
     }
 
@@ -272,7 +280,11 @@ fn raw_content(body: &DynamicMessage) -> Option<Content> {
 
 fn error_bytes(reply: &Reply, status: &Status) -> Bytes {
     let route = &reply.route;
-    let json = error::to_json(status, route.method.parent_pool(), reply.settings.spelling(route));
+    let json = if reply.is_connect {
+        connect::error_json(status)
+    } else {
+        error::to_json(status, route.method.parent_pool(), reply.settings.spelling(route))
+    };
     if route.method.is_server_streaming() {
         format!("{}\n", json!({ "error": json })).into()
     } else {

@@ -1,5 +1,6 @@
 //! The handlers of [`crate::library`] and [`crate::archive`] as REST.
 
+mod connect;
 mod evolution;
 mod guards;
 mod guide;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use counterpart_diagnostic::codes::proto::RULE_EXPRESSION;
+use counterpart_diagnostic::codes::proto::{FEATURE, RULE_EXPRESSION};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_interop_tests::validation::program::protos_in;
 use counterpart_model::rpc::{Contract, FieldKind};
@@ -28,15 +28,14 @@ pub(crate) struct Cases {
 }
 
 impl Cases {
-    /// Writes the protos that can be generated to `folder`: those without editions, and without
-    /// rejected messages.
+    /// Writes the protos that can be generated to `folder`: without rejected messages, and
+    /// without those whose features are refused.
     pub(crate) fn prepare(source: &Path, folder: &Path) -> Self {
         let mut files = protos_in(&source.join("protovalidate-testing"));
-        files.retain(|(name, _)| name.contains("/cases/") && !name.contains("editions"));
-        files.iter_mut().for_each(|(_, text)| remove_uses_of_editions(text));
-        files.retain(|(_, text)| !text.contains("editions.proto"));
+        files.retain(|(name, _)| name.contains("/cases/"));
 
         let options = protos_in(&source.join("protovalidate"));
+        remove_refused_features(&mut files, &options);
         let mut rejected = BTreeSet::new();
         let mut with_wrong_cel = BTreeSet::new();
         for (name, position, code) in
@@ -53,19 +52,17 @@ impl Cases {
 
     pub(crate) fn kind(&self, type_url: &str) -> Kind {
         let name = type_url.rsplit('/').next().unwrap();
-        if name.contains("Predefined") && !name.contains("Edition")
+        if name.contains("Edition") || name.contains("Delimited") {
+            Kind::Editions
+        } else if name.contains("Predefined")
             || self.with_wrong_cel.contains(name)
             || self.uses_cel(name, &mut BTreeSet::new())
         {
             Kind::Cel
-        } else if self.contract.message(name).is_some()
-            || self.rejected.contains(name)
-            || name == "google.protobuf.Any"
-        {
-            Kind::Standard
         } else {
-            assert!(name.contains("Edition") || name.contains("Delimited"), "{name} is missing");
-            Kind::Editions
+            let is_known = self.contract.message(name).is_some() || self.rejected.contains(name);
+            assert!(is_known || name == "google.protobuf.Any", "{name} is missing");
+            Kind::Standard
         }
     }
 
@@ -114,7 +111,9 @@ fn load(
     let loaded = counterpart_proto::load(&request, &mut sources, &mut diagnostics);
     loaded.map(|loaded| loaded.contract).ok_or_else(|| {
         let errors = diagnostics.iter().filter(|one| one.severity == Severity::Error);
-        let errors = errors.inspect(|one| assert!(one.code.id.starts_with("CP506"), "{one:?}"));
+        let errors = errors.inspect(|one| {
+            assert!(one.code.id.starts_with("CP506") || one.code.id == FEATURE.id, "{one:?}")
+        });
         let places = errors.map(|one| {
             let span = one.labels[0].span;
             (sources.get(span.source).name().to_owned(), span.start as usize, one.code.id)
@@ -123,13 +122,14 @@ fn load(
     })
 }
 
-/// The cases of predefined rules for proto3 import a file with editions, which the generator
-/// refuses. Only a few of them use its rules, and these count as failed.
-fn remove_uses_of_editions(text: &mut String) {
-    let import = "import \"buf/validate/conformance/cases/predefined_rules_proto_editions.proto\";";
-    if text.contains(import) {
-        *text = text.replace(import, "");
-        while let Some(position) = text.find("_edition_2023").or_else(|| text.find("Edition2023")) {
+/// Removes the messages with `DELIMITED`, and those with implicit presence in a file that needs
+/// proto2. Their cases count as failed. Each run reports only the first of the latter in a file.
+fn remove_refused_features(files: &mut [(String, String)], options: &[(String, String)]) {
+    while let Err(errors) = load(files, options)
+        && errors.iter().all(|(.., code)| *code == FEATURE.id)
+    {
+        for (name, position, _) in errors {
+            let (_, text) = files.iter_mut().find(|(other, _)| *other == name).unwrap();
             remove_message(text, position);
         }
     }

@@ -3,8 +3,8 @@
 //! `cargo run -p counterpart-interop-tests --example conformance`
 //!
 //! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a
-//! test. Fails if a case is accepted that should not be, or if one fails that needs no editions and
-//! is not in `KNOWN`.
+//! test. Fails if a case is accepted that should not be, or if one fails that needs no refused
+//! feature and is not in `KNOWN`.
 
 #![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
 
@@ -106,7 +106,7 @@ fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
-/// Returns the failures that are not due to editions.
+/// Returns the failures that are not due to refused features.
 fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
     let mut total = Score::default();
     let mut not_generated = 0;
@@ -131,7 +131,7 @@ fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
     kinds
         .iter()
         .for_each(|(kind, score)| println!("  {kind:?}: {} of {}", score.passed, score.all));
-    println!("failed, since they need editions: {not_generated}");
+    println!("failed, since their features are refused: {not_generated}");
     failures.iter().for_each(|name| println!("failed: {name}"));
     failures
 }

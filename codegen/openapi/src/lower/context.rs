@@ -84,8 +84,10 @@ impl<'a> Lowering<'a> {
         self.silent.follow(node, position, &mut Diagnostics::default())
     }
 
-    /// Returns true if a path item is a broken reference that the selection does without. One with
-    /// tags cannot, since the missing operations may have them. A missing name is an error anyway.
+    /// Returns true if a path item is a broken reference that the selection does not need.
+    ///
+    /// That is only certain for a selection by names, since a name that is not found is an error of
+    /// its own. With tags, the unreadable operations might have one of them.
     pub(super) fn is_unused_and_broken(&mut self, item: Node<'a>) -> bool {
         let selection = &self.options.selection;
         let has_only_names = selection.tags.is_empty() && !selection.is_empty();

@@ -65,20 +65,14 @@ fn unusable_property(contract: &Contract) -> Option<String> {
         let bodies = operation.errors.iter().filter_map(|case| body(&contract.types, case));
         let listed = bodies.flat_map(|id| listed_values(&contract.types, id));
         let listed: Vec<_> = listed.filter(|one| has_codes(one.property)).collect();
-        let Listed { property, is_required, .. } = listed.iter().find(|one| {
+        let Listed { property, .. } = listed.iter().find(|one| {
             listed.iter().any(|other| other.property == one.property && other.value != one.value)
         })?;
 
-        let required = if *is_required { "" } else { "be required, " };
-        let named = if chosen.unwrap_or("code") == *property {
-            ""
-        } else {
-            "be the `discriminator` of `x-counterpart.problems`, "
-        };
-        let and = if required.is_empty() && named.is_empty() { "" } else { "and " };
         Some(format!(
             "the errors of `{}` list codes in `{property}` that have no variants; for those, it \
-             must {required}{named}{and}have its own values for each status",
+             must be required, have its own values for each status, and be the `discriminator` of \
+             `x-counterpart.problems` (by default `code`)",
             operation.names.wire
         ))
     })

@@ -19,17 +19,12 @@ paths:
     put:
       requestBody: { content: { json: {} } }
       responses: { '204': { description: Done. } }
-    post:
-      requestBody: { content: { application/x-www-form-urlencoded: {} } }
-      responses: { '204': { description: Done. } }
   /broken:
     get:
       responses: { '204': { description: Done. }, '404': { $ref: '#/components/responses/Indirect' } }
     put:
       requestBody: { $ref: '#/components/requestBodies/Gone' }
       responses: { '204': { description: Done. }, '404': { $ref: '#/components/responses/Indirect' } }
-    delete:
-      responses: { '204': { description: Done., headers: { Age: { $ref: '#/components/headers/Gone' } } } }
   /failing:
     get: { responses: { '404': { description: Missing. } } }
     head: { responses: { '404': { description: Missing. } } }
@@ -56,7 +51,6 @@ paths:
       responses:
         '200':
           description: A.
-          headers: { Grid: { schema: { $ref: '#/components/schemas/Grid' } } }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Kiln' }
@@ -87,7 +81,7 @@ components:
       properties:
         port: { type: string, format: int-or-string }
         owner: { $ref: '#/components/schemas/Unwritten' }
-        empty: { properties: { a: { writeOnly: true }, b: { allOf: [{ writeOnly: true }] } } }
+        empty: { properties: { a: { writeOnly: true }, b: { writeOnly: true } } }
         screens:
           type: array
           writeOnly: true

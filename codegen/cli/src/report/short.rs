@@ -18,7 +18,6 @@ const REMARKS: &[&Code] = &[
     load::BYTE_ORDER_MARK,
     load::YAML_IN_EXTENSION,
     load::COLLECTION_FORMAT,
-    load::NOT_CONVERTED,
     resolve::IGNORED_SIBLINGS,
     lower::NOT_A_SCHEMA,
     lower::MISTYPED_KEYWORD,
@@ -88,7 +87,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(
             "note: put these actions into a file below `overlay: 1.0.0` and `actions:`, and name \
-             it as `overlay` in `{}`\n",
+             it as `overlay` in `{}`, by a path relative to that file\n",
             settings.display()
         );
     }

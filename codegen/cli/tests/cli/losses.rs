@@ -67,6 +67,10 @@ missing operations: `addFile` (CP1542)
     for command in [INIT, "generate"] {
         let printed = run(&root, command, 0);
         assert!(printed.contains(expected) && printed.contains(end), "{printed}");
+        assert!(
+            printed.contains("counterpart.toml`, by a path relative to that file"),
+            "{printed}"
+        );
         assert!(!printed.contains("-->"), "{printed}");
     }
     for command in ["check", "generate --format json", "generate --format github"] {
@@ -125,7 +129,16 @@ fn only_what_costs_something_is_a_loss() {
     let json = body("application/json: {}");
     let user = "schema: { properties: { id: {}, pin: { writeOnly: true } } }";
     let port = "{ type: string, format: int-or-string }";
-    let shared = "{ schema: { $ref: '#/components/schemas/User' } }";
+    let property =
+        |schema: &str| get(&format!("{{ schema: {{ properties: {{ a: {schema} }} }} }}"));
+    let extended = |name: &str| {
+        property(&format!(
+            "{{ $ref: '#/components/schemas/User', properties: {{ {name}: {{}} }} }}"
+        ))
+    };
+    let parts = |more: &str| {
+        post(&format!("multipart/form-data: {{ schema: {{ properties: {{ a: {{}} }}, {more} }} }}"))
+    };
 
     for (operations, expected) in [
         (post("text/xml: { schema: {} }"), "missing operations: `POST /a`"),
@@ -143,8 +156,15 @@ fn only_what_costs_something_is_a_loss() {
             get(&format!("{{ {user}, examples: {{ a: {{ value: {{ pin: 1 }} }} }} }}")),
             "missing fields: `GET /a.pin`",
         ),
-        (get(shared), "missing fields: `User.pin`"),
-        (format!("{}, {}", get(shared), post(&format!("application/json: {shared}"))), ""),
+        (property("{ type: string, writeOnly: true }"), "missing fields: `GET /a.a`"),
+        (property("{ type: string, writeOnly: true, format: password }"), ""),
+        (extended("age"), "missing fields: `GET /a.a.age`"),
+        (extended("id"), ""),
+        (parts("additionalProperties: { format: binary }"), "missing fields: `POST /a`"),
+        (parts("patternProperties: { ^file: {} }"), "missing fields: `POST /a`"),
+        (parts("propertyNames: { maxLength: 9 }"), ""),
+        (format!("post: {{ requestbody: {{}}, {DONE} }}"), "missing bodies: `POST /a`"),
+        (format!("post: {{ sumary: A., {DONE} }}"), ""),
     ] {
         let document = format!(
             "paths: {{ /a: {{ {operations} }} }}
@@ -166,6 +186,45 @@ fn no_action_replaces_an_object_with_a_file() {
     );
     let printed = run(&project("losses-alternative", &document), INIT, 0);
     assert!(printed.contains("CP1549") && !printed.contains("target:"), "{printed}");
+}
+
+#[test]
+fn no_action_changes_a_schema_that_others_may_share() {
+    let shared = "{ $ref: '#/components/schemas/Shared' }";
+    for (schema, component, expected) in [
+        (
+            format!("properties: {{ pin: {shared} }}"),
+            "{ type: string, writeOnly: true }",
+            "missing fields: `GET /a.pin`\n  CP1174",
+        ),
+        (
+            format!("allOf: [{shared}, {{ additionalProperties: false }}]"),
+            "{ properties: { a: {} }, required: [z] }",
+            "valid value: `GET /a`\n  CP1131: `z` is forbidden by another schema",
+        ),
+    ] {
+        let responses = returning(&format!("{{ schema: {{ {schema} }} }}"));
+        let document = format!(
+            "paths: {{ /a: {{ get: {{ {responses} }} }} }}
+components: {{ schemas: {{ Shared: {component} }} }}"
+        );
+        let printed = run(&project("losses-shared", &document), INIT, 0);
+        assert!(printed.contains(expected) && !printed.contains("target:"), "{printed}");
+    }
+}
+
+#[test]
+fn a_parameter_that_the_conversion_of_swagger_drops_is_shown() {
+    let parameters = "{ name: a, in: body, schema: {} }, { name: b, in: formData, type: string }";
+    let document = format!(
+        "swagger: '2.0'
+info: {{ title: Kilns, version: 1.0.0 }}
+paths: {{ /a: {{ post: {{ parameters: [{parameters}], {DONE} }} }} }}"
+    );
+    let root = package("losses-swagger");
+    fs::write(root.join("openapi.yaml"), document).unwrap();
+    let printed = run(&root, INIT, 0);
+    assert!(printed.contains("warning[CP0051]: parameter `b` is ignored"), "{printed}");
 }
 
 #[test]
@@ -218,8 +277,8 @@ fn init_notes_codes_that_have_no_variants() {
     let by_type = "x-counterpart: { notation: 1, problems: { discriminator: type } }";
     for (extension, status, property, required, expected) in [
         ("", "409", "errorCode", "errorCode", Some("discriminator: errorCode")),
-        (by_type, "409", "type", "title", Some("it must be required")),
-        ("", "4XX", "code", "code", Some("it must have its own values for each status")),
+        (by_type, "409", "type", "title", Some("codes in `type` that have no variants")),
+        ("", "4XX", "code", "code", Some("codes in `code` that have no variants")),
         (by_type, "409", "type", "type", None),
     ] {
         let document = format!(
@@ -236,8 +295,10 @@ paths:
               schema: {{ required: [{required}], properties: {{ {property}: {{ enum: [a, b] }} }} }}"
         );
         let printed = run(&project("losses-codes", &document), INIT, 0);
-        assert_eq!(printed.contains("note: the errors of"), expected.is_some(), "{printed}");
-        assert!(printed.contains(expected.unwrap_or_default()), "{printed}");
+        match expected {
+            Some(note) => assert!(printed.contains(note), "{printed}"),
+            None => assert!(!printed.contains("note: the errors of"), "{printed}"),
+        }
     }
 }
 

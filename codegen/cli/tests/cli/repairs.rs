@@ -77,7 +77,7 @@ fn each_action_for_the_test_documents_removes_its_diagnostic_and_loses_nothing()
     assert_eq!(
         Vec::from_iter(applied).join(" "),
         "CP1001 CP1131 CP1170 CP1171 CP1172 CP1173 CP1174 CP1521 CP1531 CP1534 CP1540 CP1541 \
-         CP1542 CP1549 CP1551 CP1580"
+         CP1542 CP1549 CP1580"
     );
 }
 
@@ -94,7 +94,8 @@ fn all_actions_together_leave_no_loss() {
     let scratch = folder("repairs-together");
     for document in repairable(&scratch) {
         let before = generate(&document, &[], &scratch).unwrap();
-        assert!(losses(&before).iter().all(|(_, code)| code.is_some()), "{:?}", losses(&before));
+        let lost = losses(&before);
+        assert!(!lost.is_empty() && lost.iter().all(|(_, code)| code.is_some()), "{lost:?}");
 
         let actions: Vec<&str> = before.diagnostics.iter().flat_map(Diagnostic::actions).collect();
         let after = generate(&document, &actions, &scratch).unwrap();

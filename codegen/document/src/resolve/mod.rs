@@ -142,7 +142,7 @@ impl<'w> Resolver<'w> {
         Some(Resolved { node, through, kept: position.keeps_siblings(self.version) })
     }
 
-    /// The objects whose own reference was followed so far and has no target.
+    /// Each `$ref` that was followed so far and has no target.
     pub fn broken_references(&self) -> Vec<(Node<'w>, Position)> {
         self.broken.borrow().clone()
     }
@@ -168,9 +168,9 @@ impl<'w> Resolver<'w> {
         }
         let target = self.target(node, reference, diagnostics);
         if target.is_none() {
-            self.broken.borrow_mut().push((node, position));
+            self.broken.borrow_mut().push((reference, position));
         }
-        siblings::report(node, target, position, self.version, diagnostics);
+        siblings::report(node, target, position, self, diagnostics);
         self.targets.borrow_mut().insert(identity, target);
         target
     }

@@ -1,7 +1,8 @@
 //! Properties next to `$ref`.
 
+use super::Resolver;
 use crate::load::{Member, Node, Version};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, codes};
 
 /// The kind of object that contains a reference. It determines which other properties are allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -31,10 +32,10 @@ pub(super) fn report(
     node: Node<'_>,
     target: Option<Node<'_>>,
     position: Position,
-    version: Version,
+    resolver: &Resolver<'_>,
     diagnostics: &mut Diagnostics,
 ) {
-    if position.keeps_siblings(version) || node.len() < 2 {
+    if position.keeps_siblings(resolver.version) || node.len() < 2 {
         return;
     }
     let ignored: Vec<Member<'_>> =
@@ -50,7 +51,7 @@ pub(super) fn report(
         |diagnostic, member| diagnostic.at(member.name_span, "has no effect here"),
     );
     let is_in_target = |member: &Member<'_>| target.and_then(|it| it.get(member.name)).is_some();
-    diagnostics.push(match position {
+    let diagnostic = match position {
         Position::Object if ignored.iter().all(is_in_target) => {
             diagnostic.help("remove them, since the target of the reference has its own")
         }
@@ -58,7 +59,14 @@ pub(super) fn report(
         Position::PathItem | Position::Object => {
             diagnostic.help("move them to the target of the reference")
         }
-    });
+    };
+    for property in node.get("properties").into_iter().flat_map(Node::members) {
+        if target.and_then(|it| it.get("properties")?.get(property.name)).is_none() {
+            let name = resolver.workspace.name_of(property.value);
+            diagnostics.mark_loss(LossKind::Field, name, Some(diagnostic.clone()));
+        }
+    }
+    diagnostics.push(diagnostic);
 }
 
 /// Descriptions are always used, and extensions can have a meaning for other tools.

@@ -178,10 +178,16 @@ impl<'a> Lowering<'a> {
                 format!("`{}` is not a property of {what}", member.name),
             )
             .at(member.name_span, "ignored");
-            if let Some(meant) = nearest_name(member.name, known.iter().copied()) {
+            let meant = nearest_name(member.name, known.iter().copied());
+            if let Some(meant) = meant {
                 diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
             }
-            self.diagnostics.push(diagnostic.unless_invisible(member.name));
+            let diagnostic = diagnostic.unless_invisible(member.name);
+            if meant == Some("requestBody") {
+                self.report_loss(LossKind::Body, node, diagnostic);
+            } else {
+                self.diagnostics.push(diagnostic);
+            }
         }
     }
 

@@ -28,10 +28,6 @@ pub(super) fn replace(workspace: &Workspace, property: Node<'_>, value: &str) ->
     }
 }
 
-pub(super) fn remove(workspace: &Workspace, value: Node<'_>) -> Vec<String> {
-    target(workspace, value).iter().map(|path| remove_at(path)).collect()
-}
-
 /// The action that merges a value into all that a JSONPath selects.
 pub(super) fn update_at(path: &str, value: &str) -> String {
     action(path, &format!("update: {value}"))

@@ -174,7 +174,8 @@ fn alternative<'a>(
                         format!("undefined security scheme `{}`", member.name),
                     )
                     .at(member.name_span, "not in `components.securitySchemes`")
-                    .at(operation.place(), "this operation is skipped"),
+                    .at(operation.place(), "this operation is skipped")
+                    .help("define the scheme, or correct its name in `security`"),
                 );
             }
             return Err(Reported);

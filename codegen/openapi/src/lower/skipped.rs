@@ -34,18 +34,16 @@ impl Skipped {
 
     /// Adds the repairs to the diagnostics, and marks the losses.
     pub(super) fn report(mut self, resolver: &Resolver<'_>, diagnostics: &mut Diagnostics) {
-        let broken = resolver.broken_references().into_iter();
-        let references: HashMap<_, _> = broken
-            .filter_map(|(object, position)| {
-                object.get("$ref").map(|reference| (reference.span(), (reference, position)))
-            })
-            .collect();
         // With a similar name, or in a missing file, the real target is the better repair.
         let dangling = diagnostics.iter().filter(|found| found.code == codes::resolve::DANGLING);
-        for label in dangling.filter(|found| found.help.is_none()).flat_map(|found| &found.labels) {
-            let Some((reference, position)) = references.get(&label.span) else { continue };
-            let actions = without_target(resolver.workspace(), *reference, *position);
-            self.repairs.insert(label.span, ("add the target, or accept any content", actions));
+        let labels = dangling.filter(|found| found.help.is_none()).flat_map(|found| &found.labels);
+        let places: HashSet<Span> = labels.map(|label| label.span).collect();
+        for (reference, position) in resolver.broken_references() {
+            if places.contains(&reference.span()) {
+                let actions = without_target(resolver.workspace(), reference, position);
+                self.repairs
+                    .insert(reference.span(), ("add the target, or accept any content", actions));
+            }
         }
         diagnostics.amend(|found| self.repaired(found));
 
@@ -137,7 +135,6 @@ fn without_target(workspace: &Workspace, reference: Node<'_>, position: Position
     let replacement = match (list.and_then(Node::key), object.and_then(Node::key)) {
         _ if position == Position::Schema => return vec![removal],
         (Some("responses"), _) => overlay::any_response(workspace),
-        (Some("headers"), _) => "{ schema: { type: string } }".to_owned(),
         (Some("requestBodies"), _) | (_, Some("requestBody")) => {
             format!("{{ content: {} }}", overlay::ANY_CONTENT)
         }

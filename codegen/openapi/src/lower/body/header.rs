@@ -2,7 +2,6 @@
 
 use super::super::context::{Lowering, Reported, resolved_docs};
 use super::super::names::{Claim, Scope, snake};
-use super::super::overlay;
 use super::super::parameter::{kind::kind, style};
 use super::super::schema::Hint;
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
@@ -152,14 +151,10 @@ fn dropped(
         .at(node.place(), "no effect");
     if name.eq_ignore_ascii_case("content-type") {
         lowering.diagnostics.push(diagnostic);
-        return None;
+    } else {
+        let name = format!("{}.{name}", lowering.resolver.workspace().name_of(node));
+        let diagnostic = diagnostic.help("make it a string to get its text");
+        lowering.diagnostics.push_loss(LossKind::Field, name, diagnostic);
     }
-
-    let workspace = lowering.resolver.workspace();
-    let as_text = format!("{{ {name:?}: {{ schema: {{ type: string }} }} }}");
-    let actions = overlay::replace(workspace, node, &as_text);
-    let diagnostic = diagnostic.help_with_actions("make it a string to get its text", &actions);
-    let name = format!("{}.{name}", workspace.name_of(node));
-    lowering.diagnostics.push_loss(LossKind::Field, name, diagnostic);
     None
 }

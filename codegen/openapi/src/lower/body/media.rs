@@ -120,29 +120,16 @@ fn lower_each<'a>(
     if media.is_empty() && !members.is_empty() { Err(Reported) } else { Ok(media) }
 }
 
-/// The repair that replaces a skipped media type with content that the caller reads and writes.
+/// The repair that replaces a skipped media type with bytes.
 fn untyped(lowering: &Lowering<'_>, name: &str, node: Node<'_>) -> Option<Repair> {
     let workspace = lowering.resolver.workspace();
     let Some(essence) = essence(name) else {
         let actions = overlay::replace(workspace, node, overlay::ANY_CONTENT);
         return Some(("correct the media type, or handle the body as bytes", actions));
     };
-    let (advice, schema) = match family(&essence) {
-        Family::Xml => ("change the schema, or handle the body as bytes", overlay::FILE),
-        // With `encoding`, a single field is the cause, and the others would lose their types.
-        Family::Form if node.get("encoding").is_none() => (
-            "describe the fields as `properties` of an object, or allow any fields",
-            "{ type: object, additionalProperties: { type: string } }",
-        ),
-        _ => return None,
-    };
-
-    let update = format!("{{ schema: {schema} }}");
-    let actions = match node.get("schema") {
-        Some(old) => overlay::replace(workspace, old, &update),
-        None => overlay::update(workspace, node, &update),
-    };
-    Some((advice, actions))
+    let schema = node.get("schema").filter(|_| matches!(family(&essence), Family::Xml))?;
+    let actions = overlay::replace(workspace, schema, &format!("{{ schema: {} }}", overlay::FILE));
+    Some(("change the schema, or handle the body as bytes", actions))
 }
 
 fn content_of<'a>(

@@ -8,7 +8,7 @@ use super::super::parameter::kind::{is_scalar, json_kind, kind};
 use super::form::{encodings, unused_members};
 use super::media::Medium;
 use super::{files, header, parts};
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
 use counterpart_model::{Content, Name, Part, Presence, Text, Type};
@@ -133,15 +133,21 @@ fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
         &["minItems", "maxItems", "uniqueItems", "contains", "minProperties", "maxProperties"];
 
     for node in keywords {
-        if lowering.options.is_tolerant_client && LIMITS.contains(&node.key().unwrap_or_default()) {
+        let keyword = node.key().unwrap_or_default();
+        if lowering.options.is_tolerant_client && LIMITS.contains(&keyword) {
             continue;
         }
-        let message =
-            format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
-        lowering.diagnostics.push(
-            Diagnostic::unsupported(codes::operation::BODY_ASSERTIONS, message)
-                .at(node.place(), "ignored"),
-        );
+        let message = format!("`{keyword}` is not enforced for multipart bodies");
+        let diagnostic = Diagnostic::unsupported(codes::operation::BODY_ASSERTIONS, message)
+            .at(node.place(), "ignored");
+        let is_for_other_parts =
+            keyword == "patternProperties" || OTHER_PROPERTIES.contains(&keyword);
+        if is_for_other_parts && node.is_object() {
+            let help = "such parts have no field; list those that you need in `properties`";
+            lowering.report_loss(LossKind::Field, node, diagnostic.help(help));
+        } else {
+            lowering.diagnostics.push(diagnostic);
+        }
     }
 }
 

@@ -14,7 +14,14 @@ use counterpart_model::Literal;
 impl<'a> SchemaReader<'a> {
     /// Reports once that generated code lacks something of the schema around a value.
     pub(super) fn report_loss(&mut self, kind: LossKind, node: Node<'a>, diagnostic: Diagnostic) {
-        self.report.push_loss(node, kind, self.resolver.workspace().name_of(node), diagnostic);
+        self.mark_loss(kind, node, &diagnostic);
+        self.report.push_once(node, diagnostic);
+    }
+
+    /// Marks the schema around a value as a loss, whose diagnostic is reported separately.
+    pub(super) fn mark_loss(&mut self, kind: LossKind, node: Node<'a>, cause: &Diagnostic) {
+        let name = self.resolver.workspace().name_of(node);
+        self.report.diagnostics().mark_loss(kind, name, Some(cause.clone()));
     }
 
     pub(super) fn report_not_a_schema(&mut self, node: Node<'a>) {
@@ -227,9 +234,9 @@ impl<'a> SchemaReader<'a> {
         }
         self.report.push_grouped(node, &format!("{format} {of}"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced {of}");
-            let help = "restrict the value with other keywords, such as `pattern`";
+            let help = "only other keywords, such as `pattern`, restrict the value";
             let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help);
-            (diagnostic.unless_invisible(format), "all values are accepted")
+            (diagnostic.unless_invisible(format), "this keyword has no effect")
         });
     }
 

@@ -1,7 +1,7 @@
 //! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported
 //! once.
 
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, LossKind, codes::lower as codes};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes::lower as codes};
 use counterpart_document::load::{Identity, Node};
 use std::collections::{HashMap, HashSet};
 
@@ -48,19 +48,6 @@ impl Report {
     pub(super) fn push_once(&mut self, node: Node<'_>, diagnostic: Diagnostic) {
         if self.reported.insert((diagnostic.code.id, node.identity())) {
             self.single.push(diagnostic);
-        }
-    }
-
-    /// Like [`push_once`](Self::push_once), and marks the part with this name as lost.
-    pub(super) fn push_loss(
-        &mut self,
-        node: Node<'_>,
-        kind: LossKind,
-        name: String,
-        diagnostic: Diagnostic,
-    ) {
-        if self.reported.insert((diagnostic.code.id, node.identity())) {
-            self.single.push_loss(kind, name, diagnostic);
         }
     }
 

@@ -175,7 +175,7 @@ pub(crate) struct Notes<'a> {
     pub(crate) deprecated: bool,
     pub(crate) read_only: bool,
     pub(crate) write_only: bool,
-    /// Whether there is `x-counterpart: { secret: true }` or `format: password`.
+    /// Whether there is `x-counterpart: { secret: true }`.
     pub(crate) secret: bool,
 }
 

@@ -249,9 +249,12 @@ impl<'a> SchemaReader<'a> {
         };
         if found.required {
             diagnostic = diagnostic.note("the property is required, so no object is valid");
+            // The property can come from a schema in `allOf` that has valid values by itself.
+            self.mark_loss(LossKind::Type, facts.place().unwrap_or(found.node), &diagnostic);
+        } else {
+            self.mark_loss(LossKind::Field, found.node, &diagnostic);
         }
-        let kind = if found.required { LossKind::Type } else { LossKind::Field };
-        self.report_loss(kind, found.node, diagnostic);
+        self.report.push_once(found.node, diagnostic);
     }
 
     /// The warning about a name that is only in `required` of a closed object. Lowering stops at
@@ -263,17 +266,9 @@ impl<'a> SchemaReader<'a> {
         closed: Node<'a>,
     ) -> Diagnostic {
         let workspace = self.resolver.workspace();
-        let mut undeclared = self.members(facts);
-        undeclared.retain(is_undeclared);
-        let entries = facts.object.required.iter().filter(|entry| {
-            undeclared.iter().any(|property| entry.as_str() == Some(property.name))
-        });
-        // The other variants of a union may declare the property, and need the requirement.
-        let is_shared = !facts.decided.is_empty()
-            && found.node.parent().and_then(Node::parent) != closed.parent();
-        let entries = entries.filter(|_| !is_shared);
-        let actions: Vec<_> =
-            entries.flat_map(|entry| overlay::remove(workspace, *entry)).collect();
+        let undeclared = self.members(facts).into_iter().filter(is_undeclared);
+        let paths = undeclared.filter_map(|property| overlay::target(workspace, property.node));
+        let actions: Vec<_> = paths.map(|path| overlay::remove_at(&path)).collect();
 
         let owner = workspace.name_of(found.node);
         let message =
@@ -285,9 +280,11 @@ impl<'a> SchemaReader<'a> {
     }
 }
 
-/// Returns true for a property of a closed object that only an item of `required` names.
+/// Returns true for a name in `required` that the same schema forbids. The requirement of another
+/// schema is right wherever that one is used alone.
 fn is_undeclared(found: &FoundProperty<'_>) -> bool {
-    found.forbidden_by.is_some() && found.node.key().is_none()
+    let required = found.forbidden_by.and_then(|closed| closed.parent()?.get("required"));
+    required.is_some_and(|list| found.node.parent() == Some(list))
 }
 
 /// Forbids a property.

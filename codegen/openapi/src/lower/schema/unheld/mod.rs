@@ -28,8 +28,8 @@ pub(super) struct Declarations<'a> {
     /// The schemas of each property that may have `readOnly` or `writeOnly` in a place where it has
     /// no effect, by the position of the property.
     one_way: HashMap<Span, All<'a>>,
-    /// The schemas that make a property `writeOnly`, by the position of the property.
-    write_only: HashMap<Span, All<'a>>,
+    /// The `writeOnly` properties that are not marked as secrets, by their position.
+    write_only: HashMap<Span, WriteOnly<'a>>,
     /// The schemas of responses, with their types.
     pub(super) responses: Vec<(Node<'a>, Type)>,
 }
@@ -43,6 +43,12 @@ struct Checked<'a> {
     held: Vec<String>,
     /// For a multipart body, the actions of an overlay that list its other parts.
     listing: Option<Vec<String>>,
+}
+
+struct WriteOnly<'a> {
+    property: Node<'a>,
+    /// False if the keyword is in another schema, which other properties may share.
+    is_own: bool,
 }
 
 /// A warning, and the names of what is lost.
@@ -111,10 +117,12 @@ impl<'a> Schemas<'a> {
         let inner = one_way::inner_schemas(facts);
         let is_marked =
             |schema: &Node<'a>| schema.get("writeOnly").and_then(Node::as_bool) == Some(true);
+        let is_secret = facts.notes.secret
+            || facts.formats.iter().any(|format| format.as_str() == Some("password"));
         // A keyword that is repeated outside a union, as its diagnostic advises, is no mistake.
-        if facts.notes.write_only && !inner.iter().any(is_marked) {
-            let marked = facts.sources.iter().copied().filter(is_marked).collect();
-            note_schemas(&mut self.declarations.write_only, node.place(), &marked);
+        if facts.notes.write_only && !is_secret && !inner.iter().any(is_marked) {
+            let is_own = facts.sources.iter().copied().filter(is_marked).eq([node]);
+            self.declarations.write_only.insert(node.place(), WriteOnly { property: node, is_own });
         }
 
         let is_contradictory = facts.notes.read_only && facts.notes.write_only;

@@ -117,6 +117,7 @@
 //! [tonic]: https://docs.rs/tonic
 
 #![warn(missing_docs)]
+#![cfg_attr(docsrs, feature(doc_cfg))]
 
 mod bindings;
 mod compatibility;

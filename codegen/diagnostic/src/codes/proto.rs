@@ -462,6 +462,9 @@ crate::code::codes! {
     ///
     /// If the document has no such name, the generator of messages failed on a valid document.
     /// Please report this as a bug of Counterpart, with the message.
+    ///
+    /// If the message names tonic-build, its version writes a server that Counterpart cannot adapt.
+    /// Select an earlier one with `cargo update tonic-build --precise VERSION`.
     MESSAGES = "CP5090" "messages cannot be generated";
 }
 

@@ -105,6 +105,7 @@ macro_rules! declared_error {
 macro_rules! __into_failure {
     ($name:ident) => {
         // Names of generated types contain no underscore, so the parameter hides none.
+        #[diagnostic::do_not_recommend]
         impl<E_: ::core::convert::From<$name>> ::core::convert::From<$name>
             for $crate::standard::Failure<E_>
         {

@@ -56,6 +56,7 @@ impl<E, C: Into<Cause>> From<C> for Failure<E> {
     }
 }
 
+#[diagnostic::do_not_recommend]
 impl<E: From<StatusError>> From<StatusError> for Failure<E> {
     fn from(error: StatusError) -> Self {
         Self::Problem(error.into())

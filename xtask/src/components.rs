@@ -169,6 +169,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "conda-forge's package `grpcurl`, version 1.9.3",
     },
     Component {
+        name: "protoc",
+        variable: "COUNTERPART_PROTOC",
+        program: Some("protoc"),
+        needs: "protoc 35, from conda-forge's package `libprotobuf`, version 7.35.1",
+    },
+    Component {
         name: "FastAPI",
         variable: "COUNTERPART_FASTAPI",
         program: None,

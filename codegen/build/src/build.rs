@@ -386,6 +386,26 @@ impl Build {
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
         let accepted = crate::accepted::codes(self)?;
+        let mut generation = self.run_checked(language, |build| language.run(build, progress))?;
+        crate::dependencies::add(self, &mut generation.product.files)?;
+        crate::package::set_rust_version(self, &mut generation);
+        crate::package::complete_manifest(self, &mut generation);
+        generation.product.diagnostics.accept(&accepted);
+        Ok(generation)
+    }
+
+    /// Finds the options that [`generate`](Self::generate) refuses, without emitting code.
+    pub(crate) fn check_options(&self) -> Result<(), UsageError> {
+        let language = self.language()?;
+        self.run_checked(language, |build| language.load(build)).map(drop)
+    }
+
+    /// Checks the options, runs the stages, and checks the options against their contract.
+    fn run_checked(
+        &self,
+        language: Language,
+        stages: impl FnOnce(&Self) -> Generation,
+    ) -> Result<Generation, UsageError> {
         crate::sdk::check_options(self, language)?;
         crate::kubernetes::check_options(self, language)?;
         crate::package::check_keys(self)?;
@@ -396,8 +416,7 @@ impl Build {
         crate::prost::check_options(self, language)?;
         #[cfg(feature = "progenitor")]
         crate::progenitor::check_options(self)?;
-        let mut generation =
-            language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
+        let mut generation = stages(&Self { inputs: self.inputs(), ..self.clone() });
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
@@ -414,10 +433,6 @@ impl Build {
             self.check_spelling(contract)?;
             own_types::check_contract(self, contract)?;
         }
-        crate::dependencies::add(self, &mut generation.product.files)?;
-        crate::package::set_rust_version(self, &mut generation);
-        crate::package::complete_manifest(self, &mut generation);
-        generation.product.diagnostics.accept(&accepted);
         Ok(generation)
     }
 

@@ -45,6 +45,10 @@ fn inspect(source: &Source, check: &Check) -> Result<ExitStatus, String> {
     if let Some(note) = note {
         anstream::eprintln!("note: {note}");
     }
+    // This is no failure, since `check` was released without regard to these options.
+    if let Some(refusal) = source.refusal_of_options() {
+        anstream::eprintln!("warning: `counterpart generate` will fail: {refusal}");
+    }
     if check.format == Format::Text {
         report::print_notes(&generation);
     }

@@ -301,7 +301,9 @@ fn read(
     let documents = document.map(std::slice::from_ref).unwrap_or_default();
     let inputs = Inputs { documents, include: &arguments.include, overlay: &arguments.overlay };
     let format = arguments.format.of_diagnostics();
-    let source = Source::find(Location { inputs, owner, credentials: Some(&credentials), format })?;
+    let location =
+        Location { inputs, owner, prefers_server: true, credentials: Some(&credentials), format };
+    let source = Source::find(location)?;
     source::print_note(&[&source]);
     Ok((source.load()?, source))
 }

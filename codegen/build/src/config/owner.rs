@@ -6,8 +6,12 @@ use std::path::{Path, PathBuf};
 use counterpart_document::load::normalize;
 
 use super::path::is_same_file;
-use super::{ClientInterface, Config, FILE, Paths, Side, Unreadable, search_crates};
-use crate::Sides;
+use super::saved_crate::own_version;
+use super::{
+    ClientInterface, Config, Contract, FILE, Paths, Side, Unreadable, for_crate, package_name,
+    search_crates, with_options,
+};
+use crate::{Membership, Package, Sides};
 
 /// A crate that is generated from a contract.
 #[derive(Debug, Clone)]
@@ -55,6 +59,13 @@ impl Owner {
         self.options.sides() != Sides::Client
             && self.options.only != Some(Side::Types)
             && matches!(self.options.client, None | Some(ClientInterface::Counterpart))
+    }
+
+    /// Fails if `generate` refuses the options of the crate for these files.
+    pub fn check_options(&self, files: &Contract) -> Result<(), String> {
+        let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
+        let package = Package { name, runtime: own_version(), membership: Membership::Plain };
+        Ok(for_crate(with_options(files.build(), &self.options)?, package)?.check_options()?)
     }
 
     fn paths(&self, saved: &Paths) -> Vec<PathBuf> {

@@ -91,7 +91,7 @@ fn runtime_in(manifest: &str) -> Option<Runtime> {
 
 /// Generated code needs the runtime of its generator, so the version in a manifest rises with an
 /// update.
-fn own_version() -> Runtime {
+pub(super) fn own_version() -> Runtime {
     Runtime::Version(env!("CARGO_PKG_VERSION").to_owned())
 }
 

@@ -1,8 +1,8 @@
 //! Copies the files of a contract from a git revision to a temporary folder.
 //!
-//! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter
-//! runs, and neither the index nor the working tree changes. Only the name of the revision can
-//! begin an argument of git, and it is checked first.
+//! Only the plumbing commands `rev-parse`, `ls-tree`, `ls-files` and `cat-file` are used, so no
+//! hook or filter runs, and neither the index nor the working tree changes. Only the name of the
+//! revision can begin an argument of git, and it is checked first.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -109,8 +109,24 @@ impl Export {
                 Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => {
                     self.include(&target)
                 }
-                _ => Ok(typed.to_owned()),
+                _ => {
+                    self.warn_if_tracked(typed);
+                    Ok(typed.to_owned())
+                }
             },
+        }
+    }
+
+    /// Warns of an include folder that git tracks now. It may have been moved since the revision,
+    /// and then both versions would have the same imports.
+    fn warn_if_tracked(&self, folder: &Path) {
+        let folder = folder.to_string_lossy();
+        if git(&["ls-files", "--", &folder]).is_ok_and(|files| !files.is_empty()) {
+            anstream::eprintln!(
+                "warning: `{}` has no folder `{folder}`, so its imports are those of the working \
+                 tree; if the folder was moved, name the old one, in `diff` with `--old-include`",
+                self.revision
+            );
         }
     }
 

@@ -42,6 +42,9 @@ pub(crate) struct Location<'a> {
     pub(crate) inputs: Inputs<'a>,
     /// The crate to read the contract with, whatever its interface. Otherwise one is looked for.
     pub(crate) owner: Option<&'a Owner>,
+    /// Whether a crate with a server goes before other crates of the contract. The commands that
+    /// judge a server must not take the overlays of a client.
+    pub(crate) prefers_server: bool,
     pub(crate) credentials: Option<&'a Credentials<'a>>,
     /// The format in which a mistake in a `counterpart.toml` is reported.
     pub(crate) format: Format,
@@ -49,7 +52,7 @@ pub(crate) struct Location<'a> {
 
 impl<'a> Location<'a> {
     pub(crate) fn new(inputs: Inputs<'a>, format: Format) -> Self {
-        Self { inputs, owner: None, credentials: None, format }
+        Self { inputs, owner: None, prefers_server: false, credentials: None, format }
     }
 
     fn with_documents(self, documents: &'a [PathBuf]) -> Self {
@@ -164,6 +167,13 @@ impl Source {
         Ok(if self.copy.is_some() { build.published(Vec::new()) } else { build })
     }
 
+    /// The reason why `generate` refuses the options of the crate. The build of `check` lacks some
+    /// of them, such as the selected tags.
+    pub(crate) fn refusal_of_options(&self) -> Option<String> {
+        let is_generated_from_here = self.role.is_input_of_crate() && self.copy.is_none();
+        self.owner.as_ref().filter(|_| is_generated_from_here)?.check_options(&self.files).err()
+    }
+
     /// The contract of `mock` and `conform`.
     pub(crate) fn load(&self) -> Result<LoadedDocument, String> {
         let loaded = match self.download() {
@@ -259,6 +269,10 @@ impl Source {
         Ok(Self { copy: Some(copy), ..source })
     }
 
+    fn has_server(&self) -> bool {
+        self.owner.as_ref().is_some_and(Owner::has_server)
+    }
+
     /// The options with which the contract is read.
     fn options(&self) -> Option<&Config> {
         let options = self.owner.as_ref().map(|owner| &owner.options);
@@ -281,15 +295,26 @@ impl Source {
     }
 }
 
-/// The crates of a contract in the working tree.
+/// The crates of a contract in the working tree, with the one to read it with first.
 fn owners_in_working_tree(location: Location<'_>) -> Result<Vec<Owner>, String> {
     if let Some(owner) = location.owner {
         return Ok(vec![owner.clone()]);
     }
-    let Some(document) = location.inputs.documents.first() else {
-        return project::owners_of_contract(location.format);
+    let named = location.inputs.documents.first();
+    let mut owners = match named {
+        Some(document) => owners_of_document(document, location)?,
+        None => project::owners_of_contract(location.format)?,
     };
+    if location.prefers_server {
+        owners.sort_by_key(|owner| {
+            let is_foreign = named.is_some() && !owner.options.is_present();
+            (is_foreign, owner.folder != Path::new(""), !owner.has_server())
+        });
+    }
+    Ok(owners)
+}
 
+fn owners_of_document(document: &Path, location: Location<'_>) -> Result<Vec<Owner>, String> {
     let document = located(document, location.inputs.include);
     let mut owners = config::owners_in_workspace(&document);
     // The workspace of the crate may be anywhere in the repository, as it may in a revision.
@@ -323,6 +348,9 @@ fn owners_in_revision(
 
     let candidates = crates.iter().map(|(folder, copy)| (folder.clone(), Config::read(copy)));
     let mut owners = config::owners(document, candidates)?;
+    // The crate may have been in another folder, but not in one that still has a crate.
+    let is_other = |folder: &PathBuf| !is_current(folder) && folder.join(config::FILE).exists();
+    owners.retain(|owner| current.is_none() || !is_other(&owner.folder));
     owners.sort_by_key(|owner| !is_current(&owner.folder));
     // The project's document may have had another name.
     if let Some((folder, copy)) = crates.iter().find(|(folder, _)| is_current(folder))

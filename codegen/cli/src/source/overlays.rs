@@ -30,7 +30,8 @@ impl SavedOverlays {
         };
 
         let others = others.iter().filter(|other| other.overlays() != first.overlays());
-        let others = others.map(|other| (other, Some("it is read as another crate reads it")));
+        let others =
+            others.map(|other| (other, Some("they apply only if you run this in that folder")));
         let all = std::iter::once((first, omission)).chain(others).map(|(owner, omission)| Self {
             paths: owner.overlays(),
             folder: owner.folder.clone(),

@@ -6,7 +6,7 @@ use counterpart_build::config::{Contract, InterfaceName, Owner};
 use counterpart_build::{Build, Diff, Include};
 
 use super::{Location, Role, Source, is_pipe, revision_and_path};
-use crate::{project, remote};
+use crate::remote;
 
 pub(crate) struct Versions {
     pub(crate) old: Source,
@@ -16,13 +16,7 @@ pub(crate) struct Versions {
 impl Versions {
     pub(crate) fn find(old: Location<'_>, new: Location<'_>) -> Result<Self, String> {
         let [old_argument, new_argument] = [full_argument(old, new), full_argument(new, old)];
-        // Of several crates with the project's contract, only a server can be at a URL.
-        let has_url = old_argument.as_deref().is_some_and(remote::is_url);
-        let mut server = None;
-        if has_url && new_argument.is_none() {
-            server = project::owners_of_contract(new.format)?.into_iter().find(Owner::has_server);
-        }
-        let new = Location { owner: server.as_ref(), ..new };
+        let [old, new] = [old, new].map(|version| Location { prefers_server: true, ..version });
         let mut new = Source::find(new.with_documents(new_argument.as_slice()))?;
 
         // Next to the contract of the project, its document counts with any interface.
@@ -31,7 +25,8 @@ impl Versions {
         };
         let mut old = Location { owner: new.owner.as_ref().filter(is_of_project), ..old };
         // A vendor's document gets the overlays, so its download needs the files that they refer to.
-        if has_url && new.role == Role::Project && server.is_none() {
+        let has_url = old_argument.as_deref().is_some_and(remote::is_url);
+        if has_url && new.role == Role::Project && !new.has_server() {
             old.inputs.overlay = &new.files.overlays;
         }
         let mut old = Source::find(old.with_documents(old_argument.as_slice()))?;
@@ -59,7 +54,7 @@ fn agree_on_overlays(own: &mut Source, other: &mut Source) {
         return;
     }
     let is_named = own.role != Role::Project;
-    let is_served = other.download().is_some() && own.owner.as_ref().is_some_and(Owner::has_server);
+    let is_served = other.download().is_some() && own.has_server();
     let Some(saved) = own.applied_overlays() else { return };
 
     if is_named {

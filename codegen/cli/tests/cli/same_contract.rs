@@ -296,7 +296,7 @@ fn one_line_says_whether_the_overlays_of_the_project_apply() {
 }
 
 #[test]
-fn of_two_crates_the_first_reads_their_document_unless_a_server_is_compared() {
+fn of_two_crates_the_first_reads_their_document_unless_a_server_is_judged() {
     let root = project("");
     run(&root, "init openapi.yaml --name a-client --only client --overlay typed.yaml", 0);
 
@@ -310,6 +310,18 @@ fn of_two_crates_the_first_reads_their_document_unless_a_server_is_compared() {
     let site = Site::start(&[["/openapi.yaml", "200 OK", &served]]);
     let compared = run(&root, &format!("diff {}/openapi.yaml", site.url), 1);
     assert!(compared.contains("from 60 to 50"), "{compared}");
+    assert!(compared.contains("`a-client/counterpart.toml`"), "{compared}");
+
+    for argument in ["", "openapi.yaml"] {
+        assert_eq!(limit_of_conform(&root, argument), Some(50));
+        assert!(printed(&root, &format!("diff main: {argument}")).contains("no changes"));
+    }
+    // `main` has only the server, which is no earlier version of the client.
+    assert!(run(&root.join("a-client"), "diff main:", 0).contains("no changes"));
+
+    commit(&root);
+    write(&root, &[("fix.yaml", &overlay(10))]);
+    assert!(run(&root, "diff feature:", 1).contains("from 50 to 10"));
 }
 
 #[test]
@@ -329,6 +341,10 @@ fn a_named_proto_gets_the_imports_of_its_crate() {
 
     write(&root, &[("vendor/money.proto", &money.replace("int64", "string"))]);
     run(&root, "diff main: protos/shop.proto", 1);
+
+    git(&root, "mv vendor moved");
+    assert!(run(&root, "diff main: -I moved", 0).contains("`main` has no folder `moved`"));
+    run(&root, "diff main: -I moved --old-include vendor", 1);
 }
 
 #[test]

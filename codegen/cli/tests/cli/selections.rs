@@ -68,3 +68,25 @@ fn options_can_name_what_only_other_operations_use() {
         run(&project("selection-options", &keys, &format!("tag = 'a'\n{wrong}")), "generate", 2);
     }
 }
+
+#[test]
+fn check_names_the_options_that_generate_refuses() {
+    let keys = response(200, "#/components/schemas/Jar");
+    for (options, reason) in [
+        ("tag = 'c'", "no operation has the tag `c`"),
+        ("operation = 'c'", "no operation has the name `c`"),
+        ("idempotent = 'c'", "`c`"),
+        ("only = 'server'\ntolerant = true", "`--tolerant` has no effect on servers"),
+    ] {
+        let root = project("selection-refused", &keys, options);
+        assert!(run(&root, "generate", 2).contains(reason));
+        for command in ["check", "check openapi.yaml"] {
+            let printed = run(&root, command, 0);
+            let (_, warning) = printed.split_once("`counterpart generate` will fail: ").unwrap();
+            assert!(warning.contains(reason), "{printed}");
+        }
+    }
+
+    let root = project("selection-refused", &keys, "tag = 'a'\nidempotent = 'b'");
+    assert!(!run(&root, "check", 0).contains("will fail"));
+}

@@ -3,7 +3,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use std::io::{BufRead, BufReader, Read};
+use std::io::{BufRead, BufReader, Read, Write};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -80,6 +80,7 @@ fn grpcurl_uses_a_new_service() {
     stops_despite_an_open_stream(&client, &mut server);
 
     let log = std::io::read_to_string(server.stdout.take().unwrap()).unwrap();
+    assert!(log.contains("calls are still running"), "{log}");
     for status in ["OK", "NOT_FOUND", "INVALID_ARGUMENT"] {
         assert_eq!(logged_calls(&log, status), 1, "{log}");
     }
@@ -182,8 +183,16 @@ impl Grpcurl<'_> {
     }
 }
 
-/// A watcher of the health learns of the shutdown, and cannot prevent it.
+/// A watcher of the health learns of the shutdown, and its stream ends. Another open stream cannot
+/// prevent the shutdown.
 fn stops_despite_an_open_stream(client: &Grpcurl<'_>, server: &mut Program) {
+    let reflection = "grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
+    let mut command = client.command(Some("@"), reflection);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut open = Program::start(&mut command);
+    writeln!(open.stdin.as_mut().unwrap(), r#"{{"list_services": ""}}"#).unwrap();
+    open.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
+
     let mut command = client.command(None, "grpc.health.v1.Health/Watch");
     let mut watcher = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
     let mut output = BufReader::new(watcher.stdout.take().unwrap());
@@ -194,4 +203,5 @@ fn stops_despite_an_open_stream(client: &Grpcurl<'_>, server: &mut Program) {
     let mut rest = String::new();
     output.read_to_string(&mut rest).unwrap();
     assert!(rest.contains("NOT_SERVING"), "{rest}");
+    assert!(watcher.wait().unwrap().success(), "the stream was cut off");
 }

@@ -73,6 +73,7 @@ impl Server {
             stop.await;
             report(&self.health, ServingStatus::NotServing).await;
             tokio::time::sleep(self.shutdown_delay).await;
+            end_watches(self.health).await;
             stopping.notify_one();
             tokio::time::sleep(grace).await;
         };
@@ -88,6 +89,13 @@ impl Server {
 async fn report(health: &HealthReporter, status: ServingStatus) {
     for service in SERVICES.iter().chain(&[""]) {
         health.set_service_status(service, status).await;
+    }
+}
+
+/// Ends the streams of `Health/Watch`, for which the server would otherwise wait.
+async fn end_watches(mut health: HealthReporter) {
+    for service in SERVICES.iter().chain(&[""]) {
+        health.clear_service_status(service).await;
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use my_service::{App, Server};
 use tokio::net::TcpListener;
-use tracing_subscriber::filter::Targets;
+use tracing_subscriber::filter::{LevelFilter, Targets};
 use tracing_subscriber::fmt::format::FmtSpan;
 use tracing_subscriber::prelude::*;
 
@@ -27,6 +27,10 @@ async fn main() -> Result<(), Box<dyn Error>> {
 fn start_log() -> Result<(), String> {
     let levels = std::env::var("RUST_LOG").unwrap_or_else(|_| "info".to_owned());
     let levels: Targets = levels.parse().map_err(|error| format!("RUST_LOG: {error}"))?;
+    // Without a general level, as with the misspelt `warning`, not even errors would be logged.
+    let general = levels.default_level().unwrap_or(LevelFilter::WARN);
+    let levels = levels.with_default(general);
+
     // Each call has a span `rpc`, whose close is a line with its method, status and time.
     let lines = tracing_subscriber::fmt::layer().with_span_events(FmtSpan::CLOSE);
     tracing_subscriber::registry().with(lines).with(levels).init();
@@ -36,7 +40,7 @@ fn start_log() -> Result<(), String> {
 /// Reads a number of seconds from an environment variable.
 fn seconds(variable: &str, default: u64) -> Result<Duration, String> {
     let number = std::env::var(variable).map_or(Ok(default), |text| text.parse());
-    number.map(Duration::from_secs).map_err(|error| format!("{variable}: {error}"))
+    number.map(Duration::from_secs).map_err(|error| format!("{variable} must be whole seconds: {error}"))
 }
 
 /// Completes at SIGTERM or Ctrl-C.

@@ -205,7 +205,13 @@ fn optional_labels(message: &MessageDescriptor) -> Vec<Patch> {
 
     let mut patches = Vec::new();
     for (field, index) in optional.zip(message.oneofs().len()..) {
-        let name = format!("_{}", field.name());
+        // protoc avoids the other names of the message in the same way.
+        let mut name = format!("_{}", field.name());
+        while message.get_field_by_name(&name).is_some()
+            || message.oneofs().any(|one| one.name() == name)
+        {
+            name.insert(0, 'X');
+        }
         patches.push((message.path().to_vec(), format!("oneof_decl {{ name: {name:?} }}")));
         patches
             .push((field.path().to_vec(), format!("proto3_optional: true oneof_index: {index}")));

@@ -61,7 +61,7 @@ impl<'t> Scan<'t> {
                 }
                 ["import", option @ "option", ..] if owner == "file" => self.remove(&[option]),
                 ["reserved", names @ ..] => {
-                    names.split(|token| *token == ",").for_each(|name| self.reserved(name))
+                    names.split(|token| *token == ",").for_each(|name| self.reserved(name));
                 }
                 whole @ [keyword, .., body] if is_block(body) => {
                     if let ["group", ..] | [_, "group", _, "=", ..] = whole {

@@ -112,7 +112,7 @@ fn load(
     loaded.map(|loaded| loaded.contract).ok_or_else(|| {
         let errors = diagnostics.iter().filter(|one| one.severity == Severity::Error);
         let errors = errors.inspect(|one| {
-            assert!(one.code.id.starts_with("CP506") || one.code.id == FEATURE.id, "{one:?}")
+            assert!(one.code.id.starts_with("CP506") || one.code.id == FEATURE.id, "{one:?}");
         });
         let places = errors.map(|one| {
             let span = one.labels[0].span;

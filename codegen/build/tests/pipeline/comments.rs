@@ -63,6 +63,7 @@ fn a_variant_has_its_value() {
     assert_eq!(comment("SaltFired ="), "`salt-fired`");
     assert_eq!(comment("Empty ="), r#"`""`"#);
     assert_eq!(comment("AB ="), "``` a``[b] ```");
+    assert_eq!(comment("CD ="), r#"`"c\nd"`"#);
     assert_eq!(comment("Lid("), "`flat-lid`");
 }
 

@@ -57,7 +57,7 @@ components:
           description: "A remark of the <potter>.\n\nCustomers never see it."
         glaze: { $ref: '#/components/schemas/Glaze' }
         top: { $ref: '#/components/schemas/Top' }
-    Glaze: { enum: [salt-fired, '', 'a``[b]'] }
+    Glaze: { enum: [salt-fired, '', 'a``[b]', "c\nd"] }
     Top:
       oneOf: [{ $ref: '#/components/schemas/Lid' }, { $ref: '#/components/schemas/Cork' }]
       discriminator: { propertyName: kind }

@@ -245,8 +245,10 @@ pub(crate) fn named_docs(docs: &Docs, name: &Name) -> Paragraphs {
 
 /// The value of an enumeration's variant, followed by its documentation.
 fn value_docs(docs: &Docs, value: &Literal) -> Paragraphs {
-    // Without quotes, an empty string and spaces at its ends would be invisible.
-    let plain = value.as_str().filter(|text| !text.is_empty() && text.trim() == *text);
+    // Without quotes, an empty string, spaces at its ends and line breaks would be invisible.
+    let plain = value.as_str().filter(|text| {
+        !text.is_empty() && text.trim() == *text && !text.contains(char::is_control)
+    });
     Paragraphs::labelled(&plain.map_or_else(|| code(&value.to_json()), code), docs)
 }
 

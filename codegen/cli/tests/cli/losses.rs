@@ -128,7 +128,7 @@ fn only_what_costs_something_is_a_loss() {
     let get = |medium: &str| format!("get: {{ {} }}", returning(medium));
     let json = body("application/json: {}");
     let user = "schema: { properties: { id: {}, pin: { writeOnly: true } } }";
-    let port = "{ type: string, format: int-or-string }";
+    let either = "{ type: string, format: int-or-string }";
     let property =
         |schema: &str| get(&format!("{{ schema: {{ properties: {{ a: {schema} }} }} }}"));
     let extended = |name: &str| {
@@ -148,8 +148,8 @@ fn only_what_costs_something_is_a_loss() {
         (format!("get: {{ {json} }}, post: {{ {json} }}"), ""),
         (format!("get: {{ {} }}", body("application/json: { schema: { properties: {} } }")), ""),
         (get("{ schema: { type: string, enum: [a, 4] } }"), ""),
-        (get(&format!("{{ schema: {port} }}")), "types that refuse real values: `GET /a`"),
-        (get(&format!("{{ schema: {{ oneOf: [{port}, {{ type: integer }}] }} }}")), ""),
+        (get(&format!("{{ schema: {either} }}")), "types that refuse real values: `GET /a`"),
+        (get(&format!("{{ schema: {{ oneOf: [{either}, {{ type: integer }}] }} }}")), ""),
         (post("application/json: { schema: { required: ['@odata.type'] } }"), ""),
         (get(&format!("{{ {user}, example: {{ id: 1 }} }}")), ""),
         (
@@ -160,6 +160,7 @@ fn only_what_costs_something_is_a_loss() {
         (property("{ type: string, writeOnly: true, format: password }"), ""),
         (extended("age"), "missing fields: `GET /a.a.age`"),
         (extended("id"), ""),
+        (extended("id").replace("User", "Admin"), ""),
         (parts("additionalProperties: { format: binary }"), "missing fields: `POST /a`"),
         (parts("patternProperties: { ^file: {} }"), "missing fields: `POST /a`"),
         (parts("propertyNames: { maxLength: 9 }"), ""),
@@ -169,7 +170,9 @@ fn only_what_costs_something_is_a_loss() {
         let document = format!(
             "paths: {{ /a: {{ {operations} }} }}
 components:
-  schemas: {{ User: {{ properties: {{ id: {{}}, pin: {{ writeOnly: true }} }}, example: {{ pin: 1 }} }} }}"
+  schemas:
+    User: {{ properties: {{ id: {{}}, pin: {{ writeOnly: true }} }}, example: {{ pin: 1 }} }}
+    Admin: {{ allOf: [{{ $ref: '#/components/schemas/User' }}] }}"
         );
         let printed = run(&project("losses-kinds", &document), INIT, 0);
         let heading = printed.split_once("\n  CP").and_then(|(before, _)| before.lines().last());

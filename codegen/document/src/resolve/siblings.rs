@@ -60,8 +60,12 @@ pub(super) fn report(
             diagnostic.help("move them to the target of the reference")
         }
     };
+    // A target that builds on other schemas may have a property from there.
+    let plain = target.filter(|it| it.get("allOf").or(it.get("$ref")).is_none());
     for property in node.get("properties").into_iter().flat_map(Node::members) {
-        if target.and_then(|it| it.get("properties")?.get(property.name)).is_none() {
+        if plain
+            .is_some_and(|it| it.get("properties").and_then(|all| all.get(property.name)).is_none())
+        {
             let name = resolver.workspace.name_of(property.value);
             diagnostics.mark_loss(LossKind::Field, name, Some(diagnostic.clone()));
         }

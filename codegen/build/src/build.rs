@@ -394,7 +394,8 @@ impl Build {
         Ok(generation)
     }
 
-    /// Finds the options that [`generate`](Self::generate) refuses, without emitting code.
+    /// Finds the options that [`generate`](Self::generate) refuses, except those that only emitting
+    /// can judge: shared types, and the settings of progenitor.
     pub(crate) fn check_options(&self) -> Result<(), UsageError> {
         let language = self.language()?;
         self.run_checked(language, |build| language.load(build)).map(drop)

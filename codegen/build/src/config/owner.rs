@@ -8,8 +8,8 @@ use counterpart_document::load::normalize;
 use super::path::is_same_file;
 use super::saved_crate::own_version;
 use super::{
-    ClientInterface, Config, Contract, FILE, Paths, Side, Unreadable, for_crate, package_name,
-    search_crates, with_options,
+    ClientInterface, Config, Contract, FILE, Inputs, Paths, Side, Unreadable, for_crate,
+    package_name, search_crates, with_options,
 };
 use crate::{Membership, Package, Sides};
 
@@ -61,8 +61,9 @@ impl Owner {
             && matches!(self.options.client, None | Some(ClientInterface::Counterpart))
     }
 
-    /// Fails if `generate` refuses the options of the crate for these files.
-    pub fn check_options(&self, files: &Contract) -> Result<(), String> {
+    /// Fails if `generate` refuses the options of the crate.
+    pub fn check_options(&self) -> Result<(), String> {
+        let Some(files) = Contract::of_owner(Inputs::default(), self) else { return Ok(()) };
         let name = self.options.name.clone().unwrap_or_else(|| package_name(&self.folder));
         let package = Package { name, runtime: own_version(), membership: Membership::Plain };
         Ok(for_crate(with_options(files.build(), &self.options)?, package)?.check_options()?)

@@ -171,7 +171,7 @@ impl Source {
     /// of them, such as the selected tags.
     pub(crate) fn refusal_of_options(&self) -> Option<String> {
         let is_generated_from_here = self.role.is_input_of_crate() && self.copy.is_none();
-        self.owner.as_ref().filter(|_| is_generated_from_here)?.check_options(&self.files).err()
+        self.owner.as_ref().filter(|_| is_generated_from_here)?.check_options().err()
     }
 
     /// The contract of `mock` and `conform`.
@@ -300,16 +300,12 @@ fn owners_in_working_tree(location: Location<'_>) -> Result<Vec<Owner>, String> 
     if let Some(owner) = location.owner {
         return Ok(vec![owner.clone()]);
     }
-    let named = location.inputs.documents.first();
-    let mut owners = match named {
+    let mut owners = match location.inputs.documents.first() {
         Some(document) => owners_of_document(document, location)?,
         None => project::owners_of_contract(location.format)?,
     };
     if location.prefers_server {
-        owners.sort_by_key(|owner| {
-            let is_foreign = named.is_some() && !owner.options.is_present();
-            (is_foreign, owner.folder != Path::new(""), !owner.has_server())
-        });
+        owners.sort_by_key(|owner| (owner.folder != Path::new(""), !owner.has_server()));
     }
     Ok(owners)
 }

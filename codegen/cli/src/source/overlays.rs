@@ -31,7 +31,7 @@ impl SavedOverlays {
 
         let others = others.iter().filter(|other| other.overlays() != first.overlays());
         let others =
-            others.map(|other| (other, Some("they apply only if you run this in that folder")));
+            others.map(|other| (other, Some("another crate comes first outside that folder")));
         let all = std::iter::once((first, omission)).chain(others).map(|(owner, omission)| Self {
             paths: owner.overlays(),
             folder: owner.folder.clone(),

@@ -322,6 +322,10 @@ fn of_two_crates_the_first_reads_their_document_unless_a_server_is_judged() {
     commit(&root);
     write(&root, &[("fix.yaml", &overlay(10))]);
     assert!(run(&root, "diff feature:", 1).contains("from 50 to 10"));
+
+    // The named document of an earlier server gets no overlay, and so none of the client.
+    edit(&root, "api/counterpart.toml", "\"v4\"", "\"v3\"");
+    assert_eq!(limit_of_conform(&root, "openapi.yaml"), Some(100));
 }
 
 #[test]

@@ -115,7 +115,9 @@ impl Printer<'_> {
                 for (variant, value) in
                     identifiers::variants(&values, &["Unrecognized"]).iter().zip(values)
                 {
-                    self.text.push_str(&doc_comment(&format!("`{value:?}`"), 2));
+                    // A backtick would end the code in Markdown.
+                    let shown = format!("{value:?}").replace('`', r"\x60");
+                    self.text.push_str(&doc_comment(&format!("`{shown}`"), 2));
                     self.text.push_str(&format!("        {variant} = {value:?},\n"));
                 }
             }

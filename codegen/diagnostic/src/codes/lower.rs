@@ -657,6 +657,7 @@ crate::code::codes! {
     /// schema: { properties: { name: { type: string } } }
     /// ```
     ///
-    /// If it is a secret, keep `writeOnly`, and correct the example or the response.
+    /// If it is a secret, keep `writeOnly`, and correct the example or the response. A property
+    /// that is marked as one, as with `format: password`, is not reported.
     WRITE_ONLY_RESPONSE = "CP1174" "a response has `writeOnly` properties";
 }

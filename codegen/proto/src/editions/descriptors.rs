@@ -205,7 +205,7 @@ fn optional_labels(message: &MessageDescriptor) -> Vec<Patch> {
 
     let mut patches = Vec::new();
     for (field, index) in optional.zip(message.oneofs().len()..) {
-        // protoc avoids the other names of the message in the same way.
+        // The `oneof` needs a name that the message does not use.
         let mut name = format!("_{}", field.name());
         while message.get_field_by_name(&name).is_some()
             || message.oneofs().any(|one| one.name() == name)

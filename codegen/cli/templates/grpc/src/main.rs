@@ -40,7 +40,8 @@ fn start_log() -> Result<(), String> {
 /// Reads a number of seconds from an environment variable.
 fn seconds(variable: &str, default: u64) -> Result<Duration, String> {
     let number = std::env::var(variable).map_or(Ok(default), |text| text.parse());
-    number.map(Duration::from_secs).map_err(|error| format!("{variable} must be whole seconds: {error}"))
+    let number = number.map_err(|error| format!("{variable} must be whole seconds: {error}"))?;
+    Ok(Duration::from_secs(number))
 }
 
 /// Completes at SIGTERM or Ctrl-C.

@@ -95,7 +95,8 @@ fn a_descriptor_set_can_import_options_and_the_features_of_other_languages() {
 fn compare(protoc: &Protoc, text: &str, fields: &[Field]) -> &'static str {
     if let Err(errors) = protoc.compile(text) {
         // protoc also applies this rule to the values of a map, whose presence means nothing.
-        let is_harmless = errors.lines().all(|line| line.contains("must always be open"));
+        let is_harmless =
+            !errors.is_empty() && errors.lines().all(|line| line.contains("must always be open"));
         assert!(is_harmless || protoc.load("api.proto").0.is_none(), "{errors}{text}");
         return "invalid";
     }

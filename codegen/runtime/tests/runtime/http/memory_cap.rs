@@ -1,7 +1,8 @@
 //! The memory that `docs/reference/limits.md` promises, in a process that cannot allocate more.
 //!
 //! `cargo xtask soak` uses the default limits, and other runs a fraction of them. With
-//! `--nocapture`, the test prints the measured factor of each kind of body.
+//! `--nocapture`, the test prints the measured factor of each kind of body. To measure another
+//! allocator, name its library in `LD_PRELOAD`.
 
 use super::memory::{CALLERS, Wide, large_when_decoded, list, post, service};
 use super::serving::{NEVER, Running, send};
@@ -15,6 +16,7 @@ use std::io::{BufRead, BufReader};
 use std::net::SocketAddr;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::sync::{mpsc, watch};
@@ -109,9 +111,11 @@ fn start_server() -> (Program, SocketAddr) {
 
 async fn get_text(address: SocketAddr, path: &str) -> String {
     let request = format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n");
-    // This has no timeout, since the workers may need minutes for the large bodies before it.
+    // The workers may need minutes for the large bodies before it.
     let mut response = String::new();
-    send(address, &request).await.read_to_string(&mut response).await.unwrap();
+    let mut stream = send(address, &request).await;
+    let reading = stream.read_to_string(&mut response);
+    tokio::time::timeout(Duration::from_secs(600), reading).await.unwrap().unwrap();
     response.split_once("\r\n\r\n").expect("the server is alive").1.to_owned()
 }
 

@@ -229,7 +229,7 @@ fn the_advice_in_a_workspace_of_buf_names_its_modules() {
     ] {
         let printed = text(&counterpart(&folder, &["init", input]));
         assert!(printed.contains(advice) && printed.contains("`buf build"), "{printed}");
-        assert!(!printed.contains("git clone"), "{printed}");
+        assert_eq!(printed.contains("git clone"), input == "proto", "{printed}");
     }
 }
 

@@ -205,13 +205,7 @@ fn optional_labels(message: &MessageDescriptor) -> Vec<Patch> {
 
     let mut patches = Vec::new();
     for (field, index) in optional.zip(message.oneofs().len()..) {
-        // The `oneof` needs a name that the message does not use.
-        let mut name = format!("_{}", field.name());
-        while message.get_field_by_name(&name).is_some()
-            || message.oneofs().any(|one| one.name() == name)
-        {
-            name.insert(0, 'X');
-        }
+        let name = format!("_{}", field.name());
         patches.push((message.path().to_vec(), format!("oneof_decl {{ name: {name:?} }}")));
         patches
             .push((field.path().to_vec(), format!("proto3_optional: true oneof_index: {index}")));

@@ -126,14 +126,6 @@ fn an_edition_has_the_descriptors_of_the_same_file_in_proto3() {
 }
 
 #[test]
-fn the_oneof_of_an_optional_field_gets_a_free_name() {
-    let file = descriptor("edition = '2023'; message M { int32 a = 1; oneof _a { int32 b = 2; } }");
-    let names: Vec<_> =
-        file.message_type[0].oneof_decl.iter().map(|one| one.name.clone()).collect();
-    assert_eq!(names, ["_a", "X_a"].map(|name| Some(name.to_owned())));
-}
-
-#[test]
 fn comments_stay_with_their_items() {
     let model = model(EDITION);
     let message = model.contract().message("M").unwrap();

@@ -4,7 +4,7 @@ use counterpart_build::{Generation, Interface};
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
 
-use super::{Code, DOCKERFILE, DOCKERIGNORE, Service};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, FOR_ALLOCATOR, Service};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/grpc/manifest.txt");
@@ -40,6 +40,19 @@ const IMAGE_SETTINGS: &str = "\
 ENV SHUTDOWN_DELAY_SECONDS=5
 ENV ADDRESS=0.0.0.0:50051
 EXPOSE 50051";
+
+/// The first line of the function `main`.
+const MAIN: &str = "#[tokio::main]";
+
+/// A part of `src/main.rs`, before [`MAIN`].
+const ALLOCATOR: &str = "\
+/// The allocator. Compared with that of glibc, a call or a stream takes 4 to 12 % less CPU time,
+/// and the process about 12 MB more memory. It needs a C compiler. To do without it, delete this
+/// item and run `cargo remove mimalloc`.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+";
 
 /// A part of the README, before its [`VARIABLES`].
 const ABOUT_REST: &str = "\
@@ -82,6 +95,12 @@ pub(super) fn code(
 
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
     parts.push((PORT, IMAGE_SETTINGS.to_owned()));
+    let is_present = project.interface.has(Difference::OwnedCalls);
+    if is_present {
+        parts.push((MAIN, format!("{ALLOCATOR}{MAIN}")));
+    } else {
+        parts.push((FOR_ALLOCATOR, String::new()));
+    }
     if let Some((service, call)) = &call {
         parts.extend([
             (CLIENT, format!("{api}::{}::Client", service.name.rust)),

@@ -4,7 +4,7 @@ use counterpart_build::Generation;
 use counterpart_model::interface::Difference;
 
 use super::base_path::base_path;
-use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, call};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, FOR_ALLOCATOR, Service, call};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest.txt");
@@ -32,9 +32,6 @@ const LEGACY_MOUNT: &str = "axum::Router::from(self.into_service())";
 
 /// The line of the manifest that only the test of [`LEGACY_SERVER`] needs.
 const FOR_LEGACY_TEST: &str = "tower = { version = \"0.5\", features = [\"util\"] }\n";
-
-/// The line of the manifest that only the `main.rs` of [`SERVER_FILES`] needs.
-const ALLOCATOR: &str = "mimalloc = \"3\"\n";
 
 /// The same URL in the README.
 const SERVES: &str = "serves http://127.0.0.1:8080";
@@ -96,7 +93,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
         parts.extend(server_parts(&path));
     } else {
         templates.extend(LEGACY_SERVER);
-        parts.push((ALLOCATOR, String::new()));
+        parts.push((FOR_ALLOCATOR, String::new()));
         let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
         parts.extend((!path.is_empty()).then_some((LEGACY_MOUNT, mount)));
     }

@@ -26,6 +26,9 @@ use crate::shell;
 const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
 const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
 
+/// The line of both manifests for the allocator, which the released interfaces do not get.
+const FOR_ALLOCATOR: &str = "mimalloc = \"3\"\n";
+
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
 

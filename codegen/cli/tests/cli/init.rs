@@ -421,15 +421,23 @@ fn a_new_service_has_a_health_page_outside_its_base_path() {
 
 #[test]
 fn only_the_program_of_a_new_service_gets_an_allocator() {
+    let proto =
+        "syntax = 'proto3'; message Item {} service Stock { rpc Get(Item) returns (Item); }";
     let has_mimalloc = |root: PathBuf, command: &str| {
+        write_if_changed(&root.join("stock.proto"), proto);
         run(&root, command, 0);
         ["Cargo.toml", "src/main.rs", "api/Cargo.toml"]
             .map(|file| read(&root, file).contains("mimalloc"))
     };
 
-    assert_eq!(has_mimalloc(empty("allocator"), "init openapi.yaml"), [true, true, false]);
-    assert_eq!(has_mimalloc(package("allocator-package"), "init openapi.yaml"), [false; 3]);
-    assert_eq!(has_mimalloc(empty("allocator-new"), "new . --from openapi.yaml"), [false; 3]);
+    for contract in ["openapi.yaml", "stock.proto"] {
+        let init = format!("init {contract}");
+        let new = format!("new . --from {contract}");
+
+        assert_eq!(has_mimalloc(empty("allocator"), &init), [true, true, false], "{init}");
+        assert_eq!(has_mimalloc(package("allocator-package"), &init), [false; 3], "{init}");
+        assert_eq!(has_mimalloc(empty("allocator-new"), &new), [false; 3], "{new}");
+    }
 }
 
 #[test]

@@ -79,6 +79,7 @@ fn projects_compile_before_and_after_a_change() {
     let nested = HEAD.replace("paths:", "servers: [{ url: /v1 }]\npaths:");
     create(&member("nested", "openapi.yaml", &nested), "init openapi.yaml");
     create(&member("caller", "openapi.yaml", HEAD), "init openapi.yaml --only client");
+    create(&member("depot", "stock.proto", PROTO), "init stock.proto");
     create(
         &member("shop", "openapi.yaml", &document(&["orders", "server"])),
         "new . --from openapi.yaml",

@@ -26,6 +26,7 @@ axum = { version = "0.8", default-features = false, features = ["http1", "json",
 chrono = { version = "0.4", default-features = false, features = ["serde", "std"] }
 mimalloc = "3"
 nix = { version = "0.32", default-features = false, features = ["resource"] }
+prometheus-client = "0.26"
 regex = "1"
 serde = { version = "1", features = ["derive"] }
 serde_json = { package = "sonic-rs", version = "=0.5.12" }

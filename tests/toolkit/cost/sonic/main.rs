@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask bench` builds this file as a project of its own, so that the workspace does not depend on sonic-rs. That
 //! project imports the crate under the name `serde_json`.
-#![allow(dead_code, reason = "the modules also serve the other programs")]
+#![allow(dead_code, unused_imports, reason = "the modules also serve the other programs")]
 
 #[path = "../src/by_hand/mod.rs"]
 mod by_hand;

@@ -23,6 +23,7 @@
 mod read;
 mod secrets;
 
+#[cfg(any(feature = "client", feature = "server"))]
 pub(crate) use secrets::Redacted;
 pub use secrets::{Hidden, Secrecy, shown};
 

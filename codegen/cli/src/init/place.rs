@@ -194,7 +194,8 @@ fn taken_names(project: &Project) -> BTreeSet<String> {
     let own = match project {
         Project::Existing(folder) => folder.canonicalize().ok(),
         Project::New(name) => {
-            taken.push(name.clone());
+            // Only a new service gets the allocator, so other projects may use its name.
+            taken.extend([name.clone(), "mimalloc".to_owned()]);
             None
         }
         Project::CrateAlone => None,

@@ -41,7 +41,7 @@ ENV SHUTDOWN_DELAY_SECONDS=5
 ENV ADDRESS=0.0.0.0:50051
 EXPOSE 50051";
 
-/// The first line of the function `main`.
+/// The attribute of the function `main`.
 const MAIN: &str = "#[tokio::main]";
 
 /// A part of `src/main.rs`, before [`MAIN`].
@@ -95,8 +95,7 @@ pub(super) fn code(
 
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
     parts.push((PORT, IMAGE_SETTINGS.to_owned()));
-    let is_present = project.interface.has(Difference::OwnedCalls);
-    if is_present {
+    if project.has_present_interface() {
         parts.push((MAIN, format!("{ALLOCATOR}{MAIN}")));
     } else {
         parts.push((FOR_ALLOCATOR, String::new()));

@@ -1,7 +1,6 @@
 //! The code of a new service for an OpenAPI document.
 
 use counterpart_build::Generation;
-use counterpart_model::interface::Difference;
 
 use super::base_path::base_path;
 use super::{Code, DOCKERFILE, DOCKERIGNORE, FOR_ALLOCATOR, Service, call};
@@ -86,7 +85,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     }
     let mut next = format!("cargo run                     {SERVES}{path}, with /docs\n");
 
-    let is_present = project.interface.has(Difference::OwnedCalls);
+    let is_present = project.has_present_interface();
     let mut templates = TEMPLATES.to_vec();
     if is_present {
         templates.extend(SERVER_FILES);

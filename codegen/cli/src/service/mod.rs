@@ -26,7 +26,7 @@ use crate::shell;
 const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
 const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
 
-/// The line of both manifests for the allocator, which the released interfaces do not get.
+/// The line of both manifests for the allocator, which the earlier interfaces do not get.
 const FOR_ALLOCATOR: &str = "mimalloc = \"3\"\n";
 
 /// The installation of this command in templates.
@@ -70,6 +70,11 @@ impl Service {
     /// The name of the generated crate in Rust code.
     fn library(&self) -> String {
         library_name(&self.api)
+    }
+
+    /// Returns false for the earlier interfaces, whose programs keep their released form.
+    fn has_present_interface(&self) -> bool {
+        self.interface.has(Difference::OwnedCalls)
     }
 
     /// Returns true if there is a client as in the templates, which names no version.

@@ -15,6 +15,8 @@ const PACKAGE: &str = "[package]\nname = \"shop\"\nedition = \"2024\"\n";
 const API: &str = "api = { path = \"api\", features = [\"reqwest\", \"serve\"] }\n";
 const TOKIO: &str =
     "tokio = { version = \"1\", features = [\"macros\", \"net\", \"rt-multi-thread\"] }\n";
+const STOCK: &str =
+    "syntax = 'proto3'; message Item {} service Stock { rpc Get(Item) returns (Item); }";
 const DEFINITION: &str = include_str!("../../templates/provider/crds/greetings.yaml");
 
 /// A folder with `openapi.yaml`, above which no project is looked for.
@@ -421,10 +423,8 @@ fn a_new_service_has_a_health_page_outside_its_base_path() {
 
 #[test]
 fn only_the_program_of_a_new_service_gets_an_allocator() {
-    let proto =
-        "syntax = 'proto3'; message Item {} service Stock { rpc Get(Item) returns (Item); }";
     let has_mimalloc = |root: PathBuf, command: &str| {
-        write_if_changed(&root.join("stock.proto"), proto);
+        write_if_changed(&root.join("stock.proto"), STOCK);
         run(&root, command, 0);
         ["Cargo.toml", "src/main.rs", "api/Cargo.toml"]
             .map(|file| read(&root, file).contains("mimalloc"))
@@ -437,6 +437,28 @@ fn only_the_program_of_a_new_service_gets_an_allocator() {
         assert_eq!(has_mimalloc(empty("allocator"), &init), [true, true, false], "{init}");
         assert_eq!(has_mimalloc(package("allocator-package"), &init), [false; 3], "{init}");
         assert_eq!(has_mimalloc(empty("allocator-new"), &new), [false; 3], "{new}");
+    }
+}
+
+#[test]
+fn the_generated_crate_cannot_have_the_name_of_a_dependency_of_a_new_service() {
+    let with_contracts = || {
+        let root = empty("init-taken-names");
+        write_if_changed(&root.join("stock.proto"), STOCK);
+        root
+    };
+
+    for contract in ["openapi.yaml", "stock.proto"] {
+        let root = with_contracts();
+        run(&root, &format!("init {contract} --name own"), 0);
+        let manifest: toml::Table = read(&root, "Cargo.toml").parse().unwrap();
+        let dependencies = manifest["dependencies"].as_table().unwrap();
+
+        for name in dependencies.keys().filter(|name| *name != "own") {
+            let root = with_contracts();
+            run(&root, &format!("init {contract} --name {name}"), 2);
+            assert!(!root.join("Cargo.toml").exists(), "{name}");
+        }
     }
 }
 

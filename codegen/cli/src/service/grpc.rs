@@ -46,9 +46,9 @@ const MAIN: &str = "#[tokio::main]";
 
 /// A part of `src/main.rs`, before [`MAIN`].
 const ALLOCATOR: &str = "\
-/// The allocator. Compared with that of glibc, a call or a stream takes 4 to 12 % less CPU time,
-/// and the process about 12 MB more memory. It needs a C compiler. To do without it, delete this
-/// item and run `cargo remove mimalloc`.
+/// The allocator. Compared with that of glibc, it saves 4 to 12 % of the CPU time in a benchmark of
+/// client and server. It needs a C compiler, and about 13 MB more memory. To do without it, delete
+/// this comment and the two lines below, and run `cargo remove mimalloc`.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

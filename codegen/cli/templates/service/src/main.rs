@@ -3,9 +3,9 @@
 use my_service_api::counterpart::server::serve;
 use tokio::net::TcpListener;
 
-/// The allocator. Compared with that of glibc, a large request takes a third fewer instructions,
-/// and the process about 12 MB more memory. It needs a C compiler. To do without it, delete this
-/// item and run `cargo remove mimalloc`.
+/// The allocator. Compared with that of glibc, a large request takes a third fewer instructions.
+/// It needs a C compiler, and 7 to 12 MB more memory. To do without it, delete this comment and
+/// the two lines below, and run `cargo remove mimalloc`.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -194,7 +194,7 @@ fn taken_names(project: &Project) -> BTreeSet<String> {
     let own = match project {
         Project::Existing(folder) => folder.canonicalize().ok(),
         Project::New(name) => {
-            // Only a new service gets the allocator, so other projects may use its name.
+            // An existing project gets no allocator, so its generated crate may have that name.
             taken.extend([name.clone(), "mimalloc".to_owned()]);
             None
         }

@@ -7,8 +7,7 @@ use crate::project::library_name;
 use crate::service::serves_rest;
 use crate::target::Target;
 
-/// The crates that a project can get from `init`, except the allocator. The generated one cannot
-/// have such a name.
+/// All crates that a project can get from `init`. The generated one cannot have such a name.
 pub(super) const THIRD_PARTIES: [&str; 12] = [
     "axum",
     "kube",

@@ -194,8 +194,7 @@ fn taken_names(project: &Project) -> BTreeSet<String> {
     let own = match project {
         Project::Existing(folder) => folder.canonicalize().ok(),
         Project::New(name) => {
-            // An existing project gets no allocator, so its generated crate may have that name.
-            taken.extend([name.clone(), "mimalloc".to_owned()]);
+            taken.push(name.clone());
             None
         }
         Project::CrateAlone => None,

@@ -4,7 +4,7 @@ use counterpart_build::{Generation, Interface};
 use counterpart_model::interface::Difference;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
 
-use super::{Code, DOCKERFILE, DOCKERIGNORE, FOR_ALLOCATOR, Service};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/grpc/manifest.txt");
@@ -40,19 +40,6 @@ const IMAGE_SETTINGS: &str = "\
 ENV SHUTDOWN_DELAY_SECONDS=5
 ENV ADDRESS=0.0.0.0:50051
 EXPOSE 50051";
-
-/// The attribute of the function `main`.
-const MAIN: &str = "#[tokio::main]";
-
-/// A part of `src/main.rs`, before [`MAIN`].
-const ALLOCATOR: &str = "\
-/// The allocator. Compared with that of glibc, it saves 4 to 12 % of the CPU time in a benchmark of
-/// client and server. It needs a C compiler, and about 13 MB more memory. To do without it, delete
-/// this comment and the two lines below, and run `cargo remove mimalloc`.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
-";
 
 /// A part of the README, before its [`VARIABLES`].
 const ABOUT_REST: &str = "\
@@ -95,11 +82,6 @@ pub(super) fn code(
 
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
     parts.push((PORT, IMAGE_SETTINGS.to_owned()));
-    if project.has_present_interface() {
-        parts.push((MAIN, format!("{ALLOCATOR}{MAIN}")));
-    } else {
-        parts.push((FOR_ALLOCATOR, String::new()));
-    }
     if let Some((service, call)) = &call {
         parts.extend([
             (CLIENT, format!("{api}::{}::Client", service.name.rust)),
@@ -114,6 +96,7 @@ pub(super) fn code(
     let mut templates = TEMPLATES.to_vec();
     templates.retain(|(_, template)| call.is_some() || !template.contains(CALL));
     let mut files = project.fill_in(&templates, &parts);
+    allocator::add(project, allocator::GRPC_COMMENT, &mut files);
     files.extend(handlers::new_grpc_files(&services, generation, &api));
     let protocols = if has_rest { " as gRPC, gRPC-Web and REST\n" } else { "\n" };
     Ok(Code { files, next: NEXT.replacen('\n', protocols, 1) })

@@ -3,7 +3,7 @@
 use counterpart_build::Generation;
 
 use super::base_path::base_path;
-use super::{Code, DOCKERFILE, DOCKERIGNORE, FOR_ALLOCATOR, Service, call};
+use super::{Code, DOCKERFILE, DOCKERIGNORE, Service, allocator, call};
 use crate::handlers;
 
 pub(super) const MANIFEST: &str = include_str!("../../templates/service/manifest.txt");
@@ -92,7 +92,6 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
         parts.extend(server_parts(&path));
     } else {
         templates.extend(LEGACY_SERVER);
-        parts.push((FOR_ALLOCATOR, String::new()));
         let mount = format!("axum::Router::new().nest_service(\"{path}\", self.into_service())");
         parts.extend((!path.is_empty()).then_some((LEGACY_MOUNT, mount)));
     }
@@ -111,6 +110,7 @@ pub(super) fn code(project: &Service, generation: &Generation) -> Result<Code, S
     }
 
     let mut files = project.fill_in(&templates, &parts);
+    allocator::add(project, allocator::HTTP_COMMENT, &mut files);
     files.extend(handlers::new_files(generation, &api, project.interface));
     Ok(Code { files, next: next + "Fill in the handlers in `src/handlers.rs`." })
 }

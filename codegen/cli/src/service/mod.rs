@@ -3,6 +3,7 @@
 //! The templates are those of a service `my-service`, whose generated crate is `my-service-api` in
 //! the folder `api`.
 
+mod allocator;
 mod base_path;
 pub(crate) mod call;
 pub(crate) mod contract;
@@ -25,9 +26,6 @@ use crate::shell;
 /// Files of both kinds of services for a container image.
 const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
 const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
-
-/// The line of both manifests for the allocator, which the earlier interfaces do not get.
-const FOR_ALLOCATOR: &str = "mimalloc = \"3\"\n";
 
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";

@@ -441,6 +441,35 @@ fn only_the_program_of_a_new_service_gets_an_allocator() {
 }
 
 #[test]
+fn a_service_gets_no_allocator_if_one_of_its_crates_has_that_name() {
+    // The folder, the options, and the name of the generated crate.
+    let cases = [
+        ("mimalloc", "", "api"),
+        ("shop", " --name mimalloc", "mimalloc"),
+        ("shop", " --output mimalloc", "mimalloc"),
+        ("shop", " --name mimalloc --only client", "mimalloc"),
+    ];
+    for contract in ["openapi.yaml", "stock.proto"] {
+        for (service, options, api) in cases {
+            let parent = empty("allocator-name");
+            write_if_changed(&parent.join("stock.proto"), STOCK);
+            let root = parent.join(service);
+            fs::create_dir(&root).unwrap();
+            let command = format!("init ../{contract}{options}");
+
+            run(&root, &command, 0);
+
+            let manifest: toml::Table = read(&root, "Cargo.toml").parse().unwrap();
+            let dependencies = &manifest["dependencies"];
+            assert_eq!(manifest["package"]["name"].as_str(), Some(service), "{command}");
+            assert_eq!(dependencies[api]["path"].as_str(), Some(api), "{command}");
+            assert_eq!(dependencies.get("mimalloc").is_some(), api == "mimalloc", "{command}");
+            assert!(!read(&root, "src/main.rs").contains("global_allocator"), "{command}");
+        }
+    }
+}
+
+#[test]
 fn the_generated_crate_cannot_have_the_name_of_a_dependency_of_a_new_service() {
     let with_contracts = || {
         let root = empty("init-taken-names");
@@ -454,7 +483,8 @@ fn the_generated_crate_cannot_have_the_name_of_a_dependency_of_a_new_service() {
         let manifest: toml::Table = read(&root, "Cargo.toml").parse().unwrap();
         let dependencies = manifest["dependencies"].as_table().unwrap();
 
-        for name in dependencies.keys().filter(|name| *name != "own") {
+        // A service can do without its allocator.
+        for name in dependencies.keys().filter(|name| *name != "own" && *name != "mimalloc") {
             let root = with_contracts();
             run(&root, &format!("init {contract} --name {name}"), 2);
             assert!(!root.join("Cargo.toml").exists(), "{name}");

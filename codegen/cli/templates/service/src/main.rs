@@ -3,12 +3,6 @@
 use my_service_api::counterpart::server::serve;
 use tokio::net::TcpListener;
 
-/// The allocator. Compared with that of glibc, a large request takes a third fewer instructions.
-/// It needs a C compiler, and 7 to 12 MB more memory. To do without it, delete this comment and
-/// the two lines below, and run `cargo remove mimalloc`.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 #[tokio::main]
 async fn main() -> std::io::Result<()> {
     tracing_subscriber::fmt::init();

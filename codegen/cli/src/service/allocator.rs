@@ -1,0 +1,43 @@
+//! Adds the allocator mimalloc to a new service.
+
+use counterpart_build::write::File;
+
+use super::Service;
+
+/// The comment on the allocator in an HTTP service. `docs/measurements.md` has the figures.
+pub(super) const HTTP_COMMENT: &str = "\
+/// The allocator. Compared with that of glibc, a large request takes a third fewer instructions.
+/// It needs a C compiler, and 7 to 12 MB more memory.";
+
+/// The comment on the allocator in a gRPC service.
+pub(super) const GRPC_COMMENT: &str = "\
+/// The allocator. Compared with that of glibc, it saves 4 to 12 % of the CPU time in a benchmark of
+/// client and server. It needs a C compiler, and about 13 MB more memory.";
+
+const CRATE: &str = "mimalloc";
+
+/// The lines that follow either comment.
+const ITEM: &str = "\
+/// To do without it, delete this comment and the two lines below, and run `cargo remove mimalloc`.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;";
+
+/// Adds the allocator to the program and the manifest among the `files` of a service.
+///
+/// Does nothing for an earlier interface. Neither does it if the service or its generated crate has
+/// the allocator's name, since a program cannot use two crates of one name.
+pub(super) fn add(project: &Service, comment: &str, files: &mut [File]) {
+    let is_name_taken = project.name == CRATE || project.api == CRATE;
+    if is_name_taken || !project.has_present_interface() {
+        return;
+    }
+
+    for file in files {
+        let (added, next_line) = match file.path.as_str() {
+            "Cargo.toml" => (format!("{CRATE} = \"3\""), "\ntokio = "),
+            "src/main.rs" => (format!("{comment}\n{ITEM}\n"), "\n#[tokio::main]"),
+            _ => continue,
+        };
+        file.text = file.text.replacen(next_line, &format!("\n{added}{next_line}"), 1);
+    }
+}

@@ -7,7 +7,8 @@ use crate::project::library_name;
 use crate::service::serves_rest;
 use crate::target::Target;
 
-/// All crates that a project can get from `init`. The generated one cannot have such a name.
+/// The crates that a project can get from `init`, except the allocator. The generated one cannot
+/// have such a name.
 pub(super) const THIRD_PARTIES: [&str; 12] = [
     "axum",
     "kube",

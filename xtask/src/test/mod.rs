@@ -118,7 +118,7 @@ fn variables(arguments: &Arguments, selection: &Selection) -> Outcome<Variables>
         }
     }
 
-    if std::env::var("CI").is_ok_and(|value| value == "true") {
+    if is_ci() {
         require_all_but(&std::env::var("COUNTERPART_OPTIONAL").unwrap_or_default(), &missing)?;
         variables.insert("COUNTERPART_REQUIRED", "1".into());
     }
@@ -126,6 +126,10 @@ fn variables(arguments: &Arguments, selection: &Selection) -> Outcome<Variables>
         println!("the tests that need these missing components will be skipped:{}", list(&missing));
     }
     Ok(variables)
+}
+
+fn is_ci() -> bool {
+    std::env::var("CI").is_ok_and(|value| value == "true")
 }
 
 /// Fails if a component is missing whose variable is not among the words of `optional`.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Arguments;
 use super::suite::SuiteResult;
+use super::{Arguments, is_ci};
 use crate::components;
 use crate::workspace::Outcome;
 
@@ -34,7 +34,14 @@ pub(super) fn summarize(
 ) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
-        println!("\nskipped; the files `*.skipped` next to the logs name the tests:");
+        // The reader of a run in CI has only its output, and not its files.
+        if is_ci() {
+            println!("\nskipped tests:");
+            skipped_tests(results).iter().for_each(|line| println!("  {line}"));
+            println!("\nin total:");
+        } else {
+            println!("\nskipped; the files `*.skipped` next to the logs name the tests:");
+        }
         missing(results, arguments).iter().for_each(|line| println!("  {line}"));
     }
 
@@ -59,6 +66,16 @@ pub(super) fn summarize(
         return Err(format!("tests failed in: {}", names.join(", ")));
     }
     if passed == 0 { Err("no test ran".to_owned()) } else { Ok(()) }
+}
+
+/// One line for each skipped test, sorted by suite.
+fn skipped_tests(results: &[SuiteResult]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for SuiteResult { name, skipped, .. } in results {
+        lines.extend(skipped.iter().map(|(test, needs)| format!("{name}: {test} ({needs})")));
+    }
+    lines.sort();
+    lines
 }
 
 /// One line for each thing that skipped tests need.
@@ -96,16 +113,33 @@ pub(super) fn duration(duration: Duration) -> String {
 mod tests {
     use super::*;
 
-    #[test]
-    fn skipped_tests_have_one_line_for_each_missing_thing() {
-        let suite = |skipped: &[(&str, &str)]| SuiteResult {
+    fn results() -> [SuiteResult; 2] {
+        let suite = |name: &str, skipped: &[(&str, &str)]| SuiteResult {
+            name: name.to_owned(),
             skipped: skipped.iter().map(|&(test, needs)| (test.into(), needs.into())).collect(),
             ..SuiteResult::default()
         };
-        let results = [
-            suite(&[("a", "COUNTERPART_CAMARA"), ("b", "a second shard")]),
-            suite(&[("a", "COUNTERPART_CAMARA")]),
-        ];
+        [
+            suite("hub", &[("a", "COUNTERPART_CAMARA"), ("b", "a second shard")]),
+            suite("cli", &[("a", "COUNTERPART_CAMARA")]),
+        ]
+    }
+
+    #[test]
+    fn each_skipped_test_is_named_with_its_suite_and_what_it_needs() {
+        assert_eq!(
+            skipped_tests(&results()),
+            [
+                "cli: a (COUNTERPART_CAMARA)",
+                "hub: a (COUNTERPART_CAMARA)",
+                "hub: b (a second shard)"
+            ]
+        );
+    }
+
+    #[test]
+    fn skipped_tests_have_one_line_for_each_missing_thing() {
+        let results = results();
 
         assert_eq!(
             missing(&results, &Arguments::default()),

@@ -71,7 +71,9 @@ impl Suite {
             let mut command = match self.command(arguments.filter.as_deref(), variables) {
                 Ok(command) => command,
                 Err(variable) => {
-                    result.skipped.insert("all documents".to_owned(), variable.to_owned());
+                    let line = format!("all documents\t{variable}\n");
+                    fs::write(&skipped, &line)?;
+                    result.count(&line);
                     return Ok(result);
                 }
             };

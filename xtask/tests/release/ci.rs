@@ -1,9 +1,10 @@
 //! The decisions of `.ci/run`, with programs that only note how they were called.
 
-use std::fs;
+use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::UNIX_EPOCH;
 
 use counterpart_test_support::root;
 
@@ -125,4 +126,33 @@ fn a_folder_of_material_may_lack_only_what_has_no_public_source() {
     let incomplete = machine.ci().output().unwrap();
     assert_eq!(incomplete.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&incomplete.stderr).contains("shared/protos/INDEX.tsv"));
+}
+
+/// Cargo compiles a file again if its time has changed.
+#[test]
+fn only_changed_files_are_written_to_a_restored_cache() {
+    let machine = Machine::new("ci-restored-cache");
+    // This test needs the real git.
+    fs::remove_file(machine.0.join("bin/git")).unwrap();
+    let git = |arguments: &str| {
+        output(isolated("git", &machine.0).env("HOME", &machine.0).args(arguments.split(' ')))
+    };
+    let commit_and_run = |text: &str| {
+        write(&machine.0, "source/changed.rs", text);
+        git("add .");
+        git("-c user.name=ci -c user.email=ci@localhost commit --message change");
+        output(machine.ci().env_remove("CARGO_TARGET_DIR"))
+    };
+    git("init");
+    write(&machine.0, "source/unchanged.rs", "same");
+    commit_and_run("old");
+
+    // As after a restore, the file has the same content, but not the metadata that git recorded.
+    let checkout = machine.0.join(".cache/counterpart/checkout");
+    let unchanged = checkout.join("unchanged.rs");
+    File::open(&unchanged).unwrap().set_modified(UNIX_EPOCH).unwrap();
+    commit_and_run("new");
+
+    assert_eq!(fs::metadata(unchanged).unwrap().modified().unwrap(), UNIX_EPOCH);
+    assert_eq!(fs::read_to_string(checkout.join("changed.rs")).unwrap(), "new");
 }

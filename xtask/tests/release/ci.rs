@@ -103,6 +103,7 @@ fn all_material_is_optional_unless_its_folder_is_named() {
     let printed = output(&mut machine.ci());
     let optional = printed.lines().find(|line| line.starts_with("optional: ")).unwrap();
     assert!(optional.contains(" COUNTERPART_CORPUS "), "{printed}");
+    assert!(printed.contains("/shared does not exist"), "{printed}");
 
     let named = machine.ci().env("COUNTERPART_MATERIAL", "absent").output().unwrap();
     assert_eq!(named.status.code(), Some(1));

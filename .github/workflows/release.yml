@@ -1,4 +1,4 @@
-# Releases what a tag names; CONTRIBUTING.md lists the tags.
+# Releases what a tag names; docs/releasing.md lists the tags.
 # The secret CARGO_REGISTRY_TOKEN of the environment `release` has to allow publishing.
 name: Release
 on:

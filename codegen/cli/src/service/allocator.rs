@@ -7,7 +7,7 @@ use super::Service;
 /// The comment on the allocator in an HTTP service. `docs/measurements.md` has the figures.
 pub(super) const HTTP_COMMENT: &str = "\
 /// The allocator. Compared with that of glibc, a large request takes a third fewer instructions.
-/// It needs a C compiler, and 7 to 12 MB more memory.";
+/// It needs a C compiler, and about 7 MB more memory under steady load.";
 
 /// The comment on the allocator in a gRPC service.
 pub(super) const GRPC_COMMENT: &str = "\

@@ -362,7 +362,7 @@ impl Mock {
             return refusal;
         }
         let fallback = self.fallback.as_ref().map(|service| (service, without_values(&request)));
-        let Ok(response) = self.service.handle(request).await;
+        let Ok(response) = self.service.handle_directly(request).await;
         let Some((service, request)) =
             fallback.filter(|_| visit.operation().is_some() && visit.is_rejected())
         else {

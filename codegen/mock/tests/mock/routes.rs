@@ -15,6 +15,7 @@ async fn paths_work_with_and_without_the_prefix_of_servers() {
     ));
     for (request, status) in [
         ("GET /pets", 204),
+        ("GET /%70ets", 204),
         ("GET /api/v1/pets", 204),
         ("GET /beta/pets", 204),
         ("GET /beta/own", 204),

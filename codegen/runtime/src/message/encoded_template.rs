@@ -54,7 +54,7 @@ pub(crate) fn encoded(template: &str, digits: Digits) -> String {
     out + query
 }
 
-fn needs_encoding(character: char) -> bool {
+pub(crate) fn needs_encoding(character: char) -> bool {
     !character.is_ascii_graphic()
         || matches!(character, '"' | '<' | '>' | '[' | '\\' | ']' | '^' | '`' | '|')
 }

@@ -2,7 +2,7 @@
 
 use super::access::challenge::add_challenges;
 use super::content::receive::is_patch;
-use super::context::{Context, sent_path};
+use super::context::{Context, sent_path, sent_uri};
 use super::handling::error_mapping::ErrorMappings;
 use super::handling::guard::{Guarded, guarded};
 use super::handling::handler::Handler;
@@ -19,6 +19,7 @@ use super::responses::response::{HandlerResponse, ProblemCode, header};
 use super::responses::response_stream::prepare_stream;
 use super::routing::base_paths::BasePaths;
 use super::routing::captures::Captures;
+use super::routing::entrance::{Entrance, Match};
 use super::routing::layers::{self, Entered, LayeredFuture, Layers};
 use super::routing::route::{Found, Routes};
 use super::routing::router::SkippedRouter;
@@ -43,6 +44,8 @@ pub(super) struct Inner {
     pub(super) surface: &'static Surface,
     routes: Arc<Routes>,
     pub(super) base_paths: BasePaths,
+    /// True if operations are matched against the path that includes axum's `nest` prefixes.
+    matches_original_uri: bool,
     /// The phases of each operation.
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
@@ -95,6 +98,7 @@ impl Service {
             surface,
             routes,
             base_paths: BasePaths::default(),
+            matches_original_uri: false,
             plans,
             handler,
             router_type,
@@ -163,6 +167,31 @@ impl Service {
     #[must_use]
     pub fn with_base_paths(self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         self.change(|inner| inner.base_paths = BasePaths::new(paths))
+    }
+
+    /// Matches operations against the full request path, including the prefixes that axum's `nest`
+    /// and `nest_service` strip.
+    ///
+    /// Use this when you mount the service on a nested route and the document lists full paths.
+    /// Without it, the service below would see `/admin/users` as `/users`, and run that operation.
+    ///
+    /// ```
+    /// # use counterpart::server::Service;
+    /// use axum::Router;
+    /// use axum::routing::get_service;
+    ///
+    /// fn app(service: Service) -> Router {
+    ///     let service = service.match_original_uri();
+    ///     Router::new().nest("/admin", Router::new().route("/users", get_service(service)))
+    /// }
+    /// ```
+    ///
+    /// The request's URI is replaced with axum's `OriginalUri`, so middleware that rewrites it must
+    /// wrap the outermost router. If the document omits a common prefix such as `/api`, pass that
+    /// to [`with_base_paths`](Self::with_base_paths).
+    #[must_use]
+    pub fn match_original_uri(self) -> Self {
+        self.change(|inner| inner.matches_original_uri = true)
     }
 
     /// Reads requests as a client reads responses, so open enumerations and unions keep what they
@@ -343,6 +372,8 @@ impl Service {
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
     ///
     /// The path has to include a base path of the service, but not the prefix of a nested router.
+    /// If the request came through an axum router, literal path segments aren't percent-decoded,
+    /// because axum chose the route's middleware without decoding them: `/%70ets` gets a 404.
     ///
     /// # Another implementation for some requests
     ///
@@ -358,6 +389,13 @@ impl Service {
     /// middleware to the inner router. If only the data differs, such as the database of a tenant,
     /// keep one service and pass the data as an extension.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {
+        self.handle_from(Entrance::detect(request.extensions()), request)
+    }
+
+    /// Like [`handle`](Self::handle), but decodes literal path segments even behind an axum router.
+    /// The mock server calls this, since it has no per-route middleware.
+    #[doc(hidden)]
+    pub fn handle_directly(&self, request: Request<Body>) -> ResponseFuture {
         self.handle_from(Entrance::Direct, request)
     }
 
@@ -365,11 +403,20 @@ impl Service {
         let (mut parts, body) = request.into_parts();
         let inner = &self.inner;
         let entered = parts.extensions.remove::<Entered>();
+
+        // A request that returns from this service's own layers was admitted on its way in, and
+        // those layers may have rewritten its URI on purpose.
+        let is_returning = entered.as_ref().is_some_and(|own| self.is_same(&own.service));
+        let entrance = if is_returning { Entrance::Direct } else { entrance };
+        if inner.matches_original_uri && !is_returning {
+            parts.uri = sent_uri(&parts).clone();
+        }
+
         let rejection = match inner.find(entrance, &parts) {
             Ok(Target { plan, layers: Some(layers), .. })
-                if !entered.as_ref().is_some_and(|own| {
-                    self.is_same(&own.service) && own.operation == plan.operation.id
-                }) =>
+                if !entered
+                    .as_ref()
+                    .is_some_and(|own| is_returning && own.operation == plan.operation.id) =>
             {
                 let operation = plan.operation;
                 let request_id = entered.map(|outer| outer.request_id).unwrap_or_default();
@@ -443,17 +490,6 @@ impl Service {
     }
 }
 
-/// How a request has reached the service, which decides the operations that it may run.
-#[derive(Debug, Clone, Copy)]
-pub(super) enum Entrance {
-    /// The service does all routing itself.
-    Direct,
-    /// Through a route of axum, which has chosen the route and its layers by the undecoded path.
-    Route,
-    /// Through axum's response for unknown paths, which `route_layer` does not wrap.
-    Fallback,
-}
-
 /// The operation of a request.
 pub(super) struct Target<'s> {
     plan: &'s Arc<Plan>,
@@ -514,17 +550,15 @@ impl Inner {
             Some(selected) => selected.0,
             None => self.path_in_contract(&parts.method, &parts.uri).ok_or_else(not_found)?,
         };
-        let may_run = |captures: &Captures| match entrance {
-            Entrance::Direct => true,
-            // The captures show whether the path has a percent sign; another search takes 100
-            // instructions.
-            Entrance::Route => {
-                !(captures.has_text() && self.routes.needs_decoding(method, path, query))
-            }
-            Entrance::Fallback => false,
+        let may_run = |index: usize, captures: &Captures| {
+            // A webhook's operation doesn't depend on the request's path.
+            selected.is_some()
+                || self.surface.operations.get(index).is_some_and(|operation| {
+                    entrance.admits(&self.routes, &Match { operation, path, captures }, parts)
+                })
         };
         let found = match self.routes.find(method, path, query) {
-            Found::Operation(index, mut captures) if may_run(&captures) => {
+            Found::Operation(index, mut captures) if may_run(index, &captures) => {
                 self.plans.get(index).map(|plan| {
                     if selected.is_some() {
                         captures.keep(path);

@@ -2,10 +2,12 @@
 //!
 //! `route.rs` matches a path against the tables of generated code, and `spanning.rs` does so for
 //! parameters with slashes. `base_paths.rs` removes a prefix before that, and `captures.rs` has the
-//! values that they find. `router.rs`, `layers.rs` and `shortcut.rs` connect the service to axum.
+//! values that they find. `router.rs`, `layers.rs` and `shortcut.rs` connect the service to axum,
+//! and `entrance.rs` rejects paths that the two would route differently.
 
 pub(super) mod base_paths;
 pub(super) mod captures;
+pub(super) mod entrance;
 pub(super) mod layers;
 pub(super) mod route;
 pub(super) mod router;

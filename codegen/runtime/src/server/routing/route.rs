@@ -11,7 +11,7 @@ use super::captures::Captures;
 use super::spanning::SpanningRoutes;
 use crate::json::scan::len_to;
 use crate::message::RequestSpec;
-use crate::message::encoded_template::encoded_spellings;
+use crate::message::encoded_template::{encoded_spellings, needs_encoding};
 use crate::message::percent::{Plus, decode};
 use crate::message::segments::has_fixed_pattern;
 use crate::message::template::{Part, capture, normal, parts};
@@ -48,6 +48,7 @@ pub(crate) struct Routes {
     prefixes: Tree,
     /// The greatest number of slashes in a prefix.
     depth: usize,
+    has_encoded_literals: bool,
     operations: &'static [Operation],
 }
 
@@ -74,7 +75,21 @@ impl Routes {
         let depth =
             prefixes.iter().map(|(_, prefix, _)| prefix.matches('/').count()).max().unwrap_or(0);
         let spanning = SpanningRoutes::new(operations);
-        Self { paths: Tree::new(paths), spanning, prefixes: Tree::new(prefixes), depth, operations }
+        let has_encoded_literals =
+            operations.iter().any(|operation| operation.request.path.chars().any(needs_encoding));
+        Self {
+            paths: Tree::new(paths),
+            spanning,
+            prefixes: Tree::new(prefixes),
+            depth,
+            has_encoded_literals,
+            operations,
+        }
+    }
+
+    /// Returns true if any path contains text that clients percent-encode, such as `/café`.
+    pub(crate) fn has_encoded_literals(&self) -> bool {
+        self.has_encoded_literals
     }
 
     /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has

@@ -1,9 +1,10 @@
 //! Conversion of a service into an axum router.
 
 use super::base_paths::BasePaths;
+use super::entrance::Entrance;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
-use crate::server::service::{Entrance, Inner, ResponseFuture, Service};
+use crate::server::service::{Inner, ResponseFuture, Service};
 use crate::server::surface::Operation;
 use axum::body::Body;
 use axum::extract::{Request, State};
@@ -74,7 +75,7 @@ impl From<Service> for axum::Router {
         let mut router =
             Self::new().without_v07_checks().layer(from_fn_with_state(unknown, handle_instead));
         let all_routes = routes(service.surface().operations, &service.inner.base_paths);
-        let known = Mount { service, entrance: Entrance::Route };
+        let known = Mount { service, entrance: Entrance::GeneratedRoute };
         // The response for other methods is part of a route and inside its layers, so it may run an
         // operation. It has to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and
         // not to that of `GET /pets/{id}`.

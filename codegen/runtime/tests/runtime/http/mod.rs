@@ -31,6 +31,7 @@ mod labels;
 mod memory;
 #[cfg(target_os = "linux")]
 mod memory_cap;
+mod mounting;
 mod oauth;
 mod operations;
 mod outgoing;

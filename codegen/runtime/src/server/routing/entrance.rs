@@ -1,0 +1,89 @@
+//! Keeps the service's routing consistent with that of an axum router in front of it.
+//!
+//! axum picks a route, and with it the middleware, from the path as it was sent. The service also
+//! understands other spellings. If it ran `/users/export` for `/users/%65xport`, the request would
+//! have passed through the middleware of `/users/{id}` instead, so such a request gets a 404.
+
+use super::captures::Captures;
+use super::route::Routes;
+use crate::message::encoded_template::needs_encoding;
+use crate::server::context::sent_path;
+use crate::server::surface::Operation;
+use axum::extract::{MatchedPath, OriginalUri};
+use http::request::Parts;
+
+/// How a request reached the service, which decides the operations that it may run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Entrance {
+    /// The service does all the routing.
+    Direct,
+    /// Through the application's own axum router, as with `get_service` or `fallback_service`.
+    HandwrittenRoute,
+    /// Through a route of the router that the service converts into.
+    GeneratedRoute,
+    /// Through that router's response for unknown paths, which `route_layer` doesn't wrap.
+    Fallback,
+}
+
+/// The operation that the service found for a request.
+pub(crate) struct Match<'a> {
+    pub(crate) operation: &'static Operation,
+    /// The request's path, without any prefix or base path.
+    pub(crate) path: &'a str,
+    pub(crate) captures: &'a Captures,
+}
+
+impl Entrance {
+    /// Detects an axum router by `OriginalUri`. Unlike `MatchedPath`, that extension is also set
+    /// under `nest_service` and `fallback_service`.
+    pub(crate) fn detect(extensions: &http::Extensions) -> Self {
+        if extensions.get::<OriginalUri>().is_some() {
+            Self::HandwrittenRoute
+        } else {
+            Self::Direct
+        }
+    }
+
+    /// Returns true if the request may run the operation.
+    #[inline]
+    pub(crate) fn admits(self, routes: &Routes, found: &Match<'_>, parts: &Parts) -> bool {
+        match self {
+            Self::Direct => true,
+            Self::Fallback => false,
+            Self::HandwrittenRoute | Self::GeneratedRoute => {
+                let query = parts.uri.query().unwrap_or_default();
+                // The captures show whether the path has a percent sign; another search takes 100
+                // instructions.
+                let needs_decoding = found.captures.has_text()
+                    && routes.needs_decoding(parts.method.as_str(), found.path, query);
+                let is_misrouted =
+                    routes.has_encoded_literals() && self.took_literal_as_parameter(found, parts);
+                !needs_decoding && !is_misrouted
+            }
+        }
+    }
+
+    /// Returns true if a handwritten route has a `{parameter}` where the operation has a literal
+    /// segment with several spellings. A guarded route for `/caf%C3%A9` doesn't match `/caf%c3%a9`,
+    /// which would otherwise reach the same operation through `/{id}`.
+    #[cold]
+    fn took_literal_as_parameter(self, found: &Match<'_>, parts: &Parts) -> bool {
+        let Some(route) = parts.extensions.get::<MatchedPath>() else { return false };
+        let depth = |path: &str| path.matches('/').count();
+        let sent_depth = depth(sent_path(parts));
+
+        // Generated routes cover every spelling. If their router is itself the target of a
+        // handwritten route, axum reports both routes, the handwritten one first.
+        if self == Self::GeneratedRoute && depth(route.as_str()) <= sent_depth {
+            return false;
+        }
+
+        let prefix_depth = sent_depth.saturating_sub(depth(found.path));
+        let route_segments =
+            route.as_str().split('/').take_while(|segment| !segment.contains("{*"));
+        let template = found.operation.request.path.split('?').next().unwrap_or_default();
+        route_segments.skip(prefix_depth).zip(template.split('/')).any(|(routed, declared)| {
+            routed.contains('{') && !declared.contains('{') && declared.chars().any(needs_encoding)
+        })
+    }
+}

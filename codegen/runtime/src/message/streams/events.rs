@@ -92,14 +92,13 @@ impl SharedPosition {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Takes over the fields that a complete block sets, and gives it the others. An empty id
-    /// clears the id.
+    /// Records the id of a complete block, and gives the block the current id and reconnection
+    /// time. An empty id clears the id.
     fn advance(&self, block: &mut Block) {
         let mut position = self.lock();
         if let Some(id) = block.id.take() {
             position.id = Some(id).filter(|id| !id.is_empty());
         }
-        position.retry = block.retry.or(position.retry);
         (block.id, block.retry) = (position.id.clone(), position.retry);
     }
 }
@@ -283,6 +282,10 @@ impl<T> Reading<T> {
             return Ok(Some(std::mem::take(&mut self.block)));
         }
         self.block.field(line);
+        // Unlike the id, the reconnection time applies even if the event is never completed.
+        if let Some(retry) = self.block.retry.take() {
+            self.position.lock().retry = Some(retry);
+        }
         if self.block.data.as_ref().is_some_and(|data| data.len() > MAX_LINE) {
             return Err(BodyError::Malformed("an event is too long"));
         }
@@ -357,6 +360,21 @@ mod tests {
         let polled =
             Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
         assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));
+    }
+
+    #[test]
+    fn an_incomplete_event_sets_the_reconnection_time_but_not_the_id() {
+        let body = Body::from(b"id: 7\nretry: 250\ndata: a\n".to_vec());
+        let read: fn(crate::json::Value<'_>) -> Option<String> =
+            <String as crate::json::Decode>::decode;
+        let mut events =
+            Events::read(body, Framing::json().plain(), (read, crate::json::Mode::Response));
+        let polled =
+            Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
+
+        assert!(matches!(polled, Poll::Ready(None)));
+        assert_eq!(events.retry_delay(), Some(Duration::from_millis(250)));
+        assert_eq!(events.last_event_id(), None);
     }
 
     #[test]

@@ -435,7 +435,8 @@ impl Parameter {
 
     /// Like [`has_pair_for`](Self::has_pair_for), but a map also takes all that `others` leave.
     pub(super) fn takes_as_property(&self, name: &str, others: &[Self]) -> bool {
-        let is_owned = || others.iter().any(|other| other.place == self.place && other.owns(name));
+        let claims = |other: &Self| other.owns(name) || other.has_pair_for(name);
+        let is_owned = || others.iter().any(|other| other.place == self.place && claims(other));
         self.exploded_properties()
             .is_some_and(|(_, rest)| self.kind.names(name) || rest.is_some() && !is_owned())
     }

@@ -186,3 +186,43 @@ fn the_style_cookie_neither_encodes_nor_decodes() {
         );
     }
 }
+
+#[test]
+fn a_separator_inside_a_value_is_escaped_or_rejected() {
+    let path = Parameter::path("c");
+    let reserved = Parameter { reserved: true, ..path };
+    let places = [path, reserved].into_iter().flat_map(|one| [one, one.label(), one.matrix()]);
+    let styles = places.chain([Parameter::header("c"), Parameter::query("c")]);
+    for style in styles.flat_map(|one| [one.flat(), one.exploded()]) {
+        let list = style.array(&Kind::Text);
+        let map = style.object(&[], Some(&Kind::Text));
+        for text in ["ab", "a.b", "a,b", "a;b", "a=b", "a&b"] {
+            for (parameter, json) in [
+                (list, format!(r#"["{text}","z"]"#)),
+                (map, format!(r#"{{"{text}":"z"}}"#)),
+                (map, format!(r#"{{"z":"{text}"}}"#)),
+            ] {
+                let tape = Tape::new(json.as_bytes()).unwrap();
+                let objection = super::unrepresentable::objection(&parameter, Value::root(&tape));
+                let survives = read(parameter, &written(parameter, &json)) == json;
+                assert_eq!(objection.is_none(), survives, "{parameter:?} {json}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_query_map_leaves_the_properties_of_a_neighboring_object() {
+    const PAGE: &[(&str, Kind)] = &[("size", Kind::Whole), ("sort", Kind::Array(&Kind::Text))];
+    let page = Parameter::query("page").object(PAGE, None);
+    let filter = Parameter::query("filter").object(&[], Some(&Kind::Text));
+    let pairs = of_query("size=20&sort=a&sort=b&owner=ada");
+
+    for (parameter, expected) in
+        [(page, r#"{"size":20,"sort":["a","b"]}"#), (filter, r#"{"owner":"ada"}"#)]
+    {
+        let mut json = String::new();
+        assert_eq!(push_pairs(&mut json, &parameter, &pairs, &[page, filter]), Ok(true));
+        assert_eq!(json, expected);
+    }
+}

@@ -45,22 +45,36 @@ fn list(kind: Kind, value: Value<'_>) -> Option<&'static str> {
 
 /// Whether a string contains the separator of its style, which cannot be escaped.
 fn divides(parameter: &Parameter, value: Value<'_>) -> bool {
-    let bare = parameter.place == Place::Header
-        || (parameter.reserved || parameter.is_verbatim) && !parameter.explode;
-    let separator = match parameter.style {
-        Style::Spaces => ' ',
-        Style::Pipes => '|',
-        _ if bare && !parameter.kind.is_scalar() => ',',
-        _ => return false,
-    };
+    let Some(separator) = unescaped_separator(parameter) else { return false };
+    // In a header, the first `=` of an exploded property ends its name.
+    let ends_early =
+        |name: &str| parameter.place == Place::Header && parameter.explode && name.contains('=');
     let holds = |value| scalar(value).is_some_and(|text| text.contains(separator));
     match value.kind() {
         JsonKind::Array => value.tape.elements(value.node).any(|item| holds(value.at(item))),
-        JsonKind::Object => {
-            members(value).iter().any(|(name, value)| name.contains(separator) || holds(*value))
-        }
+        JsonKind::Object => members(value)
+            .iter()
+            .any(|(name, value)| name.contains(separator) || ends_early(name) || holds(*value)),
         // a text that contains the separator would be read as a list
         _ => !parameter.kind.is_scalar() && holds(value),
+    }
+}
+
+/// The character between a parameter's items, unless percent-encoding escapes it inside an item.
+fn unescaped_separator(parameter: &Parameter) -> Option<char> {
+    let is_unescaped = match parameter.place {
+        Place::Header => true,
+        Place::Path => parameter.reserved,
+        _ => (parameter.reserved || parameter.is_verbatim) && !parameter.explode,
+    };
+    match parameter.style {
+        Style::Spaces => Some(' '),
+        Style::Pipes => Some('|'),
+        _ if parameter.kind.is_scalar() => None,
+        // `%2E` is equivalent to a dot (RFC 3986, 2.3), so servers and proxies may decode it early.
+        Style::Label if parameter.explode => Some('.'),
+        Style::Matrix if parameter.explode => is_unescaped.then_some(';'),
+        _ => is_unescaped.then_some(','),
     }
 }
 

@@ -115,3 +115,15 @@ pub mod release_b3994ddc {
 pub mod crates_b3994ddc {
     include!(concat!(env!("OUT_DIR"), "/crates_b3994ddc.rs"));
 }
+
+/// The code that the current generator writes for the build script of `73bfd134`.
+#[allow(rustdoc::all)]
+pub mod release_73bfd134 {
+    generated!(lockers, "73bfd134/lockers");
+}
+
+/// The crate that `73bfd134` generated.
+#[allow(rustdoc::all)]
+pub mod crates_73bfd134 {
+    include!(concat!(env!("OUT_DIR"), "/crates_73bfd134.rs"));
+}

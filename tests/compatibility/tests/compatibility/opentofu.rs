@@ -7,6 +7,7 @@
 mod absolute_paths;
 mod checkout_layout;
 mod table;
+mod unchanged_outputs;
 
 use counterpart_test_support::tofu::offline;
 use serde_json::Value;

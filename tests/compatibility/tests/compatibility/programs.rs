@@ -4,8 +4,9 @@ use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
 use counterpart_compatibility::{
-    crates_6d36906d, crates_29a69570, crates_50d1d47, crates_b3994ddc, release_6d36906d,
-    release_29a69570, release_50d1d47, release_58d03e5, release_b3994ddc, release_f3c8d93,
+    crates_6d36906d, crates_29a69570, crates_50d1d47, crates_73bfd134, crates_b3994ddc,
+    release_6d36906d, release_29a69570, release_50d1d47, release_58d03e5, release_73bfd134,
+    release_b3994ddc, release_f3c8d93,
 };
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
@@ -141,6 +142,9 @@ frozen_tests!(
     "b3994ddc/programs/bookings.rs",
     crates_b3994ddc::bookings
 );
+
+frozen_tests!(lockers, "73bfd134/programs/lockers.rs", release_73bfd134::lockers);
+frozen_tests!(lockers_on_released_crate, "73bfd134/programs/lockers.rs", crates_73bfd134::lockers);
 
 mod xtask {
     include!("../../fixtures/29a69570/programs/xtask.rs");

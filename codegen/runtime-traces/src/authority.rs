@@ -8,31 +8,22 @@ use reqwest::blocking::Client;
 
 use crate::settings::InvalidSettings;
 
-/// The default of `OTEL_EXPORTER_OTLP_TIMEOUT`.
-const TIMEOUT: Duration = Duration::from_secs(10);
-
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Authority {
     /// The variable that names the file.
     variable: &'static str,
     file: String,
-    /// The library only applies the timeout to a client of its own.
-    timeout: Duration,
 }
 
 impl Authority {
     pub(crate) fn read(variable: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
-        let timeouts = ["OTEL_EXPORTER_OTLP_TRACES_TIMEOUT", "OTEL_EXPORTER_OTLP_TIMEOUT"];
-        let timeout = timeouts.into_iter().find_map(|name| variable(name)?.parse::<u64>().ok());
-        let timeout = timeout.map_or(TIMEOUT, Duration::from_millis);
         let files = ["OTEL_EXPORTER_OTLP_TRACES_CERTIFICATE", "OTEL_EXPORTER_OTLP_CERTIFICATE"];
-        files
-            .into_iter()
-            .find_map(|name| Some(Self { variable: name, file: variable(name)?, timeout }))
+        files.into_iter().find_map(|name| Some(Self { variable: name, file: variable(name)? }))
     }
 
     /// A client that trusts the certificates in the file, in addition to those of the system.
-    pub(crate) fn client(&self) -> Result<Client, InvalidSettings> {
+    /// It needs the timeout because the library only applies that to its own client.
+    pub(crate) fn client(&self, timeout: Duration) -> Result<Client, InvalidSettings> {
         // The value is not repeated, since it may be the content of a file with a key instead of
         // its path.
         let invalid =
@@ -43,7 +34,7 @@ impl Authority {
             Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
         let certificates =
             certificates.ok_or_else(|| invalid("must contain certificates in PEM format"))?;
-        let builder = Client::builder().timeout(self.timeout).tls_certs_merge(certificates);
+        let builder = Client::builder().timeout(timeout).tls_certs_merge(certificates);
         // A blocking client cannot be built on a thread of a Tokio runtime.
         let built = std::thread::spawn(move || builder.build()).join();
         built

@@ -30,7 +30,7 @@ pub use self::propagator::traceparent;
 pub use self::settings::InvalidSettings;
 
 use opentelemetry::trace::TracerProvider;
-use opentelemetry_otlp::{SpanExporter, WithExportConfig, WithHttpConfig};
+use opentelemetry_otlp::{Protocol, SpanExporter, WithExportConfig, WithHttpConfig};
 use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::SdkTracerProvider;
 use tracing::subscriber::Interest;
@@ -41,7 +41,7 @@ use tracing_subscriber::layer::{Context, Filter};
 use tracing_subscriber::registry::LookupSpan;
 
 use self::propagator::TraceContext;
-use self::settings::Settings;
+use self::settings::{ServiceName, Settings, export_timeout};
 
 /// The export of this process. Dropping it sends the remaining spans, and waits up to five seconds
 /// for that.
@@ -53,8 +53,6 @@ impl Traces {
     /// Starts the export if the variables ask for it. `service` is the default of
     /// `OTEL_SERVICE_NAME`.
     pub fn from_env(service: &str) -> Result<Self, InvalidSettings> {
-        let variable =
-            |name: &str| std::env::var(name).ok().filter(|value| !value.trim().is_empty());
         match Settings::read(&variable)? {
             Some(settings) => Self::start(&settings, service),
             None => Ok(Self(None)),
@@ -68,15 +66,27 @@ impl Traces {
     }
 
     fn start(settings: &Settings, service: &str) -> Result<Self, InvalidSettings> {
-        let mut exporter = SpanExporter::builder().with_http().with_endpoint(&settings.url);
+        // The application installs its logger only after this call.
+        for warning in &settings.warnings {
+            eprintln!("warning: {warning}");
+        }
+
+        let timeout = export_timeout(&variable);
+        let mut exporter = SpanExporter::builder()
+            .with_http()
+            .with_protocol(Protocol::HttpBinary)
+            .with_endpoint(&settings.url)
+            .with_timeout(timeout);
         if let Some(authority) = &settings.authority {
-            exporter = exporter.with_http_client(authority.client()?);
+            exporter = exporter.with_http_client(authority.client(timeout)?);
         }
         let exporter = exporter.build().map_err(|error| InvalidSettings(error.to_string()))?;
-        let mut resource = Resource::builder();
-        if !settings.names_service {
-            resource = resource.with_service_name(service.to_owned());
-        }
+        let resource = match &settings.service_name {
+            // On its own, the library would prefer the attribute.
+            ServiceName::Variable(name) => Resource::builder().with_service_name(name.clone()),
+            ServiceName::Attribute => Resource::builder(),
+            ServiceName::Default => Resource::builder().with_service_name(service.to_owned()),
+        };
         let provider = SdkTracerProvider::builder()
             .with_batch_exporter(exporter)
             .with_resource(resource.build());
@@ -108,6 +118,11 @@ impl Drop for Traces {
         // The library logs its own failures, and nothing else can be done about them.
         let _ = self.0.as_ref().map(SdkTracerProvider::shutdown);
     }
+}
+
+/// Reads an environment variable. An empty one counts as unset.
+fn variable(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| !value.trim().is_empty())
 }
 
 /// Libraries whose spans and events describe their own connections, or can contain what was sent

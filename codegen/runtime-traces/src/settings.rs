@@ -3,10 +3,17 @@
 //! The library would export to `localhost` by default, and ignores values that it cannot use.
 
 use std::fmt;
+use std::time::Duration;
 
 use http::Uri;
 
 use crate::authority::Authority;
+
+/// The default of `OTEL_EXPORTER_OTLP_TIMEOUT`.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The substitute for an unlimited timeout, which the library can't express: one year.
+const NO_TIMEOUT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
 /// An error in the settings of the export. It omits URLs, because they can contain credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -16,8 +23,21 @@ pub struct InvalidSettings(pub(crate) String);
 pub(crate) struct Settings {
     /// With the path for traces.
     pub(crate) url: String,
-    pub(crate) names_service: bool,
+    pub(crate) service_name: ServiceName,
     pub(crate) authority: Option<Authority>,
+    /// Messages about variables that were ignored.
+    pub(crate) warnings: Vec<String>,
+}
+
+/// The source of the `service.name` attribute, in order of precedence.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum ServiceName {
+    /// The value of `OTEL_SERVICE_NAME`.
+    Variable(String),
+    /// `OTEL_RESOURCE_ATTRIBUTES`, which the library reads.
+    Attribute,
+    /// The name that the application passes.
+    Default,
 }
 
 impl Settings {
@@ -41,32 +61,59 @@ impl Settings {
             }
             (None, None) => return Ok(None),
         };
-        let protocol = variable("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL")
-            .or_else(|| variable("OTEL_EXPORTER_OTLP_PROTOCOL"));
-        if protocol.is_some_and(|protocol| protocol != "http/protobuf") {
-            let reason = "OTEL_EXPORTER_OTLP_PROTOCOL must be `http/protobuf`, which collectors \
-                          serve on port 4318";
-            return Err(InvalidSettings(reason.to_owned()));
-        }
+        let warnings = check_protocol(variable)?;
         let attributes = variable("OTEL_RESOURCE_ATTRIBUTES").unwrap_or_default();
         let is_attribute =
             attributes.split(',').any(|attribute| attribute.trim().starts_with("service.name="));
+        let service_name = match variable("OTEL_SERVICE_NAME") {
+            Some(name) => ServiceName::Variable(name),
+            None if is_attribute => ServiceName::Attribute,
+            None => ServiceName::Default,
+        };
         let uses_tls = url.to_ascii_lowercase().starts_with("https:");
         let authority = Authority::read(variable).filter(|_| uses_tls);
-        Ok(Some(Self {
-            url,
-            names_service: is_attribute || variable("OTEL_SERVICE_NAME").is_some(),
-            authority,
-        }))
+        Ok(Some(Self { url, service_name, authority, warnings }))
     }
 
     pub(crate) fn for_collector(collector: &str) -> Result<Self, InvalidSettings> {
         Ok(Self {
             url: checked("the collector", &traces_url(collector))?,
-            names_service: false,
+            service_name: ServiceName::Default,
             authority: None,
+            warnings: Vec::new(),
         })
     }
+}
+
+/// Reads the timeout for one export. The specification defines 0 as no limit.
+pub(crate) fn export_timeout(variable: &dyn Fn(&str) -> Option<String>) -> Duration {
+    let names = ["OTEL_EXPORTER_OTLP_TRACES_TIMEOUT", "OTEL_EXPORTER_OTLP_TIMEOUT"];
+    match names.into_iter().find_map(|name| variable(name)?.trim().parse().ok()) {
+        None => DEFAULT_TIMEOUT,
+        Some(0) => NO_TIMEOUT,
+        Some(milliseconds) => Duration::from_millis(milliseconds),
+    }
+}
+
+/// Rejects the OTLP protocols that this crate doesn't implement. Returns a warning for each
+/// unrecognized value, which the specification says to ignore.
+fn check_protocol(
+    variable: &dyn Fn(&str) -> Option<String>,
+) -> Result<Vec<String>, InvalidSettings> {
+    let mut warnings = Vec::new();
+    for name in ["OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "OTEL_EXPORTER_OTLP_PROTOCOL"] {
+        let Some(protocol) = variable(name) else { continue };
+        match protocol.trim().to_ascii_lowercase().as_str() {
+            "http/protobuf" => break,
+            "grpc" | "http/json" => {
+                return Err(InvalidSettings(format!(
+                    "{name} must be `http/protobuf`, which collectors serve on port 4318"
+                )));
+            }
+            _ => warnings.push(format!("ignoring {name}: {protocol:?} is not an OTLP protocol")),
+        }
+    }
+    Ok(warnings)
 }
 
 fn traces_url(collector: &str) -> String {
@@ -93,18 +140,55 @@ impl std::error::Error for InvalidSettings {}
 mod tests {
     use super::*;
 
-    fn url(variables: &str) -> String {
-        let variable = |name: &str| {
+    fn environment(variables: &str) -> impl Fn(&str) -> Option<String> {
+        move |name: &str| {
             let values = variables.split(' ').filter_map(|pair| pair.split_once('='));
             values
                 .filter(|(own, _)| name.ends_with(own))
                 .map(|(_, value)| value.to_owned())
                 .next_back()
-        };
-        match Settings::read(&variable) {
+        }
+    }
+
+    fn settings(variables: &str) -> Settings {
+        let variables = format!("OTLP_ENDPOINT=http://c {variables}");
+        Settings::read(&environment(&variables)).unwrap().unwrap()
+    }
+
+    fn url(variables: &str) -> String {
+        match Settings::read(&environment(variables)) {
             Ok(settings) => settings.map(|settings| settings.url).unwrap_or_default(),
             Err(error) => error.0,
         }
+    }
+
+    #[test]
+    fn the_service_name_variable_overrides_the_resource_attribute() {
+        let name = |variables| settings(variables).service_name;
+        assert_eq!(name(""), ServiceName::Default);
+        assert_eq!(name("ATTRIBUTES=service.name=a"), ServiceName::Attribute);
+        assert_eq!(
+            name("ATTRIBUTES=service.name=a SERVICE_NAME=b"),
+            ServiceName::Variable("b".into())
+        );
+    }
+
+    #[test]
+    fn an_unrecognized_protocol_is_ignored_with_a_warning() {
+        assert!(settings("OTLP_PROTOCOL=HTTP/Protobuf").warnings.is_empty());
+        assert!(settings("TRACES_PROTOCOL=http/protobuf OTLP_PROTOCOL=grpc").warnings.is_empty());
+        assert_eq!(
+            settings("OTLP_PROTOCOL=http").warnings,
+            [r#"ignoring OTEL_EXPORTER_OTLP_PROTOCOL: "http" is not an OTLP protocol"#]
+        );
+    }
+
+    #[test]
+    fn a_timeout_of_zero_is_unlimited() {
+        let timeout = |variables| export_timeout(&environment(variables));
+        assert_eq!(timeout("OTLP_TIMEOUT=soon"), DEFAULT_TIMEOUT);
+        assert_eq!(timeout("OTLP_TIMEOUT=0"), NO_TIMEOUT);
+        assert_eq!(timeout("OTLP_TIMEOUT=0 TRACES_TIMEOUT=250"), Duration::from_millis(250));
     }
 
     #[test]

@@ -37,6 +37,7 @@ mod safeguards;
 mod saved_plan;
 mod secrets;
 mod sensitive;
+mod stale;
 mod state;
 mod unchanged_outputs;
 mod versions;

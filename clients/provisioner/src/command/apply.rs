@@ -61,7 +61,17 @@ pub(super) async fn apply(
     let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
+    let stale = control.stale_resources(&outcomes).await?;
+    if !stale.is_empty() {
+        report["stale"] = json!(stale);
+    }
     output.show(&report, |_| text::outcomes(&outcomes))?;
+    for resource in &stale {
+        inform(&format!(
+            "warning: `{resource}` is stale, because this run changed an output that it uses; \
+             apply again to update it"
+        ));
+    }
     fail_if(
         outcomes.values().filter(|outcome| !outcome.is_success()).count(),
         outcomes.len(),

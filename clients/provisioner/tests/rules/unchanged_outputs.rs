@@ -155,3 +155,29 @@ async fn a_saved_plan_is_checked_by_the_rules_of_its_release() {
         assert_eq!(proposal.plan.changes.len(), count);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_resource_is_stale_if_an_output_changes_despite_the_plan() {
+    for (sizes, url, expected) in [
+        ([2, 1, 1], "pg://db", vec![]),
+        ([2, 1, 1], "pg://moved", vec!["test/app"]),
+        ([2, 2, 1], "pg://moved", vec![]),
+    ] {
+        let scene = resized(sizes).await;
+        scene.respond(move |request| {
+            respond(request, |change, result| {
+                if request.path == "/apply" && change["id"] == "db" {
+                    result["outputs"]["url"] = json!(url);
+                }
+            })
+        });
+        let control = scene.control().await;
+        let _lock = control.lock().await.unwrap();
+        let proposal = control.propose(&Scope::default()).await.unwrap();
+        let outcomes = control.execute(&proposal).await.unwrap();
+
+        let stale = control.stale_resources(&outcomes).await.unwrap();
+        let stale: Vec<String> = stale.iter().map(ToString::to_string).collect();
+        assert_eq!(stale, expected, "{sizes:?} {url}");
+    }
+}

@@ -80,3 +80,40 @@ fn a_renewed_commit_without_changes_does_not_stop_a_protected_resource() {
     assert!(scene.operate(&["upgrade-modules"]).0);
     scene.expect(&["apply"], 0, "drift: the module has changed");
 }
+
+#[test]
+fn apply_names_a_resource_whose_reference_changed_during_the_run() {
+    let Some(scene) = new_scene() else { return };
+    // A note that starts with `write` goes into a file, which the `computed` output reads.
+    let module = r#"
+variable "note" { type = string }
+resource "terraform_data" "note" {
+  triggers_replace = var.note
+  provisioner "local-exec" {
+    command = startswith(var.note, "write") ? "echo ${var.note} >FILE" : "true"
+  }
+}
+output "host" { value = "db.example.com" }
+output "computed" { value = startswith(var.note, "read") ? file("FILE") : "" }
+"#;
+    let file = scene.world.file("shared.txt").display().to_string();
+    scene.world.write("shared.txt", "");
+    scene.world.write("module/main.tf", &module.replace("FILE", &file));
+    let declare = |version: u32| {
+        scene.declare(&[
+            resource("writer", &json!({ "note": format!("write {version}") })),
+            resource(
+                "reader",
+                &json!({ "note": format!("read {version} ${{{{ writer.host }}}}") }),
+            ),
+            resource("user", &json!({ "note": "use ${{ reader.computed }}" })),
+        ]);
+    };
+    declare(1);
+    scene.expect(&["apply"], 0, "");
+
+    declare(2);
+    scene.expect(&["apply", "--yes"], 0, "warning: `test/user` is stale");
+    let text = scene.expect(&["apply", "--yes"], 0, "1 to update");
+    assert!(!text.contains("is stale"), "{text}");
+}

@@ -28,102 +28,103 @@ Examples:
   counterpart explain CP1001
 
 Exit codes:
-  0  done
-  1  the contract has errors, a change breaks callers, a server differs from it, or `--check` found outdated files
-  2  wrong usage, or a file that cannot be read or written";
+  0  success
+  1  invalid contract, breaking change, nonconforming server, or out-of-date files (`--check`)
+  2  usage error, or a file could not be read or written";
 
-/// Generate a Rust server and a typed client from an OpenAPI document or protos, or types from
-/// Kubernetes CRDs.
+/// Generate Rust servers and typed clients from OpenAPI or Protobuf, and types from Kubernetes
+/// CRDs.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart", version, after_help = EXAMPLES)]
 pub(crate) struct Arguments {
     #[command(subcommand)]
     pub(crate) command: Command,
-    /// When to colour the output.
+    /// When to use colored output.
     #[arg(long, global = true, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
     pub(crate) color: Color,
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Add a crate for a contract to your cargo project, or create a whole service for it.
+    /// Add a generated crate to your Cargo project, or scaffold a new service.
     Init(Init),
-    /// Generate the code again after a change of the contract.
+    /// Regenerate code after the contract changes.
     Generate(Generate),
-    /// Report problems of a contract, and whom the changes since its last published version break.
+    /// Validate a contract and report breaking changes since the last published version.
     #[command(aliases = ["lint", "validate"])]
     Check(Check),
-    /// Publish the present version of a contract, so that later changes of the API are noticed.
+    /// Save a local snapshot of the contract as the baseline for detecting API changes.
     Publish(Publish),
-    /// Compare two versions of a contract, and report whom each change breaks.
+    /// Compare two versions of a contract and report breaking changes and who they affect.
     Diff(Diff),
-    /// Serve an OpenAPI document with its examples or with generated values.
+    /// Run a mock server for an OpenAPI document, using its examples or generated data.
     Mock(Mock),
-    /// Check whether a running server keeps to an OpenAPI document.
+    /// Test a running server against an OpenAPI document.
     Conform(Conform),
-    /// List the declared errors that no test provokes.
+    /// List declared errors that your tests never trigger.
     Coverage(Coverage),
     /// Create a provider, plugin or provisioner from a template.
     New(New),
     /// Explain a diagnostic code, or list all codes.
     Explain {
-        /// For example `CP0001`.
+        /// The code to explain, such as `CP0001`.
         code: Option<String>,
     },
-    /// Print a completion script for a shell.
+    /// Generate a shell completion script.
     Completions { shell: clap_complete::Shell },
 }
 
 const INIT_HELP: &str = "\
 Examples:
   counterpart init openapi.yaml                 a server and a client
-  counterpart init openapi.yaml --only client   a tolerant client of another party's API
-  counterpart init openapi.yaml --sdk           a client that can be published
-  counterpart init billing.yaml --name billing  a second contract, in the folder `billing`
-  counterpart init a.proto b.proto -I protos    gRPC; also from a folder or a descriptor set
+  counterpart init openapi.yaml --only client   a tolerant client for a third-party API
+  counterpart init openapi.yaml --sdk           a publishable client crate
+  counterpart init billing.yaml --name billing  a second contract, in the `billing` directory
+  counterpart init a.proto b.proto -I protos    gRPC (a directory or descriptor set also works)
   counterpart init crds                         types for kube-rs
 
-In a cargo project, it generates the crate `api` and adds it to `Cargo.toml`.
+In a Cargo project, `init` generates the `api` crate and adds it to `Cargo.toml`.
 
-In a folder without a project, it creates a service that compiles and runs:
+In a directory with no project, it scaffolds a service that's ready to run:
   api/              the generated crate
-  contract/         a copy of the contract, unless that is in the same git repository or workspace
-  overlays/         the same for its overlays
-  src/handlers*     a handler for each operation or method, to fill in
+  contract/         a copy of the contract, unless it's in the same git repository or workspace
+  overlays/         copies of its overlays, with the same exception
+  src/handlers*     a handler stub for each operation or method
   src/              the server, with health checks and graceful shutdown
-  examples/, tests/ a client for HTTP, and tests without a network
-  Dockerfile        an image
-  .github/          checks for each change, with this release of `counterpart`
-`examples/` and `tests/calls.rs` are omitted with `--only server`, if the contract has published
-versions, and if `init` finds no call to write. A gRPC service also gets a test of its health check.
+  examples/, tests/ an example HTTP client, and in-process tests
+  Dockerfile        a container image build
+  .github/          a CI workflow that uses this release of `counterpart`
+`examples/` and `tests/calls.rs` are omitted if you pass `--only server`, the contract has published
+versions, or `init` can't find a suitable call. A gRPC service also gets a health check test.
 
-Where there is nothing to serve, the folder gets less:
-  - With `--only client`, `main` makes a first call, if an operation reads without inputs.
-  - For CRDs, and for protos with no service or with strict ones, `main` is empty.
-  - With `--sdk` or `--only types`, the folder itself becomes the crate.
+If there's nothing to serve, you get a smaller project:
+  - With `--only client`, `main` makes an example call if there's a read-only operation that needs
+    no input.
+  - For CRDs, and for protos with strict services or none at all, `main` is empty.
+  - With `--sdk` or `--only types`, the directory itself becomes the crate.
 
-No file is replaced, and nothing is changed if the command fails.";
+`init` never overwrites a file, and changes nothing if it fails.";
 
 /// Arguments of `counterpart init`.
 #[derive(Debug, Args)]
 #[command(
     after_help = INIT_HELP,
     mut_arg("documents", |documents| documents.required(true).value_name("CONTRACT").help(
-        "An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor \
-         set; or files or folders with CustomResourceDefinitions"
+        "An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a proto directory or a descriptor \
+         set; or CRD files or directories"
     )),
     mut_arg("output", |output| output.help(
-        "Folder of the generated crate [default: `api`, or the value of `--name`]"
+        "Directory for the generated crate [default: `api`, or the value of `--name`]"
     )),
     mut_arg("interface", |interface| interface.hide(true)),
 )]
 pub(crate) struct Init {
     #[command(flatten)]
     pub(crate) options: CrateOptions,
-    /// Write nothing; list the files that would be created or changed.
+    /// List the files that would be created or changed, without writing anything.
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Format of diagnostics.
+    /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }
@@ -133,44 +134,44 @@ Examples:
   counterpart new my-postgres --template provisioner
   counterpart new my-cloud --template plugin
 
-For a service, run `counterpart init CONTRACT` in an empty folder.";
+To create a service, run `counterpart init CONTRACT` in an empty directory.";
 
 /// Arguments of `counterpart new`.
 #[derive(Debug, Args)]
 #[command(after_help = NEW_HELP)]
 pub(crate) struct New {
-    /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
+    /// Project directory, also used as the package name. Must not already contain a Rust package.
     pub(crate) folder: PathBuf,
-    /// Without `--template`, create a service with an earlier interface for this OpenAPI 3 or
-    /// Swagger 2.0 document, or for a `.proto` file, a folder of them or a descriptor set. Can be
+    /// Instead of using `--template`, create a service with an earlier interface from an OpenAPI 3
+    /// or Swagger 2.0 document, a `.proto` file, a proto directory or a descriptor set. Can be
     /// repeated for protos [default: a small OpenAPI example]
     #[arg(long, value_name = "DOCUMENT", hide_short_help = true)]
     pub(crate) from: Vec<PathBuf>,
-    /// Folder in which the imports of protos are looked up. Can be repeated.
+    /// Directory to search for proto imports. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER", requires = "from", hide_short_help = true)]
     pub(crate) include: Vec<PathBuf>,
-    /// The kind of project.
+    /// The kind of project to create.
     #[arg(long, value_name = "KIND", value_parser = template::parser(), conflicts_with = "from")]
     pub(crate) template: Option<&'static Template>,
-    /// Source of the dependency `counterpart`, as for `counterpart init`.
+    /// Where to get the `counterpart` dependency. See `counterpart init --help`.
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
-    /// Format of diagnostics.
+    /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }
 
 const GENERATE_EXAMPLES: &str = "\
 Examples:
-  counterpart generate                all crates of the project; in the folder of one, only that
-  counterpart generate --handlers     the same, and add the handlers that your code lacks
-  counterpart generate --check        in CI: fail if a crate is outdated
-  counterpart generate --output api   one crate
-  counterpart generate --workspace    all crates, from any folder of the workspace
+  counterpart generate                all generated crates in the project, or just the one you're in
+  counterpart generate --handlers     also add stubs for missing handlers
+  counterpart generate --check        in CI: fail if a crate is out of date
+  counterpart generate --output api   a single crate
+  counterpart generate --workspace    all crates, from anywhere in the workspace
 
-The options of a crate are in its `counterpart.toml`. Edit that file to change them.
+To change a crate's options, edit its `counterpart.toml`.
 
-`counterpart init` creates a crate.";
+To create a crate, use `counterpart init`.";
 
 /// The arguments of `generate` that describe a single crate.
 const FOR_ONE_CRATE: [&str; 16] = [
@@ -198,7 +199,7 @@ fn set_apart(argument: Arg) -> Arg {
     if id == "output" || !FOR_ONE_CRATE.contains(&id) {
         return argument;
     }
-    let heading = "Options for one run, or for a new crate with an earlier interface";
+    let heading = "Options for a single run, or for a new crate with an earlier interface";
     argument.hide_short_help(true).help_heading(heading)
 }
 
@@ -208,37 +209,39 @@ fn set_apart(argument: Arg) -> Arg {
 pub(crate) struct Generate {
     #[command(flatten)]
     pub(crate) options: CrateOptions,
-    /// Add the handlers that your code lacks, as `async fn` to fill in. They are printed if it has
-    /// none yet, and with `--dry-run`.
+    /// Add an `async fn` stub for each missing handler. With `--dry-run`, or if the project has no
+    /// handlers yet, print the stubs instead.
     ///
-    /// The handler of a new operation goes to the end of each `impl` of its trait, also in tests. A
-    /// new trait, such as for a new tag, goes to a new file in `src/handlers/` of a service from
-    /// `init`, and in another project to the end of a file with other handlers. For a project
-    /// without any handler, the printed code has a type `App` to begin with. The code for an `impl`
-    /// whose closing brace is not on a line of its own is printed too.
+    /// A new operation's handler is appended to every `impl` of its trait, including those in
+    /// tests. If the trait itself is new (for a new tag, say), its `impl` goes in a new file under
+    /// `src/handlers/` in a service created by `init`. In other projects, it's appended to a file
+    /// that already contains handlers. If there are no handlers yet, the printed code includes an
+    /// `App` type to start from. Stubs are also printed instead of inserted when an `impl`'s
+    /// closing brace isn't on its own line.
     ///
-    /// The command only inserts text, and parses the result before it writes a file. It leaves
-    /// alone a file with a syntax error, and an `impl` that calls a macro.
+    /// This only ever inserts text, and the result is parsed before it's written. Files with syntax
+    /// errors and `impl` blocks that invoke a macro are left untouched.
     #[arg(long, conflicts_with = "check")]
     pub(crate) handlers: bool,
-    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options
-    /// of that file.
+    /// Regenerate every crate in the Cargo workspace that has a `counterpart.toml`, using the
+    /// options in that file.
     ///
-    /// The search skips hidden folders, build output, symbolic links, other git repositories, what
-    /// git ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`.
+    /// The search skips hidden directories, build output, symlinks, other git repositories,
+    /// git-ignored paths, and directories listed under `exclude` in
+    /// `[workspace.metadata.counterpart]`.
     ///
-    /// A crate without the key `runtime` keeps the folder or git revision of the runtime that its
-    /// `Cargo.toml` has. That way, members of a team with different installations do not keep
-    /// changing the manifest. Only a plain version is replaced, with that of the generator.
+    /// If a crate doesn't set `runtime`, it keeps the runtime path or git revision already in its
+    /// `Cargo.toml`, so teammates with different installations don't keep rewriting the manifest.
+    /// Only a plain version is updated to match the generator.
     #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
     pub(crate) workspace: bool,
-    /// Write nothing; list outdated files, and fail if there are any.
+    /// List out-of-date files and fail if there are any, without writing anything.
     #[arg(long, conflicts_with = "dry_run")]
     pub(crate) check: bool,
-    /// Write nothing; list the files that would be written or removed.
+    /// List the files that would be written or removed, without changing anything.
     #[arg(long)]
     pub(crate) dry_run: bool,
-    /// Format of diagnostics.
+    /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }
@@ -248,60 +251,61 @@ pub(crate) struct Generate {
 pub(crate) struct CrateOptions {
     #[command(flatten)]
     pub(crate) input: Input,
-    /// Folder of the generated crate [default: the current folder, if it has a `counterpart.toml`]
+    /// Directory for the generated crate [default: the current directory, if it contains a
+    /// `counterpart.toml`]
     #[arg(short, long, value_name = "FOLDER")]
     pub(crate) output: Option<PathBuf>,
-    /// Name of the crate and the contract [default: the folder's name]
+    /// Name of the crate and the contract [default: the directory name]
     #[arg(long)]
     pub(crate) name: Option<String>,
-    /// Generate an SDK: a tolerant client with a README and a module for your own
-    /// code, in a crate that can be published. Its metadata is `[package]` in `counterpart.toml`.
+    /// Generate an SDK: a publishable crate with a tolerant client, a README and a module for your
+    /// own code. Set its metadata under `[package]` in `counterpart.toml`.
     ///
-    /// The users of an SDK can turn its tolerance off with `with_tolerance`.
+    /// SDK users can turn tolerance off by calling `with_tolerance`.
     #[arg(long)]
     pub(crate) sdk: bool,
-    /// Generate only the client, only the server, or only the types of a file of schemas that
-    /// contracts share.
+    /// Generate only the client, only the server, or only the types (for a schema file shared
+    /// between contracts).
     #[arg(long, value_parser = flag_values::sides(), value_name = "SIDE")]
     pub(crate) only: Option<Side>,
-    /// Interface of the client [default: counterpart]
+    /// Client API style [default: counterpart]
     #[arg(long, value_parser = flag_values::clients(), value_name = "INTERFACE", conflicts_with = "only")]
     pub(crate) client: Option<ClientInterface>,
-    /// Values that an enumeration of the document does not list [default: closed; open with
+    /// How to handle enum values that the document doesn't list [default: closed; open with
     /// `--tolerant`]
     #[arg(long, value_parser = flag_values::enum_kinds(), value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
-    /// Make the client accept responses that break formats and constraints of the document. The
+    /// Make the client accept responses that violate the document's formats and constraints. The
     /// server stays strict.
     #[arg(long)]
     pub(crate) tolerant: bool,
-    /// Generate only the operations with this tag, and the types that they use. Can be repeated.
+    /// Generate only the operations with this tag and the types they use. Can be repeated.
     #[arg(long)]
     pub(crate) tag: Vec<String>,
-    /// Generate only the operation with this `operationId` or method name. Can be repeated, and
+    /// Generate only the operation with this `operationId` or method name. Can be repeated or
     /// combined with `--tag`.
     #[arg(long, value_name = "NAME")]
     pub(crate) operation: Vec<String>,
-    /// Take the types of a package of protos from another crate:
-    /// `google.type=::google_types::r#type`. Can be repeated.
+    /// Use another crate's types for a proto package, as in `google.type=::google_types::r#type`.
+    /// Can be repeated.
     #[arg(long, value_name = "PACKAGE=PATH")]
     pub(crate) extern_package: Vec<ExternPackage>,
-    /// The crate of an extern package, a type or a derive, with a version, a git repository or a
-    /// folder: `google-types=0.3`. Can be repeated.
+    /// Depend on the crate that provides an extern package, custom type or derive, as in
+    /// `google-types=0.3`. The source is a version, git URL or path. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: that in `counterpart.toml`; for a new crate
-    /// v2, for protos v1, and with `--sdk` v3]
+    /// Codegen edition, which determines the shapes and names of generated code [default: from
+    /// `counterpart.toml`; a new crate gets v2, or v1 for protos, or v3 with `--sdk`]
     #[arg(long, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
-    /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a
-    /// version (`0.1`), a git repository (`https://…`, or `https://…#REVISION`), or the folder of
-    /// that crate [default: the source that this command was installed from]
+    /// Where to get the `counterpart`, `counterpart-grpc` and `counterpart-kube` dependencies: a
+    /// version (`0.1`), a git URL (`https://…` or `https://…#REVISION`), or the path to the
+    /// `counterpart` crate [default: the source this CLI was installed from]
     ///
-    /// A copy of the program, such as one from an archive, may not know its source. It then writes
-    /// its version, and warns that crates.io may not have it. A version that you name is taken as
-    /// your choice of a registry, so there is no warning that crates.io may lack it. You are warned
-    /// once `Cargo.lock` names an earlier version than that of the generator.
+    /// A copied binary, such as one from an archive, may not know its source. In that case it uses
+    /// its own version and warns that this may not be on crates.io. If you pass a version
+    /// explicitly, it assumes your registry has it and skips that warning. You still get a warning
+    /// if the version in `Cargo.lock` is older than the generator.
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
 }
@@ -309,16 +313,16 @@ pub(crate) struct CrateOptions {
 /// The contract of `init`, `generate`, `check` and `publish`.
 #[derive(Debug, Clone, Default, PartialEq, Args)]
 pub(crate) struct Input {
-    /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor set;
-    /// or files or folders with CustomResourceDefinitions [default: those in `counterpart.toml`]
+    /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a proto directory or a descriptor set;
+    /// or CRD files or directories [default: from `counterpart.toml`]
     #[arg(value_name = "DOCUMENT")]
     pub(crate) documents: Vec<PathBuf>,
-    /// Folder in which the imports of protos are looked up. Can be repeated [default: the folder of
-    /// the proto, and those above it]
+    /// Directory to search for proto imports. Can be repeated [default: the proto's directory and
+    /// its ancestors]
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     pub(crate) include: Vec<PathBuf>,
-    /// Change the OpenAPI document with a file in the format OpenAPI Overlay, without editing it.
-    /// Can be repeated.
+    /// Apply an OpenAPI Overlay file to the document, leaving the original unchanged. Can be
+    /// repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
 }
@@ -331,76 +335,78 @@ impl Input {
 
 const CHECK_HELP: &str = "\
 Examples:
-  counterpart check                               all contracts of the project
+  counterpart check                               every contract in the project
   counterpart check openapi.yaml
-  counterpart check main:openapi.yaml             in a git revision
+  counterpart check main:openapi.yaml             from a git revision
   counterpart check https://example.com/api.json
-  counterpart check -                             from the standard input";
+  counterpart check -                             from stdin";
 
 #[derive(Debug, Args)]
 #[command(after_help = CHECK_HELP)]
 pub(crate) struct Check {
     #[command(flatten)]
     pub(crate) input: Input,
-    /// Also fail for warnings, skipped parts and unsupported features.
+    /// Also fail on warnings, skipped parts and unsupported features.
     #[arg(long)]
     pub(crate) fail_on_warnings: bool,
-    /// Do not report the warnings and unsupported features with this code, such as `CP2901`. Can be
-    /// repeated.
+    /// Suppress warnings and unsupported-feature diagnostics with this code, such as `CP2901`. Can
+    /// be repeated.
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
     pub(crate) accept: Vec<String>,
-    /// Format of diagnostics.
+    /// Output format for diagnostics.
     ///
-    /// An object in JSON has `code`, `severity`, `message`, `file`, `line`, `column`, `end_line`,
-    /// `end_column`, `labels`, `notes` and `help`.
+    /// Each JSON object contains `code`, `severity`, `message`, `file`, `line`, `column`,
+    /// `end_line`, `end_column`, `labels`, `notes` and `help`.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }
 
-const PUBLISH_HELP: &str =
-    "\
-The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It \
-never changes: later changes of the document need a new version. A document with another name than `openapi`, such as \
-`orders.yaml`, uses `published/orders/`.
+const PUBLISH_HELP: &str = "\
+The document is copied to `published/VERSION.yaml` next to the original, where VERSION is its
+`info.version`. Commit this snapshot. It's immutable, so later edits need a new version.
+A document that isn't named `openapi` gets a subdirectory: `orders.yaml` uses `published/orders/`.
 
-Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their \
-version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.
+Protos are copied along with their imports and declarations: `shop.proto` or a `shop` directory goes
+to `published/shop/VERSION/`. Set the version with `version = \"1.0.0\"` in `shop.counterpart.toml`.
+CRDs are copied the same way.
 
-Several inputs use the place of the first one, and find it later in any order. A folder that is the root of a repository or a \
-crate has `published/1.0.0/` inside it. If you rename an input, move its versions too. A version of protos has `.proto` files, \
-so exclude it in `buf.yaml` if it is inside a module.
+With multiple inputs, the first one determines where snapshots go. After that, you can list them in
+any order. If the input is a repository or crate root, `published/1.0.0/` is created inside it.
+If you rename an input, move its snapshots too. Proto snapshots contain `.proto` files, so exclude
+them in `buf.yaml` if they're inside a module.
 
-From then on, trait implementations and clients name the version that they were written for. After a change that concerns \
-them, the compiler rejects the old version and lists the changes.
+Once you've published, trait implementations and clients declare which version they were written
+for. When a change affects them, the compiler rejects the old version and lists what changed.
 
-A warning is given if the version takes a smaller step than the changes need, or is lower than a published one.";
+You get a warning if the version bump is too small for the changes, or if the version is lower than
+one that's already published.";
 
 #[derive(Debug, Args)]
 #[command(after_help = PUBLISH_HELP)]
 pub(crate) struct Publish {
     #[command(flatten)]
     pub(crate) input: Input,
-    /// Version of CustomResourceDefinitions [default: their label `app.kubernetes.io/version`]
+    /// Version to publish CRDs under [default: their `app.kubernetes.io/version` label]
     #[arg(long)]
     pub(crate) version: Option<String>,
-    /// Format of diagnostics.
+    /// Output format for diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Format {
-    /// For people, with excerpts of the document, on the error stream
+    /// Human-readable text with source snippets, on stderr
     Text,
-    /// For editors and scripts, one JSON object per line, on the standard output
+    /// One JSON object per line on stdout, for editors and scripts
     Json,
-    /// For GitHub Actions, annotations on the standard output
+    /// GitHub Actions annotations, on stdout
     Github,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Color {
-    /// In terminals that support it
+    /// If the terminal supports it
     Auto,
     Always,
     Never,

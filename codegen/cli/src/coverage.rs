@@ -16,55 +16,55 @@ use crate::temporary::temporary_folder;
 
 const EXAMPLES: &str = "\
 Examples:
-  counterpart coverage -- cargo test                    each crate of the workspace with a server
-  counterpart coverage openapi.yaml -- cargo test       a document that a build script reads
+  counterpart coverage -- cargo test                    every workspace crate that has a server
+  counterpart coverage openapi.yaml -- cargo test       a document used by a build script
   counterpart coverage --exempt exempt.txt -- cargo nextest run
 
 Exit codes:
-  0  each declared error was provoked, or is exempt
-  1  an error is missing
-  2  wrong usage, the tests failed, or no server has run";
+  0  every declared error was triggered or is exempt
+  1  a declared error was never triggered
+  2  usage error, the tests failed, or no server ran";
 
 /// Arguments of `counterpart coverage`.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Coverage {
-    /// OpenAPI documents, protos or folders of protos, each of which is one contract. NAME is the
-    /// name that a build script gives it [default: the contracts of each `counterpart.toml` in the
-    /// workspace]
+    /// OpenAPI documents, protos or proto directories, each treated as a separate contract. NAME is
+    /// the contract's name in your build script [default: the contracts from every
+    /// `counterpart.toml` in the workspace]
     #[arg(value_name = "[NAME=]DOCUMENT")]
     documents: Vec<String>,
-    /// Folder in which the imports of protos are looked up. Can be repeated.
+    /// Directory to search for proto imports. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER", requires = "documents")]
     include: Vec<PathBuf>,
-    /// Overlay that a build script applies to the OpenAPI documents. Can be repeated.
+    /// Overlay that your build script applies to the OpenAPI documents. Can be repeated.
     #[arg(long, value_name = "FILE", requires = "documents")]
     overlay: Vec<PathBuf>,
-    /// File with the errors that cannot be provoked, one on each line, such as `api Divide 500` or
+    /// File listing errors that can't be triggered, one per line, such as `api Divide 500` or
     /// `api * 500`.
     #[arg(long, value_name = "FILE")]
     exempt: Option<PathBuf>,
-    /// Count only the handlers in this crate, module or type. Can be repeated [default: all but
-    /// test doubles]
+    /// Count only the handlers in this crate, module or type. Can be repeated [default: everything
+    /// except test doubles]
     #[arg(long, value_name = "PATH")]
     handlers: Vec<String>,
-    /// Read the records of tests that have already run [default: the folder that
-    /// `COUNTERPART_COVERAGE` names]
+    /// Read coverage records from an earlier test run [default: the directory set in
+    /// `COUNTERPART_COVERAGE`]
     #[arg(long, value_name = "FOLDER", conflicts_with = "tests")]
     records: Option<PathBuf>,
-    /// Format of the report.
+    /// Report format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// The command that runs the tests. Its output goes to the error stream.
+    /// The test command to run. Its output is redirected to stderr.
     #[arg(last = true, value_name = "COMMAND")]
     tests: Vec<OsString>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// The missing errors, and a summary of each contract
+    /// Uncovered errors, plus a summary for each contract
     Text,
-    /// One object with the state of every error
+    /// A single JSON object with every error's coverage status
     Json,
 }
 

@@ -20,12 +20,12 @@ pub(crate) fn sides() -> impl TypedValueParser<Value = Side> {
 pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {
     one_of(vec![
         (
-            PossibleValue::new("closed").help("Clients reject responses with other values"),
+            PossibleValue::new("closed").help("Clients reject responses with unknown values"),
             EnumKind::Closed,
         ),
         (
             PossibleValue::new("open")
-                .help("Clients keep other values, in a variant `Unrecognized`"),
+                .help("Clients keep unknown values in an `Unrecognized` variant"),
             EnumKind::Open,
         ),
     ])
@@ -35,26 +35,26 @@ pub(crate) fn interfaces() -> impl TypedValueParser<Value = InterfaceName> {
     one_of(vec![
         (
             PossibleValue::new("legacy").help(
-                "For programs of the first release, whose handlers return their error enum \
-                 without `Failure`",
+                "For code written against the first release, where handlers return their error \
+                 enum without `Failure`",
             ),
             InterfaceName::Legacy,
         ),
         (PossibleValue::new("v1").help("Handlers return `Failure`"), InterfaceName::V1),
         (
             PossibleValue::new("v2").help(
-                "For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of \
-                 CustomResourceDefinitions lose nothing",
+                "Adds webhooks, scope checks, more traits and simpler types for OpenAPI, and \
+                 lossless types for CRDs",
             ),
             InterfaceName::V2,
         ),
         (
             PossibleValue::new("v3")
-                .help("Open unions, typed events and plainer types; the default of `--sdk`"),
+                .help("Adds open unions, typed events and plainer types (default for `--sdk`)"),
             InterfaceName::V3,
         ),
         (
-            PossibleValue::new("v4").help("The interface for new servers and clients"),
+            PossibleValue::new("v4").help("Recommended for new servers and clients"),
             InterfaceName::V4,
         ),
     ])
@@ -64,19 +64,19 @@ pub(crate) fn clients() -> impl TypedValueParser<Value = ClientInterface> {
     one_of(vec![
         (
             PossibleValue::new("counterpart")
-                .help("Counterpart's own, which lists the errors of each operation"),
+                .help("Counterpart's native client, with typed errors for each operation"),
             ClientInterface::Counterpart,
         ),
         (
             PossibleValue::new("progenitor").help(
-                "The client that progenitor would generate, for existing call sites; without a \
-                 server",
+                "The client that progenitor would generate, for existing call sites. No server \
+                 is generated",
             ),
             ClientInterface::Progenitor,
         ),
         (
             PossibleValue::new("progenitor-builder")
-                .help("The same with progenitor's `interface = Builder`"),
+                .help("Like `progenitor`, with its `interface = Builder` setting"),
             ClientInterface::ProgenitorBuilder,
         ),
     ])

@@ -29,11 +29,12 @@ fn the_page_of_commands_has_the_help_of_each() {
     let mut root = Arguments::command().disable_help_subcommand(true);
     root.build();
 
-    let mut page = "This page has the text of `counterpart COMMAND --help`.\n\
-                    It omits the options of `init` that `generate` and `new` also take.\n\
-                    Every command also takes `--color auto`, `always` or `never`.\n\n"
+    let mut page = "This page reproduces the output of `counterpart COMMAND --help`.\n\
+                    Most options that `generate` and `new` share with `init` are listed only \
+                    under `init`.\n\
+                    Every command also accepts `--color auto`, `always` or `never`.\n\n"
         .to_owned();
-    page += "| command | purpose |\n|---|---|\n";
+    page += "| Command | Description |\n|---|---|\n";
     for command in root.get_subcommands() {
         let name = command.get_name();
         page +=
@@ -46,13 +47,14 @@ fn the_page_of_commands_has_the_help_of_each() {
 
 #[test]
 fn the_page_of_diagnostics_explains_each_code() {
-    let mut page = "Each problem of a contract has a code, such as `CP1001`.\n\
-                    `counterpart explain CP1001` prints the same text as this page.\n\
-                    [Checking a contract](../check.md) says which problems fail a command.\n\n"
+    let mut page = "Every error and warning about a contract has a code, such as `CP1001`.\n\
+                    Run `counterpart explain CP1001` to read its explanation in the terminal.\n\
+                    See [Validating a contract](../check.md) for which diagnostics make a \
+                    command fail.\n\n"
         .to_owned();
     for (subject, stage) in SUBJECTS.iter().zip(STAGES) {
         let anchor = subject.to_lowercase().replace('`', "").replace(' ', "-");
-        page += &format!("- [{subject}](#{anchor}), from number {}\n", stage.numbers.start());
+        page += &format!("- [{subject}](#{anchor}), starting at {}\n", stage.numbers.start());
     }
     for (subject, stage) in SUBJECTS.iter().zip(STAGES) {
         page += &format!("\n## {subject}\n");

@@ -38,7 +38,7 @@ pub(crate) struct Template {
 const ALL: &[Template] = &[
     Template {
         name: "provider",
-        about: "A provider for a hub, with a Kubernetes API, a controller, a page and MCP tools",
+        about: "A hub provider with a Kubernetes API, a controller, a web page and MCP tools",
         files: &[
             (".dockerignore", "/.git\n/kubeconfig\n/target\n"),
             (".gitignore", "/target\n/kubeconfig\n"),
@@ -84,7 +84,7 @@ const ALL: &[Template] = &[
     },
     Template {
         name: "plugin",
-        about: "A provider plugin, which creates and operates stacks in one cloud",
+        about: "A provider plugin that creates and manages stacks in one cloud",
         files: &[
             (".gitignore", "/target\n/pages\n/.counterpart\n/cosign.key\n"),
             (".github/workflows/ci.yml", include_str!("../../templates/plugin/ci.yml")),
@@ -102,7 +102,7 @@ const ALL: &[Template] = &[
     },
     Template {
         name: "provisioner",
-        about: "A provisioner, which creates resources such as databases for a control plane",
+        about: "A provisioner that creates resources such as databases for a control plane",
         files: &[
             (".gitignore", "/target\n/data\n/provisioner.db*\n"),
             (".github/workflows/ci.yml", include_str!("../../templates/provisioner/ci.yml")),

@@ -24,10 +24,9 @@ pub(crate) fn as_comments(suggestions: &[PageSuggestion]) -> String {
     if suggestions.is_empty() {
         return String::new();
     }
-    let mut text =
-        "\n# These operations look paged. Compare each rule with the API's documentation, and\n\
-                    # remove the first `# ` of its lines; their calls then have `.items()`.\n"
-            .to_owned();
+    let mut text = "\n# These operations look paginated. Check each rule against the API docs,\n\
+                    # then uncomment it (remove the first `# `) to enable `.items()`.\n"
+        .to_owned();
     for suggestion in suggestions {
         text.push('\n');
         table(suggestion).lines().for_each(|line| text += &format!("# {line}\n"));

@@ -6,19 +6,19 @@ use super::Service;
 
 /// The comment on the allocator in an HTTP service. `docs/measurements.md` has the figures.
 pub(super) const HTTP_COMMENT: &str = "\
-/// The allocator. Compared with that of glibc, a large request takes a third fewer instructions.
-/// It needs a C compiler, and about 7 MB more memory under steady load.";
+/// With mimalloc, a large request takes a third fewer instructions than with glibc's allocator.
+/// It requires a C compiler and uses about 7 MB more memory under sustained load.";
 
 /// The comment on the allocator in a gRPC service.
 pub(super) const GRPC_COMMENT: &str = "\
-/// The allocator. Compared with that of glibc, it saves 4 to 12 % of the CPU time in a benchmark of
-/// client and server. It needs a C compiler, and about 13 MB more memory.";
+/// In a client and server benchmark, mimalloc uses 4 to 12% less CPU time than glibc's allocator.
+/// It requires a C compiler and uses about 13 MB more memory.";
 
 const CRATE: &str = "mimalloc";
 
 /// The lines that follow either comment.
 const ITEM: &str = "\
-/// To do without it, delete this comment and the two lines below, and run `cargo remove mimalloc`.
+/// To opt out, delete this comment and the two lines below, then run `cargo remove mimalloc`.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;";
 

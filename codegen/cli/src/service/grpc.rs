@@ -29,21 +29,21 @@ const NAMES: &str = "\"shop.v1.Shop\"";
 const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
 const BUILDER: &str = "grpc::server()";
 const DEPENDENCY: &str = "my-service-api = { path = \"api\" }";
-const VARIABLES: &str = "| variable | meaning | default |";
+const VARIABLES: &str = "| Variable | Description | Default |";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
 
 /// The lines of the Dockerfile in place of [`PORT`].
 const IMAGE_SETTINGS: &str = "\
-# A load balancer still sends calls for a moment after SIGTERM.
+# Load balancers keep sending calls for a short time after SIGTERM.
 ENV SHUTDOWN_DELAY_SECONDS=5
 ENV ADDRESS=0.0.0.0:50051
 EXPOSE 50051";
 
 /// A part of the README, before its [`VARIABLES`].
 const ABOUT_REST: &str = "\
-The same port serves gRPC, gRPC-Web, and REST at the routes of `google.api.http`.
+The same port serves gRPC, gRPC-Web, and the REST routes declared with `google.api.http`.
 `openapi.json` in the generated crate describes these routes.
 
 ";

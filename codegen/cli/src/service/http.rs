@@ -13,9 +13,9 @@ const CALL: &str = "list_entries()";
 
 /// The lines of the templates that are about the client.
 const FOR_CLIENT: [&str; 2] = [
-    "# For the example. To call `https://` URLs, use the feature `reqwest`, which also compiles a \
+    "# Used by the example. For `https://` URLs, use the `reqwest` feature, which adds a \
      TLS library.\nmy-service-api = { path = \"api\", features = [\"reqwest-no-tls\"] }\n",
-    "cargo run --example client       # calls it\n",
+    "cargo run --example client       # calls the running server\n",
 ];
 
 /// The router in templates.

@@ -1,9 +1,9 @@
 FROM rust:1-trixie AS build
 WORKDIR /source
 COPY . .
-# The caches keep dependencies between builds, but are not part of the stage, so the program is copied out of them.
-# Other projects and branches use the same caches, and cargo judges by the times of files, which COPY keeps. Without
-# `touch` and the lock, it could take their crates for those of this project.
+# Cache mounts keep dependencies between builds but aren't in the image, so copy the binary out.
+# Other projects and branches share these caches, and Cargo relies on mtimes, which COPY preserves.
+# Without `touch` and the lock, Cargo could mistake their build artifacts for this project's.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/usr/local/cargo/git \
     --mount=type=cache,target=/source/target,sharing=locked \

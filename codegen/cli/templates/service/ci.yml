@@ -11,7 +11,7 @@ jobs:
       - run: cargo fmt --check
       - run: cargo clippy --workspace --all-targets -- --deny warnings
       - run: cargo test --workspace
-      # With these files, `cargo install` compiles only after a change of a workflow.
+      # With these files cached, `cargo install` only recompiles when a workflow changes.
       - uses: actions/cache@v6
         with:
           key: counterpart-${{ runner.os }}-${{ hashFiles('.github/workflows/*') }}
@@ -19,6 +19,6 @@ jobs:
             ~/.cargo/bin/counterpart
             ~/.cargo/.crates.toml
             ~/.cargo/.crates2.json
-      # The same source as that of the runtime in api/Cargo.toml; change both in an update.
+      # Uses the same source as the runtime in api/Cargo.toml. Update the two together.
       - run: cargo install counterpart-cli
       - run: counterpart generate --check --workspace

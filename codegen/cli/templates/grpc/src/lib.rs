@@ -1,4 +1,4 @@
-//! The service `my-service`.
+//! The `my-service` service.
 
 mod handlers;
 
@@ -13,16 +13,16 @@ use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 use tonic_reflection::server::Builder;
 
-/// The services of the contract, for health checks and reflection.
+/// Service names, used for health checks and reflection.
 const SERVICES: &[&str] = &["shop.v1.Shop"];
 
-/// Everything that handlers share, such as a pool of database connections. Each service gets a clone.
+/// Shared handler state, such as a database connection pool. Each service gets a clone.
 ///
-/// It implements the traits of `my_service_api`, in the module `handlers`.
+/// The `handlers` module implements the `my_service_api` traits for this type.
 #[derive(Debug, Clone, Default)]
 pub struct App {}
 
-/// The services of the contract, with health checks and reflection.
+/// Serves the contract's services, plus health checks and reflection.
 #[derive(Debug)]
 pub struct Server {
     routes: Routes,
@@ -41,22 +41,22 @@ impl Server {
         Ok(Self { routes, health, shutdown_delay: Duration::ZERO })
     }
 
-    /// Sets how long the server still accepts calls after it reports `NotServing`.
+    /// Sets how long the server keeps accepting calls after it reports `NotServing`.
     ///
-    /// A load balancer needs this time to notice, and sends calls until then.
+    /// This gives load balancers time to notice and stop sending traffic.
     pub fn with_shutdown_delay(mut self, delay: Duration) -> Self {
         self.shutdown_delay = delay;
         self
     }
 
-    /// A transport for clients in tests, which needs no socket.
+    /// Returns an in-process transport for test clients.
     pub fn routes(&self) -> Routes {
         self.routes.clone()
     }
 
-    /// Serves until `stop` has completed and the shutdown delay has passed.
+    /// Serves until `stop` completes and the shutdown delay has elapsed.
     ///
-    /// Running calls then get the time `grace`, because a stream may never end.
+    /// In-flight calls then have up to `grace` to finish, since a stream might never end.
     pub async fn serve(
         self,
         listener: TcpListener,
@@ -65,7 +65,7 @@ impl Server {
     ) -> Result<(), Box<dyn Error>> {
         let stopping = tokio::sync::Notify::new();
         let connections = TcpIncoming::from(listener).with_nodelay(Some(true));
-        // Without pings, a stream would wait for ever for a caller whose network has failed.
+        // Without keepalive pings, a stream would hang forever if the client's network failed.
         let router = grpc::server()
             .http2_keepalive_interval(Some(Duration::from_secs(60)))
             .add_routes(self.routes);
@@ -85,14 +85,14 @@ impl Server {
     }
 }
 
-/// Sets the health of each service, and of the whole server, whose name is empty.
+/// Sets the health status of each service and of the server as a whole (the empty name).
 async fn report(health: &HealthReporter, status: ServingStatus) {
     for service in SERVICES.iter().chain(&[""]) {
         health.set_service_status(service, status).await;
     }
 }
 
-/// Ends the streams of `Health/Watch`, for which the server would otherwise wait.
+/// Closes `Health/Watch` streams, which would otherwise hold up shutdown.
 async fn end_watches(mut health: HealthReporter) {
     for service in SERVICES.iter().chain(&[""]) {
         health.clear_service_status(service).await;
@@ -102,7 +102,7 @@ async fn end_watches(mut health: HealthReporter) {
 /// Lets tools such as `grpcurl` call the services without the protos.
 fn reflection() -> Builder<'static> {
     let builder = Builder::configure()
-        // With these, the tools can print the details of errors.
+        // These descriptors let tools decode error details.
         .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
         .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         .register_encoded_file_descriptor_set(tonic_reflection::pb::v1::FILE_DESCRIPTOR_SET)

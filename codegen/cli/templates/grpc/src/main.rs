@@ -1,4 +1,4 @@
-//! Serves the API at the address in the environment variable `ADDRESS`, by default `127.0.0.1:50051`.
+//! Serves the API. Set `ADDRESS` to change the listen address (default: `127.0.0.1:50051`).
 
 use std::error::Error;
 use std::time::Duration;
@@ -23,15 +23,15 @@ async fn main() -> Result<(), Box<dyn Error>> {
     server.serve(listener, stop, grace).await
 }
 
-/// Logs to standard output, at the levels in `RUST_LOG`.
+/// Sets up logging to stdout, filtered by `RUST_LOG`.
 fn start_log() -> Result<(), String> {
     let levels = std::env::var("RUST_LOG").unwrap_or_else(|_| "info".to_owned());
     let levels: Targets = levels.parse().map_err(|error| format!("RUST_LOG: {error}"))?;
-    // Without a general level, as with the misspelt `warning`, not even errors would be logged.
+    // Without a default level, a typo such as `warning` would silence even errors.
     let general = levels.default_level().unwrap_or(LevelFilter::WARN);
     let levels = levels.with_default(general);
 
-    // Each call has a span `rpc`, whose close is a line with its method, status and time.
+    // Log each call's method, status and duration when its `rpc` span closes.
     let lines = tracing_subscriber::fmt::layer().with_span_events(FmtSpan::CLOSE);
     tracing_subscriber::registry().with(lines).with(levels).init();
     Ok(())
@@ -44,7 +44,7 @@ fn seconds(variable: &str, default: u64) -> Result<Duration, String> {
     Ok(Duration::from_secs(number))
 }
 
-/// Completes at SIGTERM or Ctrl-C.
+/// Completes on SIGTERM or Ctrl-C.
 #[cfg(unix)]
 fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     use tokio::signal::unix::{SignalKind, signal};
@@ -59,7 +59,7 @@ fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     })
 }
 
-/// Completes at Ctrl-C.
+/// Completes on Ctrl-C.
 #[cfg(windows)]
 fn stop_signal() -> std::io::Result<impl Future<Output = ()>> {
     let mut interrupt = tokio::signal::windows::ctrl_c()?;

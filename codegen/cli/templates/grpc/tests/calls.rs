@@ -1,4 +1,4 @@
-//! Calls of the service with the generated client, without a socket.
+//! Tests the service in-process through the generated client.
 
 use my_service::{App, Server};
 use my_service_api::grpc::Code;

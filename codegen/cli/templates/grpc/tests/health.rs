@@ -1,4 +1,4 @@
-//! The health service, for probes.
+//! Tests the health service that probes use.
 
 use my_service::{App, Server};
 use tonic_health::pb::HealthCheckRequest;

@@ -1,4 +1,4 @@
-//! Calls the API at the URL in the first argument.
+//! Calls the API. Pass its base URL as the first argument.
 
 use my_api::prelude::Client;
 

@@ -1,4 +1,4 @@
-//! Serves the API at the address in the environment variable `ADDRESS`, by default `127.0.0.1:8080`.
+//! Serves the API. Set `ADDRESS` to change the listen address (default: `127.0.0.1:8080`).
 
 use my_service_api::counterpart::server::serve;
 use tokio::net::TcpListener;
@@ -12,11 +12,11 @@ async fn main() -> std::io::Result<()> {
 
     let service = my_service::App::default().into_service();
 
-    // Runs until SIGTERM or Ctrl-C. The pages that are added here need no credentials.
-    // For layers or routes of your own, serve an `axum::Router` with a clone of the service, and
-    // add `.with_refusals_of(service)`, so that refusals under overload follow the contract.
-    // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())`, or it loses
-    // requests when a connection closes. That type is in the same module as `serve`.
+    // Runs until SIGTERM or Ctrl-C. The endpoints added here don't require authentication.
+    // For custom layers or routes, serve an `axum::Router` built from a clone of the service, and
+    // add `.with_refusals_of(service)` so that overload responses still match the contract.
+    // Behind a load balancer, add `.with_limits(ConnectionLimits::behind_balancer())` to avoid
+    // dropping requests when a connection closes. Import that type from the same module as `serve`.
     serve(listener, service)
         .with_health("/healthz")
         .with_docs(include_str!("../api/openapi.json"))

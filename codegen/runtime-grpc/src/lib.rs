@@ -1,14 +1,14 @@
-//! Runtime of the gRPC crates that Counterpart generates from protocol buffers.
+//! Runtime support for the gRPC crates that Counterpart generates from Protocol Buffers.
 //!
-//! A generated crate exports the module [`standard`] as `grpc`, so programs do not have to depend
-//! on this crate themselves. It also has a module for each service. The examples use the crate
-//! `spicedb`, generated from the proto of an authorization server.
+//! A generated crate contains one module per service. It also re-exports the [`standard`] module as
+//! `grpc`, so you don't need to depend on this crate directly. The examples use a `spicedb` crate
+//! generated from an authorization server's proto.
 //!
 //! # Implementing a service
 //!
-//! Implement `Handlers`, or `PartialHandlers` to serve only some methods. A request that violates
-//! the [rules](validation) of the proto never reaches a handler. `?` returns a declared error to
-//! the caller; any other error is logged, and becomes `INTERNAL`.
+//! Implement `Handlers`, or `PartialHandlers` if you only serve some of the methods. Requests that
+//! violate the proto's [validation rules](validation) never reach a handler. With `?`, a declared
+//! error is returned to the caller, while any other error is logged and becomes `INTERNAL`.
 //!
 //! ```no_run
 //! use spicedb::grpc::{self, Call, Failure};
@@ -37,7 +37,7 @@
 //!
 //! # Calling a service
 //!
-//! A client takes a channel, or in a test the service itself:
+//! Create a client from a channel or, in tests, from the service itself:
 //!
 //! ```no_run
 //! use spicedb::grpc;
@@ -55,14 +55,15 @@
 //!
 //! # Strict services
 //!
-//! The items at the root of this crate serve only services with the option
-//! `counterpart.v1.service`, whose errors have a message of the contract. They run handlers under a
-//! deadline, send errors in the contract's format, and check every response that a client receives.
-//! The examples below use the crate `plugin`, generated from such a contract.
+//! The items at the crate root are only for strict services: those that set the
+//! `counterpart.v1.service` option and report errors with a message type defined in the contract.
+//! These items run handlers under a deadline, send errors in the contract's format, and validate
+//! every response a client receives. The examples below use a `plugin` crate generated from such a
+//! contract.
 //!
 //! ## Implementing a strict service
 //!
-//! Implement the generated trait, and add the service to a [tonic] server:
+//! Implement the generated trait and add the service to a [tonic] server:
 //!
 //! ```no_run
 //! async fn serve(provider: impl plugin::server::Provider) -> Result<(), tonic::transport::Error> {
@@ -72,9 +73,9 @@
 //! }
 //! ```
 //!
-//! Each method receives a [`Call`] and the request, and returns the response or an error that the
-//! contract lists for this method. `?` converts one problem into the error of every method that
-//! lists it:
+//! Each method receives a [`Call`] and the request, and returns either the response or one of the
+//! errors the contract lists for that method. `?` converts a problem into the error type of any
+//! method that lists it:
 //!
 //! ```
 //! use counterpart_grpc::{Call, Outcome};
@@ -91,9 +92,9 @@
 //! }
 //! ```
 //!
-//! Handlers run in a task of their own. When the caller disconnects or the deadline passes,
-//! [`Call::cancelled`] completes, and the handler has ten seconds to clean up. A panic is logged
-//! without its message, and reported to the caller as `INTERNAL`.
+//! Each handler runs in its own task. When the caller disconnects or the deadline expires,
+//! [`Call::cancelled`] completes and the handler has ten seconds to clean up. Panics are logged
+//! without their message and reported to the caller as `INTERNAL`.
 //!
 //! ## Calling a strict service
 //!
@@ -105,7 +106,7 @@
 //!
 //! async fn status(channel: tonic::transport::Channel) -> Option<StatusResponse> {
 //!     let client = Client::new(channel, plugin::version::V1_0_0);
-//!     // Repeats the call only if the contract allows it for the error that was received.
+//!     // Retries only errors that the contract marks as retryable.
 //!     match RetryPolicy::default().run(|| client.status(StatusRequest::default())).await {
 //!         Ok(status) => Some(status),
 //!         Err(CallError::Problem(StatusError::NotFound(_))) => None,

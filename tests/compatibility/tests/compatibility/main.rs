@@ -3,6 +3,7 @@
 
 mod command_lines;
 mod contracts;
+mod frozen_strings;
 mod hidden;
 mod interfaces;
 mod opentofu;

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use std::collections::BTreeSet;
 use std::io::Read;
 
 use counterpart_conform::http::{Outcome, Plan, Report};
@@ -10,8 +11,8 @@ use flate2::read::{DeflateEncoder, GzEncoder, ZlibEncoder};
 use serde_json::{Value, json};
 
 use crate::support::{
-    Received, Reply, all, body, complaints, document, has_succeeded, listen, object, operation,
-    run, writing_operation,
+    Received, Reply, all, body, complaints, document, has_succeeded, item, listen, object,
+    operation, run, writing_operation,
 };
 
 fn check_post(post: &Value, accepts: impl Fn(&Received) -> bool + Send + 'static) -> Report {
@@ -233,4 +234,47 @@ fn a_plain_string_gets_words_although_another_operation_has_a_number_of_its_name
 
     let report = run(&url, &document, &[], Plan::new(all()));
     assert!(has_succeeded(&report, "POST /counter") && has_succeeded(&report, "POST /notes"));
+}
+
+#[test]
+fn an_update_may_rename_its_resource() {
+    let name = json!({ "type": "string", "pattern": "^[a-z0-9]{3,30}$" });
+    let user = object(&json!({ "username": name }), &["username"]);
+    let is_valid = |name: &&str| {
+        (3..=30).contains(&name.len()) && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9'))
+    };
+
+    for (method, shows_user) in [("put", false), ("put", true), ("patch", false)] {
+        let mut users = BTreeSet::new();
+        let url = listen(move |request| {
+            let sent = request.json();
+            let is_json = request.header("content-type") == Some("application/json");
+            let new = sent["username"].as_str().filter(is_valid).filter(|_| is_json);
+            let bare = |status| Reply::json(status, &json!({}));
+            match (request.method.to_lowercase().as_str(), request.segments().as_slice(), new) {
+                (_, ["users", old], _) if !users.contains(*old) => bare(404),
+                ("get", ["users", old], _) => Reply::json(200, &json!({ "username": old })),
+                ("delete", ["users", old], _) if users.remove(*old) => bare(200),
+                ("post", ["users"], Some(new)) if users.insert(new.to_owned()) => {
+                    Reply::json(201, &sent)
+                }
+                (used, ["users", old], Some(new))
+                    if used == method && (new == *old || !users.contains(new)) =>
+                {
+                    users.remove(*old);
+                    users.insert(new.to_owned());
+                    if shows_user { Reply::json(200, &sent) } else { bare(200) }
+                }
+                (_, _, Some(_)) => bare(409),
+                _ => bare(400),
+            }
+        });
+        let mut item = item("username", "string");
+        item[method] = writing_operation(200, &user);
+        let post = writing_operation(201, &user);
+        let paths = json!({ "/users": { "post": post }, "/users/{username}": item });
+
+        let report = run(&url, &document(&paths), &[], Plan::new(all()).fail_on_untested());
+        assert_eq!(report.count(Outcome::Fail), 0, "{method}: {}", complaints(&report));
+    }
 }

@@ -51,6 +51,10 @@ impl<'c> Learner<'_, 'c> {
             return Written::default();
         }
 
+        // A request can't create what the run already owns. This is decided first, because a
+        // rename leaves the old address unknown.
+        let target =
+            target.filter(|path| !self.known.is_own(&Address::new(path, &success.draft.ids())));
         self.learn_renamed(success);
         match (operation.method, target.and_then(|path| self.learn_created_at(success, &path))) {
             (Method::Post, None) => self.learn_posted(success, links),

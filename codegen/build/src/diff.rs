@@ -28,7 +28,8 @@ pub struct Diff {
     pub new: Compared,
     /// `None` if a version has errors.
     pub verdict: Option<Verdict>,
-    /// The actions of overlays that select nothing in either version.
+    /// The actions of overlays that select nothing in either version, or that may miss some of
+    /// their targets.
     pub unused_actions: Diagnostics,
 }
 
@@ -140,7 +141,9 @@ fn unused_actions(old: &Generation, new: &Generation, sources: &Sources) -> Diag
 
     let mut unused = Diagnostics::default();
     for found in &new.product.diagnostics {
-        if place(found).is_some_and(|place| unused_in_old.contains(&place)) {
+        if found.code == codes::load::OVERLAY_COMPARISON
+            || place(found).is_some_and(|place| unused_in_old.contains(&place))
+        {
             unused.push(found.clone());
         }
     }

@@ -45,9 +45,11 @@ impl Document {
 fn hints(loaded: &LoadedDocument) -> Hints {
     let mut hints = Hints::collect(&loaded.resolver(), &loaded.contract);
     // Other warnings are for the author of the document, who runs `counterpart check`.
-    let idle = loaded.diagnostics.iter().filter(|found| found.code == codes::load::OVERLAY_TARGET);
-    hints.warnings =
-        idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
+    let shown = [codes::load::OVERLAY_TARGET, codes::load::OVERLAY_COMPARISON];
+    let warnings = loaded.diagnostics.iter().filter(|found| shown.contains(&found.code));
+    hints.warnings = warnings
+        .map(|found| render::text_of(found, &loaded.sources, render::Style::Plain))
+        .collect();
     hints.unread = loaded.unread_operations();
     hints.is_from_protos = loaded.is_from_protos();
     hints.texts = super::overlay::Texts::of(loaded);

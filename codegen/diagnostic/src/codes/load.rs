@@ -276,6 +276,22 @@ crate::code::codes! {
     /// { target: $.info, update: { description: All about pets. } }
     /// ```
     OVERLAY_TARGET = "CP0041" "target of an overlay selects nothing";
+    /// A JSONPath filter compares a query that can select several values, which RFC 9535 doesn't
+    /// allow. Only the first value is compared, so this action misses an operation that has the
+    /// tags `[jobs, admin]`:
+    ///
+    /// ```yaml
+    /// { target: "$.paths.*[?@.tags[*] == 'admin']", remove: true }
+    /// ```
+    ///
+    /// Use a nested filter to compare every value:
+    ///
+    /// ```yaml
+    /// { target: "$.paths.*[?@.tags[?@ == 'admin']]", remove: true }
+    /// ```
+    ///
+    /// If you do mean the first value, write `@.tags[0]`.
+    OVERLAY_COMPARISON = "CP0042" "overlay compares only the first of several values";
     /// Swagger 2.0 is converted to OpenAPI 3.0, which cannot express all formats of arrays:
     ///
     /// - `tsv`;

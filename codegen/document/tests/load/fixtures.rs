@@ -45,6 +45,12 @@ fn overlaid(code: &'static Code, action: &str) -> Fixture {
     }
 }
 
+/// An overlay with a filter that also has two valid conditions.
+fn compared(condition: &str) -> Fixture {
+    let target = format!("$[?{condition} || @.tags[0] == 'a' || !@.tags[?@ == 'a']]");
+    overlaid(codes::load::OVERLAY_COMPARISON, &format!("{{ target: {target:?}, remove: false }}"))
+}
+
 fn schemas(code: &'static Code, version: &str, schemas: &str) -> Fixture {
     let indented: String = schemas.lines().flat_map(|line| ["    ", line, "\n"]).collect();
     one(code, "openapi.yaml", format!("openapi: {version}\ncomponents:\n  schemas:\n{indented}"))
@@ -64,6 +70,12 @@ fn load() -> Vec<Fixture> {
         overlaid(codes::load::OVERLAY, "{ target: '$.paths[/pets]', remove: true }"),
         overlaid(codes::load::OVERLAY, "{ target: $.info, updates: {} }"),
         overlaid(codes::load::OVERLAY_TARGET, "{ target: $.info.description, update: Pets. }"),
+        compared("@.tags[*] == 'admin'"),
+        compared("('admin' != @.tags.*)"),
+        compared("@.*[?1 < @.a[*].b[*]['c']]"),
+        compared("@..name == 'id'"),
+        compared("@.tags[0, 1] == 'admin'"),
+        compared("$.tags[*].name == @.title"),
         one(VERSION, "openapi.yaml", "swagger: '1.2'\ninfo: {}\n"),
         one(VERSION, "openapi.yaml", "swagger: '2.0'\nopenapi: 3.0.3\n"),
         one(VERSION, "openapi.yaml", "openapi: 4.0.0\ninfo: {}\n"),

@@ -8,6 +8,7 @@
 //!   - { target: "$.paths.*[?@.deprecated == true]", remove: true }
 //! ```
 
+mod comparison;
 mod edit;
 mod parse;
 mod query;
@@ -78,7 +79,7 @@ fn apply_action(
     }
     let target =
         action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
-    let targets = select(target, document)?;
+    let targets = select(target, document, diagnostics)?;
     if targets.is_empty() {
         diagnostics.push(idle_target(target, document));
     }
@@ -87,7 +88,7 @@ fn apply_action(
     }
     let value = match (action.get("update"), action.get("copy")) {
         (Some(update), None) => Value::of(update),
-        (None, Some(copy)) => match select(copy, document)?.as_slice() {
+        (None, Some(copy)) => match select(copy, document, diagnostics)?.as_slice() {
             [source] => Value::of(document.node(*source)),
             other => {
                 return Err(invalid(
@@ -115,7 +116,7 @@ fn apply_action(
 /// The warning about a target that selects nothing.
 fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
     let query = target.as_str().and_then(|text| parse::query(text).ok());
-    let help = match query.and_then(|query| query.reference_in_the_way(document.root())) {
+    let help = match query.and_then(|(query, _)| query.reference_in_the_way(document.root())) {
         Some(reference) if reference.starts_with('#') => {
             format!("overlays do not follow references; select the value at `{reference}` itself")
         }
@@ -133,12 +134,20 @@ fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
 }
 
 /// The values that a JSONPath selects, each once.
-fn select(path: Node<'_>, document: &Document) -> Result<Vec<NodeId>, Invalid> {
+fn select(
+    path: Node<'_>,
+    document: &Document,
+    diagnostics: &mut Diagnostics,
+) -> Result<Vec<NodeId>, Invalid> {
     let text = path
         .as_str()
         .ok_or_else(|| invalid(path, format!("expected a JSONPath, found {}", path.described())))?;
-    let query = parse::query(text)
+    let (query, plural) = parse::query(text)
         .map_err(|reason| invalid(path, format!("invalid JSONPath: {reason}")))?;
+    for comparison in plural {
+        diagnostics.push(comparison.warning(path.span()));
+    }
+
     let mut ids: Vec<NodeId> = query.select(document.root()).into_iter().map(Node::id).collect();
     ids.sort_unstable();
     ids.dedup();

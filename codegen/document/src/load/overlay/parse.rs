@@ -1,5 +1,6 @@
 //! Parses JSONPath. Names after a dot may contain `-`, `/` and `$`, as many tools allow.
 
+use super::comparison::PluralComparison;
 use super::query::{Filter, Operand, Query, Segment, Selector};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
@@ -15,13 +16,14 @@ const COMPARISONS: &[(&str, &[Option<Ordering>])] = &[
     (">", &[Some(Greater)]),
 ];
 
-/// The error contains the position and the expected token.
-pub(super) fn query(text: &str) -> Result<Query, String> {
-    let mut parser = Parser { rest: text, depth: 0 };
+/// Parses a query, and lists the comparisons to warn about. The error contains the position and the
+/// expected token.
+pub(super) fn query(text: &str) -> Result<(Query, Vec<PluralComparison>), String> {
+    let mut parser = Parser { rest: text, depth: 0, plural: Vec::new() };
     parser.expect("$")?;
     let segments = parser.segments()?;
     if parser.rest.trim().is_empty() {
-        Ok(Query { is_absolute: true, segments })
+        Ok((Query { is_absolute: true, segments }, parser.plural))
     } else {
         parser.expected("`.` or `[`")
     }
@@ -30,12 +32,14 @@ pub(super) fn query(text: &str) -> Result<Query, String> {
 struct Parser<'t> {
     rest: &'t str,
     depth: usize,
+    plural: Vec<PluralComparison>,
 }
 
 impl<'t> Parser<'t> {
     fn segments(&mut self) -> Result<Vec<Segment>, String> {
         let mut segments = Vec::new();
         loop {
+            let start = self.rest;
             let is_deep = self.take("..");
             let has_dot = is_deep || self.take(".");
             let selectors = if self.take("[") {
@@ -51,7 +55,7 @@ impl<'t> Parser<'t> {
                     name => vec![Selector::Name(name.to_owned())],
                 }
             };
-            segments.push(Segment { is_deep, selectors });
+            segments.push(Segment { is_deep, selectors, text: self.since(start).to_owned() });
         }
     }
 
@@ -91,13 +95,27 @@ impl<'t> Parser<'t> {
             let inner = self.alternatives()?;
             self.expect(")").map(|()| inner)?
         } else {
-            match (self.operand()?, COMPARISONS.iter().find(|(sign, _)| self.take(sign))) {
-                (left, Some((_, orders))) => Filter::Compare(left, orders, self.operand()?),
-                (Operand::Query(query), None) => Filter::Exists(query),
-                (_, None) => return self.expected("a comparison such as `==`"),
-            }
+            self.comparison_or_query()?
         };
         Ok(if is_negated { Filter::Not(Box::new(filter)) } else { filter })
+    }
+
+    fn comparison_or_query(&mut self) -> Result<Filter, String> {
+        let start = self.rest;
+        let left = self.operand()?;
+        let left_text = self.since(start);
+        let Some((sign, orders)) = COMPARISONS.iter().find(|(sign, _)| self.take(sign)) else {
+            return match left {
+                Operand::Query(query) => Ok(Filter::Exists(query)),
+                _ => self.expected("a comparison such as `==`"),
+            };
+        };
+
+        let start = self.rest;
+        let right = self.operand()?;
+        let operands = [(&left, left_text), (&right, self.since(start))];
+        self.plural.extend(PluralComparison::detect(operands, sign));
+        Ok(Filter::Compare(left, orders, right))
     }
 
     fn operand(&mut self) -> Result<Operand, String> {
@@ -161,6 +179,11 @@ impl<'t> Parser<'t> {
         let (word, rest) = rest.split_at(rest.find(|c| !belongs(c)).unwrap_or(rest.len()));
         self.rest = rest;
         word
+    }
+
+    /// The text that was consumed since `rest` was `start`.
+    fn since(&self, start: &'t str) -> &'t str {
+        start.split_at(start.len() - self.rest.len()).0.trim()
     }
 
     fn take(&mut self, token: &str) -> bool {

@@ -16,6 +16,8 @@ pub(super) struct Segment {
     /// `..`: the selectors apply at any depth.
     pub(super) is_deep: bool,
     pub(super) selectors: Vec<Selector>,
+    /// The segment as it's written.
+    pub(super) text: String,
 }
 
 #[derive(Debug)]
@@ -69,6 +71,11 @@ impl Query {
 }
 
 impl Segment {
+    /// Returns true if the segment selects at most one value.
+    pub(super) fn is_singular(&self) -> bool {
+        !self.is_deep && matches!(self.selectors[..], [Selector::Name(_) | Selector::Index(_)])
+    }
+
     fn select<'a>(&self, nodes: Vec<Node<'a>>) -> Vec<Node<'a>> {
         let parents = if self.is_deep { with_descendants(nodes) } else { nodes };
         let mut found = Vec::new();

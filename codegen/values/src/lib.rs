@@ -28,6 +28,7 @@
 #![warn(missing_docs)]
 
 pub mod bodies;
+mod budget;
 pub mod build;
 mod cases;
 pub mod fault;

@@ -8,6 +8,7 @@ use counterpart_model::{
 };
 use serde_json::{Value, json};
 
+use crate::budget::Budget;
 use crate::build::{self, Place, Policy, least, most, walk};
 use crate::json::{constant, exact, literal, plain, times};
 use crate::{Random, Regular, Side, Validator};
@@ -41,6 +42,10 @@ impl<'c> Sampler<'c> {
         let validator = Validator::new(types, side);
         let random = Random::new(seed);
         Self { validator, patterns: HashMap::new(), random, steps: 0 }
+    }
+
+    pub(crate) fn with_budget(self, budget: &Budget) -> Self {
+        Self { validator: self.validator.with_budget(budget), ..self }
     }
 
     /// The validator that checks the values.

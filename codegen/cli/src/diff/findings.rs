@@ -14,6 +14,10 @@ use super::exemption::{self, Moment};
 /// The number of operations that a sentence names.
 const NAMED_OPERATIONS: usize = 3;
 
+/// The search budget for all examples in a report. It counts steps rather than time, so that the
+/// report is the same on every machine.
+const EXAMPLE_STEPS: usize = 2_000_000;
+
 pub(crate) struct Findings<'a> {
     /// The most serious first, and otherwise in the order of the contract.
     pub(crate) changes: Vec<Finding<'a>>,
@@ -109,11 +113,17 @@ impl<'a> Findings<'a> {
         let Some((old, new)) = diff.old.contract.as_ref().zip(diff.new.contract.as_ref()) else {
             return;
         };
-        let mut search = Search::new(old, new);
+        let mut search = Search::new(old, new).with_budget(EXAMPLE_STEPS);
         for finding in &mut self.changes {
             let found =
                 finding.change.narrowing.as_ref().and_then(|narrowing| search.example(narrowing));
             finding.example = found.map(|found| Example { found, language: diff.language });
+        }
+        if search.is_exhausted() {
+            anstream::eprintln!(
+                "note: the search for examples reached its limit, so some changes have none; this \
+                 doesn't affect the verdicts"
+            );
         }
     }
 

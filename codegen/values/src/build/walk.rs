@@ -19,6 +19,7 @@ pub fn value<'c, P: Policy<'c>>(
     ty: &Type,
     place: Place<'_, P::Source>,
 ) -> Option<Literal> {
+    policy.validator().budget.step()?;
     if place.depth > P::MAX_DEPTH {
         return None;
     }
@@ -116,6 +117,7 @@ pub(crate) fn properties<'c, P: Policy<'c>>(
     min: usize,
     place: Place<'_, P::Source>,
 ) -> Option<Members> {
+    policy.validator().budget.scan(object.members.len());
     let pins = object.pins.iter().filter(|pin| pin.required || P::HAS_FIXED_PARTS);
     let mut members: Members = pins.map(|pin| (pin.wire.clone(), pin.value.clone())).collect();
     let mut count = members.len()

@@ -36,6 +36,7 @@ impl FromIterator<Seen> for Seen {
 impl Validator<'_> {
     /// Checks all assertions, and returns what they have evaluated.
     pub(super) fn assertions(&self, assertions: &[Assertion], value: &Value) -> Checked<Seen> {
+        self.budget.spend(assertions.len());
         let is_last = |one: &&Assertion| {
             matches!(one, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedMembers(_))
         };

@@ -17,6 +17,7 @@ use counterpart_model::{
 use regex::Regex;
 use serde_json::Value;
 
+use crate::budget::Budget;
 use crate::fault::{Fault, Rule, Unit, type_of};
 use crate::json::constant;
 use memory::{Memory, Question, address};
@@ -54,6 +55,8 @@ pub struct Validator<'c> {
     is_too_deep: Cell<bool>,
     memory: RefCell<Memory>,
     hidden: RefCell<Vec<HiddenTag>>,
+    /// The budget of the search that this validator works for.
+    pub(crate) budget: Budget,
 }
 
 impl<'c> Validator<'c> {
@@ -67,7 +70,12 @@ impl<'c> Validator<'c> {
             is_too_deep: Cell::new(false),
             memory: RefCell::default(),
             hidden: RefCell::default(),
+            budget: Budget::default(),
         }
+    }
+
+    pub(crate) fn with_budget(self, budget: &Budget) -> Self {
+        Self { budget: budget.clone(), ..self }
     }
 
     /// The definitions of the contract.
@@ -97,6 +105,7 @@ impl<'c> Validator<'c> {
     }
 
     fn ty(&self, ty: &Type, value: &Value) -> Checked {
+        self.budget.spend(1);
         match ty {
             Type::Json => Ok(()),
             Type::Null if value.is_null() => Ok(()),
@@ -169,6 +178,7 @@ impl<'c> Validator<'c> {
         match shape {
             Shape::Object(object) => self.object(object, &self.members(value)?),
             Shape::Enum(values) => {
+                self.budget.scan(values.variants.len());
                 one_of(values.variants.iter().map(|variant| &variant.value), &self.visible(value))
             }
             Shape::Tagged(union) => self.tagged(union, value),
@@ -188,6 +198,7 @@ impl<'c> Validator<'c> {
     }
 
     fn matches(&self, pattern: &Pattern, text: &str) -> Checked {
+        self.budget.scan(text.len());
         let mut patterns = self.patterns.borrow_mut();
         let compiled = patterns
             .entry(pattern.rust.clone())
@@ -231,6 +242,7 @@ impl<'c> Validator<'c> {
     }
 
     fn object(&self, object: &Object, members: &Members<'_>) -> Checked {
+        self.budget.scan(object.members.len() * (1 + members.len()));
         let pins = object.pins.iter().filter(|pin| pin.required).map(|pin| &pin.wire);
         let fields = object
             .members

@@ -50,6 +50,7 @@ impl<'v> Members<'v> {
 
 impl Validator<'_> {
     pub(super) fn tagged(&self, union: &TaggedUnion, value: &Value) -> Checked {
+        self.budget.scan(union.variants.len());
         let Some(tag) = self.members(value)?.get(&union.tag) else {
             return self.without_tag(union, value);
         };
@@ -78,6 +79,7 @@ impl Validator<'_> {
     }
 
     pub(super) fn untagged(&self, union: &UntaggedUnion, value: &Value) -> Checked {
+        self.budget.scan(union.variants.len());
         if let Some(selector) = &union.selector
             && let Some(tag) =
                 value.get(&selector.property).filter(|tag| !tag.is_null()).map(tag_text)

@@ -39,12 +39,16 @@ pub(super) enum Key {
 }
 
 /// The alternatives of a type, with null after the others.
-pub(super) fn alternatives(types: &Types, ty: &Type) -> Vec<Alternative> {
+pub(super) fn alternatives(validator: &Validator<'_>, ty: &Type) -> Vec<Alternative> {
     let mut found = Vec::new();
     let mut open = vec![Alternative { ty: ty.clone(), definitions: Vec::new(), tags: Vec::new() }];
     while let Some(next) = open.pop().filter(|_| found.len() < MAX_ALTERNATIVES) {
-        match next.split(types) {
-            Some(inner) => open.extend(inner.into_iter().rev()),
+        match next.split(validator.types()) {
+            Some(inner) => {
+                // Each alternative has its own copy of a type, its definitions and its tags.
+                validator.budget.spend(3 * inner.len());
+                open.extend(inner.into_iter().rev());
+            }
             None => found.push(next.entered()),
         }
     }
@@ -54,9 +58,9 @@ pub(super) fn alternatives(types: &Types, ty: &Type) -> Vec<Alternative> {
 /// The alternatives that a value can have at the end of these keys.
 pub(super) fn at(validator: &Validator<'_>, ty: &Type, keys: &[Key]) -> Vec<Alternative> {
     let types = validator.types();
-    keys.iter().fold(alternatives(types, ty), |outer, key| {
+    keys.iter().fold(alternatives(validator, ty), |outer, key| {
         let inner = outer.iter().filter_map(|outer| outer.child(types, key));
-        inner.flat_map(|inner| alternatives(types, &inner)).take(MAX_ALTERNATIVES).collect()
+        inner.flat_map(|inner| alternatives(validator, &inner)).take(MAX_ALTERNATIVES).collect()
     })
 }
 

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::alternative::{Alternative, alternatives};
 use super::values::{MAX_CHARACTERS, Values};
+use crate::build::Policy;
 use crate::json::{constant, exact};
 
 /// Characters of the classes that patterns usually distinguish.
@@ -36,10 +37,21 @@ pub(super) fn propose(
     let mut limits = Limits::default();
     targets.iter().for_each(|target| limits.add(values.types(), target));
     successors.iter().for_each(|successor| limits.add(new, successor));
-    let mut all: Vec<Value> =
-        targets.iter().flat_map(|target| of_alternative(values, target, &limits)).collect();
+
+    let mut all = Vec::new();
     let mut seen = HashSet::new();
-    all.retain(|value| seen.insert(value.to_string()));
+    for target in targets {
+        if values.budget().is_exhausted() {
+            return Vec::new();
+        }
+        for value in of_alternative(values, target, &limits) {
+            let text = value.to_string();
+            values.budget().scan(text.len());
+            if seen.insert(text) {
+                all.push(value);
+            }
+        }
+    }
     all.sort_by_cached_key(|value| {
         let text = value.to_string();
         // Empty strings and unusual characters make poor examples, so they come last.
@@ -104,7 +116,9 @@ fn arrays(values: &mut Values<'_>, target: &Alternative, limits: &Limits) -> Vec
     if let Type::Array(array) = &target.ty {
         let mut items = limits.constants.clone();
         items.extend(
-            alternatives(values.types(), &array.items).iter().filter_map(|item| values.bare(item)),
+            alternatives(values.validator(), &array.items)
+                .iter()
+                .filter_map(|item| values.bare(item)),
         );
         for count in limits.sizes.iter().copied().filter(|count| *count < 20).chain([1]) {
             found.extend(items.iter().map(|item| Value::from(vec![item.clone(); count])));

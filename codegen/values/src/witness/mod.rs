@@ -20,6 +20,7 @@ use counterpart_check::verdict::{Narrowing, Segment};
 use counterpart_model::{Contract, Operation};
 use serde_json::Value;
 
+use crate::budget::Budget;
 use crate::vary::Encoding;
 use crate::{Side, Validator, Violation};
 use alternative::Key;
@@ -64,9 +65,25 @@ impl<'c> Search<'c> {
         Self {
             old,
             new,
-            values: Values::new(&old.types),
+            values: Values::new(&old.types, &Budget::default()),
             new_validator: Validator::new(&new.types, Side::Request),
         }
+    }
+
+    /// Limits the total work for all examples. A step is roughly one value that's built or checked.
+    #[must_use]
+    pub fn with_budget(self, steps: usize) -> Self {
+        let budget = Budget::new(steps);
+        Self {
+            values: Values::new(&self.old.types, &budget),
+            new_validator: self.new_validator.with_budget(&budget),
+            ..self
+        }
+    }
+
+    /// Returns true once the [budget](Self::with_budget) is spent. No more examples are found then.
+    pub fn is_exhausted(&self) -> bool {
+        self.values.budget().is_exhausted()
     }
 
     /// An example for a change, if one is found. There is none if other keywords already excluded
@@ -79,6 +96,8 @@ impl<'c> Search<'c> {
             .filter_map(|[from, to]| old.operations.get(*from).zip(new.operations.get(*to)));
         let mut routes_left = MAX_ROUTES;
         for (operation, successor) in operations {
+            self.values.budget().scan(operation.parameters.len() * successor.parameters.len());
+            self.values.budget().step()?;
             for pair in parts::pairs(operation, successor, narrowing) {
                 let found = if pair.became_required
                     && pair.is_subject()

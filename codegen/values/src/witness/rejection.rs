@@ -71,13 +71,16 @@ impl Aim<'_> {
 }
 
 /// The violations of a value that concern its part at the end of these keys. Empty if the value may
-/// be valid.
+/// be valid, or the budget is exhausted.
 pub(super) fn reasons(
     validator: &Validator<'_>,
     ty: &Type,
     value: &Value,
     keys: &[Key],
 ) -> Vec<Fault> {
+    if validator.budget.is_exhausted() {
+        return Vec::new();
+    }
     let Some(first) =
         validator.find_fault(ty, value).err().filter(|first| *first.rule != Rule::TooDeep)
     else {
@@ -85,7 +88,7 @@ pub(super) fn reasons(
     };
     let types = validator.types();
     let mut found = Vec::new();
-    let all = alternatives(types, ty);
+    let all = alternatives(validator, ty);
     let selected =
         || all.iter().filter_map(|alternative| Some((alternative, alternative.untagged(value)?)));
     // If a variant accepts the value, the violations of the other variants are ignored.

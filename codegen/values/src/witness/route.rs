@@ -8,6 +8,7 @@ use counterpart_model::{Additional, OneWay, Type, TypeId};
 use super::MAX_ROUTES;
 use super::alternative::{Alternative, Key, alternatives};
 use super::values::Values;
+use crate::build::Policy;
 
 /// The number of routes to a definition. A second one helps if no valid value takes the first.
 const MAX_WAYS_IN: usize = 3;
@@ -39,8 +40,11 @@ pub(super) fn find(
     definition: Option<TypeId>,
     path: &[Segment],
 ) -> Vec<Route> {
-    let start =
-        Route { hops: Vec::new(), ty: root.clone(), targets: alternatives(values.types(), root) };
+    let start = Route {
+        hops: Vec::new(),
+        ty: root.clone(),
+        targets: alternatives(values.validator(), root),
+    };
     let starts = match definition {
         Some(definition) => to_definition(values, start, definition),
         None => vec![start],
@@ -63,10 +67,11 @@ pub(super) fn find(
 
 impl Route {
     fn enter(&self, values: &Values<'_>, container: &Alternative, key: Key) -> Option<Self> {
-        let ty = container.child(values.types(), &key)?;
+        let ty = values.child_type(container, &key)?;
+        values.budget().spend(self.hops.len());
         let mut hops = self.hops.clone();
         hops.push(Hop { ty: self.ty.clone(), container: container.clone(), key });
-        Some(Self { hops, targets: alternatives(values.types(), &ty), ty })
+        Some(Self { hops, targets: alternatives(values.validator(), &ty), ty })
     }
 }
 

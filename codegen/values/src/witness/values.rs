@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::alternative::{Alternative, Key, alternatives};
 use super::route::Hop;
+use crate::budget::Budget;
 use crate::build::{Place, Policy, least, walk};
 use crate::json::{constant, literal};
 use crate::{Regular, Sampler, Side, Validator, stretched};
@@ -34,9 +35,9 @@ pub(super) struct Values<'c> {
 }
 
 impl<'c> Values<'c> {
-    pub(super) fn new(types: &'c Types) -> Self {
-        let validator = Validator::new(types, Side::Request);
-        let sampler = Sampler::new(types, 0);
+    pub(super) fn new(types: &'c Types, budget: &Budget) -> Self {
+        let validator = Validator::new(types, Side::Request).with_budget(budget);
+        let sampler = Sampler::new(types, 0).with_budget(budget);
         Self { validator, sampler, smallest: HashMap::new(), patterns: HashMap::new() }
     }
 
@@ -44,8 +45,13 @@ impl<'c> Values<'c> {
         self.validator.types()
     }
 
+    pub(super) fn budget(&self) -> &Budget {
+        &self.validator.budget
+    }
+
+    /// Returns true if the value is valid, and the budget allowed checking it.
     pub(super) fn is_valid(&self, ty: &Type, value: &Value) -> bool {
-        self.validator.check(ty, value).is_ok()
+        !self.budget().is_exhausted() && self.validator.check(ty, value).is_ok()
     }
 
     /// Puts a value into the objects and arrays of a route.
@@ -100,8 +106,10 @@ impl<'c> Values<'c> {
         names.extend(self.unnamed_properties(alternative));
         names.retain(|name| !bare.contains_key(name));
         let larger = names.into_iter().filter_map(|name| {
+            let child = self.child(alternative, &Key::Name(name.clone()))?;
+            self.budget().spend(bare.len());
             let mut members = bare.clone();
-            members.insert(name.clone(), self.child(alternative, &Key::Name(name))?);
+            members.insert(name, child);
             Some(members.into())
         });
         larger.collect()
@@ -152,7 +160,14 @@ impl<'c> Values<'c> {
     }
 
     fn child(&mut self, alternative: &Alternative, key: &Key) -> Option<Value> {
-        self.smallest(&alternative.child(self.types(), key)?)
+        self.smallest(&self.child_type(alternative, key)?)
+    }
+
+    /// Like [`Alternative::child`], within the budget.
+    pub(super) fn child_type(&self, alternative: &Alternative, key: &Key) -> Option<Type> {
+        self.budget().step()?;
+        self.budget().scan(alternative.object(self.types()).map_or(0, |one| one.members.len()));
+        alternative.child(self.types(), key)
     }
 
     fn named_properties(&self, alternative: &Alternative) -> Vec<String> {
@@ -207,6 +222,7 @@ impl<'c> Values<'c> {
 
     /// Strings of a length that may be valid.
     pub(super) fn texts_of_length(&mut self, limits: &Text, length: usize) -> Vec<String> {
+        self.budget().scan(length);
         let mut found = vec!["a".repeat(length)];
         if let Some(pattern) = limits.patterns.first() {
             let regular = self
@@ -274,7 +290,7 @@ impl<'c> Policy<'c> for Values<'c> {
     }
 
     fn fallback(&mut self, ty: &Type) -> Option<Literal> {
-        let all = alternatives(self.types(), ty);
+        let all = alternatives(&self.validator, ty);
         let larger = all.iter().find_map(|one| {
             self.with_one_more(one).into_iter().find(|value| self.is_valid(ty, value))
         });
@@ -299,12 +315,23 @@ impl<'c> Policy<'c> for Values<'c> {
             };
         }
         if let Some(known) = self.smallest.get(&id) {
+            // Each level of required properties can double the size of the smallest value.
+            self.budget().spend(known.as_ref().map_or(0, value_count));
             return known.clone();
         }
         self.smallest.insert(id, None);
         let found = walk::definition(self, id, Place::default());
         self.smallest.insert(id, found.clone());
         found
+    }
+}
+
+/// The number of values in a literal, including itself.
+fn value_count(literal: &Literal) -> usize {
+    1 + match literal {
+        Literal::Array(items) => items.iter().map(value_count).sum(),
+        Literal::Object(members) => members.iter().map(|(_, value)| value_count(value)).sum(),
+        _ => 0_usize,
     }
 }
 

@@ -1,8 +1,10 @@
 //! Examples of requests that were valid and no longer are.
 
+use counterpart_build::Build;
+use counterpart_values::witness::Search;
 use serde_json::{Value, json};
 
-use super::{folder_with, report};
+use super::{folder_with, pets, report};
 
 const SCHEMAS: &str = "
     Cat: { type: object, required: [kind], properties: { kind: { type: string }, lives: { type: integer } } }
@@ -185,4 +187,43 @@ fn parameters_and_forms_get_examples_that_are_invalid_as_text() {
 #[test]
 fn there_is_no_example_if_no_valid_request_is_lost() {
     assert_eq!(bodies("{ type: string, pattern: '^[a-z]{2}$', maxLength: <9|3> }", ""), "");
+}
+
+#[test]
+fn all_examples_share_one_budget() {
+    let folder = folder_with(&[("old.yaml", &pets("1.0.0", 9)), ("new.yaml", &pets("1.0.0", 3))]);
+    let diff =
+        Build::new(folder.join("new.yaml")).diff(&Build::new(folder.join("old.yaml"))).unwrap();
+    let [old, new] = [&diff.old, &diff.new].map(|version| version.contract.as_ref().unwrap());
+    let narrowing = diff.verdict.as_ref().unwrap().report.changes[0].narrowing.as_ref().unwrap();
+    let count = |steps| {
+        let mut search = Search::new(old, new).with_budget(steps);
+        let count = (0..100).map_while(|_| search.example(narrowing)).count();
+        assert!(search.is_exhausted());
+        count
+    };
+
+    assert_eq!(count(0), 0);
+    assert_eq!(count(5_000), count(5_000));
+    assert!((1..count(10_000)).contains(&count(5_000)));
+}
+
+#[test]
+fn a_change_whose_smallest_example_is_huge_is_reported_without_one() {
+    let version = |limit| {
+        let mut schemas = json!({ "S40": { "type": "string", "maxLength": limit } });
+        for level in 0..40 {
+            let next = json!({ "$ref": format!("#/components/schemas/S{}", level + 1) });
+            let properties = json!({ "a": next, "b": next });
+            schemas[format!("S{level}")] =
+                json!({ "type": "object", "required": ["a", "b"], "properties": properties });
+        }
+        let start = pets("1.0.0", 1)
+            .replace("type: string, maxLength: 1", "$ref: '#/components/schemas/S0'");
+        format!("{start}components: {{ schemas: {schemas} }}")
+    };
+    let folder = folder_with(&[("old.yaml", &version(9)), ("new.yaml", &version(3))]);
+
+    let output = super::run(&folder, "diff old.yaml new.yaml", 1);
+    assert!(output.contains("from 9 to 3") && output.contains("reached its limit"), "{output}");
 }

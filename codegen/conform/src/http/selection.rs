@@ -6,7 +6,7 @@ use counterpart_build::UnreadOperation;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Operation, Served, wildcard};
-use counterpart_values::resources::title;
+use counterpart_values::resources::{is_reading, template, title};
 
 use super::document::Document;
 use super::hints::Hints;
@@ -21,6 +21,8 @@ use super::hints::Hints;
 pub struct Selection {
     /// The titles of the other operations.
     excluded: BTreeSet<String>,
+    /// Skipped operations that the tested document doesn't have. The server may still have them.
+    absent: Vec<Entry>,
 }
 
 impl Selection {
@@ -35,19 +37,67 @@ impl Selection {
         only: &[String],
         skip: &[String],
     ) -> Result<Self, String> {
-        let wanted = matching(document, hints, only)?;
-        let unwanted = matching(document, hints, skip)?;
-        let is_selected = |handler: &str| {
+        Self::across_overlays((document, hints), (document, hints), only, skip)
+    }
+
+    /// Like [`new`](Self::new), for a document that overlays change. `tested` is what the run uses,
+    /// and `other` is the same document before or after the overlays.
+    ///
+    /// An operation is skipped if a pattern matches it in either document. A pattern of `only`
+    /// applies to `other` only if it matches nothing in `tested`.
+    pub fn across_overlays(
+        tested: (&Document, &Hints),
+        other: (&Document, &Hints),
+        only: &[String],
+        skip: &[String],
+    ) -> Result<Self, String> {
+        let views = Views { tested: entries(tested), other: entries(other) };
+        let mut wanted = BTreeSet::new();
+        for pattern in only {
+            let [mut found, in_other] = views.matching(pattern)?;
+            if found.is_empty() {
+                found.extend(in_other.iter().flat_map(|entry| views.equivalents(entry)));
+            }
+            wanted.extend(found.into_iter().map(|entry| &entry.handler));
+        }
+
+        let mut unwanted = BTreeSet::new();
+        let mut absent = Vec::new();
+        for pattern in skip {
+            let [mut found, in_other] = views.matching(pattern)?;
+            for entry in in_other {
+                found.extend(views.possible_equivalents(entry));
+                if !entry.has_route_in(&views.tested) {
+                    absent.push(entry.clone());
+                }
+            }
+            unwanted.extend(found.into_iter().map(|entry| &entry.handler));
+        }
+
+        let is_selected = |handler: &String| {
             (only.is_empty() || wanted.contains(handler)) && !unwanted.contains(handler)
         };
-        let operations = &document.contract.operations;
-        if !skip.is_empty() && !operations.iter().map(handler).any(is_selected) {
+        let has_call = tested.0.contract.operations.iter().map(handler).any(is_selected);
+        if (!skip.is_empty() && !has_call) || (!only.is_empty() && wanted.is_empty()) {
             return Err("the patterns leave no operation to call".to_owned());
         }
 
-        let read = operations.iter().filter(|one| !is_selected(handler(one))).map(title);
-        let unread = hints.unread.iter().map(|one| one.title.clone());
-        Ok(Self { excluded: read.chain(unread.filter(|title| !is_selected(title))).collect() })
+        let excluded = views.tested.iter().filter(|entry| !is_selected(&entry.handler));
+        Ok(Self { excluded: excluded.map(|entry| entry.title.clone()).collect(), absent })
+    }
+
+    /// Excludes the selected operations of `tested` that may change data and are missing from
+    /// `overlaid`. Returns their titles, such as `POST /reindex`.
+    pub fn withhold_removed_writes(
+        &mut self,
+        tested: &Document,
+        overlaid: &Document,
+    ) -> Vec<String> {
+        let kept: BTreeSet<String> =
+            overlaid.contract.operations.iter().map(|one| route(&title(one))).collect();
+        let writes = tested.contract.operations.iter().filter(|one| !is_reading(one));
+        let removed = writes.map(title).filter(|title| !kept.contains(&route(title)));
+        removed.filter(|title| self.excluded.insert(title.clone())).collect()
     }
 
     /// Returns true if a run may request the operation.
@@ -58,57 +108,132 @@ impl Selection {
     pub(super) fn contains_unread(&self, operation: &UnreadOperation) -> bool {
         !self.excluded.contains(&operation.title)
     }
+
+    /// The path templates of the skipped operations that the tested document doesn't have.
+    pub(super) fn absent_templates(&self, method: &str) -> impl Iterator<Item = String> {
+        let found =
+            self.absent.iter().filter(move |one| one.method().is_none_or(|own| own == method));
+        found.map(|entry| entry.template.clone())
+    }
+}
+
+/// An operation as patterns see it, whether or not it could be read.
+#[derive(Debug, Clone)]
+struct Entry {
+    /// `GET /pets/{id}`
+    title: String,
+    /// `GET /pets/{}`
+    route: String,
+    /// `/pets/{}`
+    template: String,
+    /// From [`handler`], or the title of an operation that wasn't read.
+    handler: String,
+    /// Everything that a pattern can match.
+    names: Vec<String>,
+}
+
+impl Entry {
+    /// `None` for a path item whose reference is broken.
+    fn method(&self) -> Option<&str> {
+        self.title.split_once(" /").map(|(method, _)| method)
+    }
+
+    fn has_route_in(&self, view: &[Self]) -> bool {
+        view.iter().any(|entry| entry.route == self.route)
+    }
+}
+
+/// The operations of a document on both sides of its overlays.
+struct Views {
+    tested: Vec<Entry>,
+    other: Vec<Entry>,
+}
+
+impl Views {
+    /// The matches of a pattern in `tested` and in `other`. Fails if there are none.
+    fn matching(&self, pattern: &str) -> Result<[Vec<&Entry>; 2], String> {
+        let route = pattern
+            .split_once(" /")
+            .map(|(method, path)| format!("{} /{path}", method.trim().to_uppercase()));
+        let is_match = |name: &String| {
+            wildcard::is_match(pattern, name)
+                || route.as_ref().is_some_and(|route| wildcard::is_match(route, name))
+        };
+        let views = [&self.tested, &self.other];
+        let found: [Vec<&Entry>; 2] =
+            views.map(|view| view.iter().filter(|one| one.names.iter().any(is_match)).collect());
+        if !found.iter().all(Vec::is_empty) {
+            return Ok(found);
+        }
+
+        let names = views.into_iter().flatten().flat_map(|entry| &entry.names);
+        let advice = match nearest_name(pattern, names.map(String::as_str)) {
+            Some(meant) => format!("did you mean `{}`?", escape(meant)),
+            None => "write an `operationId`, a tag, or a path such as `/pets/*` or `GET /pets`"
+                .to_owned(),
+        };
+        Err(format!("no operation matches `{}`; {advice}", escape(pattern)))
+    }
+
+    /// The tested operations for one of `other`: those with its route, or with its `operationId`
+    /// at a route that `other` doesn't have.
+    fn equivalents(&self, entry: &Entry) -> Vec<&Entry> {
+        let has_moved =
+            |one: &Entry| one.handler == entry.handler && !one.has_route_in(&self.other);
+        self.tested.iter().filter(|one| one.route == entry.route || has_moved(one)).collect()
+    }
+
+    /// Like [`equivalents`](Self::equivalents), but errs on the safe side. An operation that seems
+    /// to be gone may have been moved and renamed, so it could be any new one with its method.
+    fn possible_equivalents(&self, entry: &Entry) -> Vec<&Entry> {
+        let certain = self.equivalents(entry);
+        if !certain.is_empty() {
+            return certain;
+        }
+
+        let is_new = |one: &Entry| {
+            self.other.iter().all(|known| known.route != one.route && known.handler != one.handler)
+        };
+        self.tested.iter().filter(|one| one.method() == entry.method() && is_new(one)).collect()
+    }
+}
+
+fn entries((document, hints): (&Document, &Hints)) -> Vec<Entry> {
+    let with_tags = |names: &[String], tags: &[String]| -> Vec<String> {
+        let tags = tags.iter().flat_map(|tag| [tag.clone(), format!("tag:{tag}")]);
+        names.iter().cloned().chain(tags).collect()
+    };
+    let read = document.contract.operations.iter().enumerate().map(|(index, operation)| {
+        let Operation { names, path, .. } = operation;
+        let title = title(operation);
+        let names = [&names.wire, &names.method, &path.text, &title].map(String::clone);
+        Entry {
+            route: route(&title),
+            title,
+            template: template(operation),
+            handler: handler(operation).clone(),
+            names: with_tags(&names, hints.tags.get(index).map_or(&[], Vec::as_slice)),
+        }
+    });
+    let unread = hints.unread.iter().map(|operation| Entry {
+        title: operation.title.clone(),
+        route: route(&operation.title),
+        template: operation.template.clone(),
+        handler: operation.title.clone(),
+        names: with_tags(&operation.names, &operation.tags),
+    });
+    read.chain(unread).collect()
+}
+
+/// A title without the names of its path parameters, which don't affect requests.
+fn route(title: &str) -> String {
+    title.split(['{', '}']).step_by(2).collect::<Vec<_>>().join("{}")
 }
 
 /// Operations that no request distinguishes have the same handler, and are selected together.
-fn handler(operation: &Operation) -> &str {
+fn handler(operation: &Operation) -> &String {
     match &operation.served {
         Served::By(other) => other,
         Served::Itself => &operation.names.wire,
     }
-}
-
-/// The handlers of the operations that match one of the patterns. An operation that was not read
-/// has its title in place of one.
-fn matching<'d>(
-    document: &'d Document,
-    hints: &'d Hints,
-    patterns: &[String],
-) -> Result<BTreeSet<&'d str>, String> {
-    let mut known: Vec<(String, &str)> = Vec::new();
-    let mut add = |handler: &'d str, names: &[String], tags: &[String]| {
-        let tags = tags.iter().flat_map(|tag| [tag.clone(), format!("tag:{tag}")]);
-        known.extend(names.iter().cloned().chain(tags).map(|name| (name, handler)));
-    };
-    for (index, operation) in document.contract.operations.iter().enumerate() {
-        let Operation { names, path, .. } = operation;
-        let names = [&names.wire, &names.method, &path.text, &title(operation)].map(String::clone);
-        add(handler(operation), &names, hints.tags.get(index).map_or(&[], Vec::as_slice));
-    }
-    for operation in &hints.unread {
-        add(&operation.title, &operation.names, &operation.tags);
-    }
-
-    let mut handlers = BTreeSet::new();
-    for pattern in patterns {
-        let route = pattern
-            .split_once(" /")
-            .map(|(method, path)| format!("{} /{path}", method.trim().to_uppercase()));
-        let is_match = |name: &str| {
-            wildcard::is_match(pattern, name)
-                || route.as_ref().is_some_and(|route| wildcard::is_match(route, name))
-        };
-        let found: Vec<&str> =
-            known.iter().filter(|(name, _)| is_match(name)).map(|(_, handler)| *handler).collect();
-        if found.is_empty() {
-            let advice = match nearest_name(pattern, known.iter().map(|(name, _)| name.as_str())) {
-                Some(meant) => format!("did you mean `{}`?", escape(meant)),
-                None => "write an `operationId`, a tag, or a path such as `/pets/*` or `GET /pets`"
-                    .to_owned(),
-            };
-            return Err(format!("no operation matches `{}`; {advice}", escape(pattern)));
-        }
-        handlers.extend(found);
-    }
-    Ok(handlers)
 }

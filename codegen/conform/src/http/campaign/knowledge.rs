@@ -251,6 +251,7 @@ impl<'c> Knowledge<'c> {
         });
         let unread = self.unread(request).filter(|one| !selection.contains_unread(one));
         let templates = read.map(template).chain(unread.map(|one| one.template.clone()));
+        let templates = templates.chain(selection.absent_templates(&request.method));
         templates.filter(|template| match_path(template, path).is_some())
     }
 

@@ -176,6 +176,7 @@ impl<'s, 'c> OutsideCheck<'s, 'c> {
                 if self.sender.have_tests_ended()
                     || self.is_passed_through(&request)
                     || self.is_declared(&request)
+                    || self.known.unselected(&request).next().is_some()
                 {
                     continue;
                 }

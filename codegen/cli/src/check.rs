@@ -8,11 +8,11 @@ use counterpart_build::{Build, Generation};
 use counterpart_diagnostic::{Diagnostic, Sources};
 
 use crate::arguments::{Check, Format, Input};
-use crate::source::{self, Location, Source};
+use crate::source::{self, Command, Location, Source};
 use crate::{ExitStatus, pages, project, report};
 
 pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
-    let location = Location::new(check.input.paths(), check.format);
+    let location = Location::new(Command::Check, check.input.paths(), check.format);
     let run_at = |location: Location<'_>| {
         let source = Source::find(location)?;
         inspect(&source, check).map_err(|error| source.shown(&error))

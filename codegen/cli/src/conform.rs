@@ -3,6 +3,7 @@
 mod accepted;
 mod interruption;
 mod pages;
+mod selection;
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -11,15 +12,15 @@ use clap::{Args, ValueEnum};
 use counterpart_build::LoadedDocument;
 use counterpart_build::config::{Inputs, Owner};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
+    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection,
 };
-use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind, Shape};
 use url::Url;
 
+use self::selection::select_operations;
 use crate::diff::accepted::Accepted;
-use crate::source::{self, Location, Source};
+use crate::source::{self, Command, Location, Source};
 use crate::{ExitStatus, remote};
 
 const CONFORM_HELP: &str =
@@ -153,7 +154,8 @@ pub(crate) struct Conform {
     /// Never call these operations, or turn off the checks `security`, `life-cycle` or
     /// `acceptance`. Can be repeated.
     ///
-    /// To skip a tag that is named like a check, write `--skip tag:security`.
+    /// To skip a tag that is named like a check, write `--skip tag:security`. An operation is
+    /// skipped if the pattern matches it before or after the overlays.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) skip: Vec<String>,
     /// Maximum number of requests to each operation.
@@ -301,8 +303,13 @@ fn read(
     let documents = document.map(std::slice::from_ref).unwrap_or_default();
     let inputs = Inputs { documents, include: &arguments.include, overlay: &arguments.overlay };
     let format = arguments.format.of_diagnostics();
-    let location =
-        Location { inputs, owner, prefers_server: true, credentials: Some(&credentials), format };
+    let location = Location {
+        inputs,
+        owner,
+        command: Command::Conform,
+        credentials: Some(&credentials),
+        format,
+    };
     let source = Source::find(location)?;
     source::print_note(&[&source]);
     Ok((source.load()?, source))
@@ -332,7 +339,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let title = format!("{} {}", contract.title, contract.version.text);
     let output = arguments.write_overlay.as_deref();
     let overlay = output.map(|path| open_overlay(path, arguments, &source, &hints)).transpose()?;
-    let selection = selection(arguments, &document, &hints)?;
+    let selection = select_operations(arguments, &source, (&document, &hints))?;
     let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
     let plan = overlay.iter().fold(plan, Plan::record);
     let known = arguments.accept.as_deref().map(Accepted::read_ids).transpose()?;
@@ -404,31 +411,6 @@ fn first_path_parameter(operation: &Operation) -> Option<&str> {
         PathPart::Parameter(name) => Some(name.as_str()),
         PathPart::Literal(_) => None,
     })
-}
-
-/// `--skip` also takes the names of checks, which have priority over operations with the same name.
-fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<Selection, String> {
-    let (topics, patterns): (Vec<String>, Vec<String>) =
-        arguments.skip.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
-    for topic in topics
-        .iter()
-        .filter(|topic| Selection::new(document, hints, &[format!("tag:{topic}")], &[]).is_ok())
-    {
-        anstream::eprintln!(
-            "warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations"
-        );
-    }
-    for pattern in &patterns {
-        if let Some(topic) = nearest_name(pattern, ["security", "life-cycle", "acceptance"])
-            && Selection::new(document, hints, std::slice::from_ref(pattern), &[]).is_err()
-        {
-            return Err(format!(
-                "no operation matches `{}`; did you mean the check `{topic}`?",
-                escape(pattern)
-            ));
-        }
-    }
-    Selection::new(document, hints, &arguments.only, &patterns)
 }
 
 /// Only a typed overlay is added to, and never one that the run has taken from the crate.

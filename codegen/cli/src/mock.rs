@@ -11,7 +11,7 @@ use counterpart_mock::{AllowedOrigin, Server};
 
 use crate::ExitStatus;
 use crate::arguments::Format;
-use crate::source::{self, Location, Source};
+use crate::source::{self, Command, Location, Source};
 
 const MOCK_HELP: &str = "\
 Requests are checked as in a generated server; any credentials are accepted.
@@ -129,7 +129,7 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
 fn read(arguments: &Mock) -> Result<(counterpart_mock::Mock, Source), String> {
     let Mock { document, include, overlay, .. } = arguments;
     let inputs = Inputs { documents: document.as_slice(), include, overlay };
-    let source = Source::find(Location::new(inputs, Format::Text))?;
+    let source = Source::find(Location::new(Command::Mock, inputs, Format::Text))?;
     source::print_note(&[&source]);
 
     let mock = match source.download() {

@@ -28,8 +28,7 @@ pub(crate) fn owner_in(folder: &Path, format: Format) -> Result<Option<Owner>, S
     Owner::read(folder).map_err(|error| report::unreadable(error, format, &str::to_owned))
 }
 
-/// The crate in the current folder, or else the crates of the project's only contract, in the order
-/// of [`config::owners`].
+/// The crate in the current folder, or else the crates of the project's only contract.
 pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
     let Some(crates) = generated_crates() else {
         return Ok(Vec::from_iter(owner_in(Path::new(""), format)?));
@@ -46,7 +45,6 @@ pub(crate) fn owners_of_contract(format: Format) -> Result<Vec<Owner>, String> {
     if contracts.len() > 1 {
         return Err(several_documents(contracts.iter().flatten()));
     }
-    owners.sort_by_key(|owner| !owner.options.is_present());
     Ok(owners)
 }
 

@@ -3,11 +3,15 @@
 use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
-use crate::source::{self, Location, Source};
+use crate::source::{self, Command, Location, Source};
 use crate::{ExitStatus, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
-    let source = Source::in_working_tree(Location::new(arguments.input.paths(), arguments.format))?;
+    let source = Source::in_working_tree(Location::new(
+        Command::Publish,
+        arguments.input.paths(),
+        arguments.format,
+    ))?;
     source::print_note(&[&source]);
     let build = arguments.version.iter().fold(source.build_to_inspect()?, Build::version);
     let mut generation = report::with_progress(&build.judged())?;

@@ -35,7 +35,7 @@ pub(crate) struct Credentials<'a> {
     pub(crate) headers: &'a [(String, String)],
 }
 
-/// A document and the files that it refers to, with copies at their paths below a folder.
+/// A document and the files that it refers to, in memory.
 pub(crate) struct Download {
     /// The URL after redirects. Messages omit its query, which may contain a key.
     url: Url,
@@ -43,19 +43,14 @@ pub(crate) struct Download {
     root: PathBuf,
     /// The files by their paths on the server.
     bodies: BTreeMap<PathBuf, Vec<u8>>,
-    /// The copy of the document.
-    pub(crate) file: PathBuf,
     /// Why a file that the server may have could not be loaded.
     failure: Option<String>,
-    /// Why a file that was loaded has no copy.
-    unsaved: Option<String>,
 }
 
 impl Download {
     /// Overlays can add references. The problems of the document are reported when it is read.
     pub(crate) fn new(
         url: &Url,
-        folder: &Path,
         overlays: &[PathBuf],
         credentials: Option<&Credentials<'_>>,
     ) -> Result<Self, String> {
@@ -67,7 +62,7 @@ impl Download {
         let Page { url, body } = origin.document(url)?;
 
         let root = root_path(&url);
-        let bodies = RefCell::new(BTreeMap::from([(root.clone(), body.clone())]));
+        let bodies = RefCell::new(BTreeMap::from([(root.clone(), body)]));
         let failure = RefCell::new(None::<String>);
         let fetch = |path: &Path| -> io::Result<Vec<u8>> {
             if let Some(body) = bodies.borrow().get(path) {
@@ -88,33 +83,38 @@ impl Download {
         Workspace::load_unconverted(&root, overlays, &files, &mut sources, &mut diagnostics);
         drop(files);
 
-        let bodies = bodies.take();
-        let mut file = below(folder, &root);
-        let mut unsaved = None;
-        for (path, body) in bodies.iter().filter(|(path, _)| **path != root) {
-            if let Err(error) = write_with_folders(&below(folder, path), body) {
-                unsaved = Some(format!("`{}` cannot be saved: {error}", path.display()));
-            }
+        Ok(Self { url, root, bodies: bodies.take(), failure: failure.take() })
+    }
+
+    pub(crate) fn failure(&self) -> Option<&str> {
+        self.failure.as_deref()
+    }
+
+    /// Writes the files to their paths below a directory, and returns the document's path.
+    ///
+    /// Fails if a file is missing for any reason other than that it doesn't exist.
+    pub(crate) fn save(&self, folder: &Path) -> Result<PathBuf, String> {
+        if let Some(reason) = &self.failure {
+            return Err(reason.clone());
         }
+        for (path, body) in self.bodies.iter().filter(|(path, _)| **path != self.root) {
+            write_with_folders(&below(folder, path), body)
+                .map_err(|error| format!("`{}` cannot be saved: {error}", path.display()))?;
+        }
+
+        let mut file = below(folder, &self.root);
         // A server can have both `/api` and `/api/pet.yaml`, but a disk cannot.
         if file.is_dir() {
             file.as_mut_os_string().push("-document");
         }
-        write_with_folders(&file, &body)
+        let body = self.bodies.get(&self.root).expect("the document is downloaded first");
+        write_with_folders(&file, body)
             .map_err(|error| format!("the document cannot be saved: {error}"))?;
-        Ok(Self { url, root, bodies, file, failure: failure.take(), unsaved })
-    }
-
-    /// Fails if the folder lacks a file, for another reason than that it does not exist.
-    pub(crate) fn complete(&self) -> Result<(), String> {
-        self.failure.clone().or_else(|| self.unsaved.clone()).map_or(Ok(()), Err)
+        Ok(file)
     }
 
     /// Reads the files for a tool, which does without the parts whose files are missing.
     pub(crate) fn load(&self, overlays: &[PathBuf]) -> Result<LoadedDocument, String> {
-        if let Some(reason) = &self.failure {
-            anstream::eprintln!("warning: {reason}");
-        }
         let downloaded = |path: &Path| -> io::Result<Vec<u8>> {
             self.bodies.get(path).cloned().ok_or_else(|| io::ErrorKind::NotFound.into())
         };
@@ -296,6 +296,7 @@ fn resolve(server: &mut Server, document: &Url) {
     }
 }
 
-fn shown(url: &Url) -> String {
+/// The URL without its query, which may contain an API key.
+pub(crate) fn shown(url: &Url) -> String {
     format!("{}://{}", url.scheme(), &url[Position::BeforeHost..Position::AfterPath])
 }

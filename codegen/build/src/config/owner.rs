@@ -61,6 +61,16 @@ impl Owner {
             && matches!(self.options.client, None | Some(ClientInterface::Counterpart))
     }
 
+    /// The options without those that refer to operations, schemas and formats, which may exist
+    /// only after the crate's overlays.
+    pub fn general_options(&self) -> Config {
+        let mut options = self.options.clone();
+        options.pages.clear();
+        options.schemas.clear();
+        options.formats.clear();
+        options
+    }
+
     /// Fails if `generate` refuses the options of the crate.
     pub fn check_options(&self) -> Result<(), String> {
         let Some(files) = Contract::of_owner(Inputs::default(), self) else { return Ok(()) };
@@ -77,9 +87,7 @@ impl Owner {
 
 const GENERATED: &str = "openapi.json";
 
-/// The crates that name a document or have generated it. The first is the one to read it with: it
-/// has the present interface, is in the current folder, and has generated the file, as far as one
-/// does.
+/// The crates that name a document or have generated it.
 ///
 /// `candidates` has folders with the result of [`Config::read`].
 ///
@@ -103,10 +111,6 @@ pub fn owners(
     }
 
     found.retain(|owner| owner.names(document) || owner.has_generated(document));
-    found.sort_by_key(|owner| {
-        let is_elsewhere = owner.folder != Path::new("");
-        (!owner.options.is_present(), is_elsewhere, owner.names(document))
-    });
     Ok(found)
 }
 

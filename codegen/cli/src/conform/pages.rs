@@ -7,7 +7,7 @@ use counterpart_build::config::{Owner, SavedPages};
 use counterpart_conform::http::{Client, Document, PageCheck, Report};
 use counterpart_diagnostic::render::escape;
 
-use super::{Conform, Format, options, read, selection};
+use super::{Conform, Format, options, read, select_operations};
 use crate::{ExitStatus, remote, report};
 
 pub(super) fn run(
@@ -30,11 +30,11 @@ pub(super) fn run(
         return Err("the file of `--pages` has no `document`; name one after the URL".to_owned());
     }
     let document = arguments.document.clone().or(written.filter(|path| remote::is_url(path)));
-    let (mut loaded, _) = read(arguments, document.as_ref(), Some(&owner), &headers)?;
+    let (mut loaded, source) = read(arguments, document.as_ref(), Some(&owner), &headers)?;
     saved.apply(&mut loaded)?;
     let (document, hints) = Document::from_loaded(loaded);
 
-    let selection = selection(arguments, &document, &hints)?;
+    let selection = select_operations(arguments, &source, (&document, &hints))?;
     let check = PageCheck::new(options(arguments, &document)?).select(selection).hints(hints);
     let check = if saved.is_tolerant() { check.tolerant() } else { check };
 

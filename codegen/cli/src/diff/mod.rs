@@ -18,7 +18,7 @@ use counterpart_build::verdict::{Breaks, Report};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_diagnostic::render;
 
-use crate::source::{self, Location, Versions};
+use crate::source::{self, Command, Location, Versions};
 use crate::{ExitStatus, report};
 use accepted::Accepted;
 pub(crate) use accepted::decode;
@@ -219,7 +219,9 @@ fn versions(arguments: &Diff) -> Result<Versions, String> {
         Format::Github => crate::arguments::Format::Github,
         Format::Text | Format::Markdown | Format::Accepted => crate::arguments::Format::Text,
     };
-    let at = |documents, include| Location::new(Inputs { documents, include, overlay }, format);
+    let at = |documents, include| {
+        Location::new(Command::Diff, Inputs { documents, include, overlay }, format)
+    };
     let old_include = if old_include.is_empty() { include } else { old_include };
     Versions::find(at(old.as_slice(), old_include), at(new.as_slice(), include))
 }

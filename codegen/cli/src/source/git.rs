@@ -194,7 +194,13 @@ impl Export {
             Object::File(_) => {}
         }
         match Build::new(&copy).language() {
-            Ok(Language::OpenApi) => self.copy_references(&copy, overlays),
+            Ok(Language::OpenApi) => {
+                // The document may also be read without its overlays, which can remove references.
+                self.copy_references(&copy, &[]);
+                if !overlays.is_empty() {
+                    self.copy_references(&copy, overlays);
+                }
+            }
             Ok(Language::Crd) => {}
             _ => self.copy_protos(path, self.tree.root(), Path::new(""), Links::Follow)?,
         }

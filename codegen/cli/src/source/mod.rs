@@ -8,12 +8,13 @@
 //! | `https://…` | a download, by [`remote`] |
 //! | none, or `main:` | that of the project |
 //!
-//! The generator reads only files, so the others are copied to a temporary folder. The document of
-//! a crate gets the overlays, imports and options of that crate. `overlays` tells the user so, and
+//! The generator reads only files, so the others are copied to a temporary folder. `owners` decides
+//! which crate's overlays, imports and options a document gets, `overlays` tells the user so, and
 //! `versions` makes the two contracts of `diff` comparable.
 
 mod git;
 mod overlays;
+mod owners;
 mod tree;
 mod versions;
 
@@ -21,14 +22,16 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, Owner, Unreadable};
+use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, Owner};
 use counterpart_build::{Build, DocumentInput, Include, Language, LoadedDocument};
 use counterpart_document::load::{Disk, MAX_BYTES};
 use tempfile::TempDir;
+use url::Url;
 
 use self::git::Export;
 use self::overlays::SavedOverlays;
 pub(crate) use self::overlays::print_note;
+use self::owners::Owners;
 pub(crate) use self::tree::top_of_repository;
 pub(crate) use self::versions::Versions;
 use crate::arguments::Format;
@@ -42,21 +45,40 @@ pub(crate) struct Location<'a> {
     pub(crate) inputs: Inputs<'a>,
     /// The crate to read the contract with, whatever its interface. Otherwise one is looked for.
     pub(crate) owner: Option<&'a Owner>,
-    /// Whether a crate with a server goes before other crates of the contract. The commands that
-    /// judge a server must not take the overlays of a client.
-    pub(crate) prefers_server: bool,
+    pub(crate) command: Command,
     pub(crate) credentials: Option<&'a Credentials<'a>>,
     /// The format in which a mistake in a `counterpart.toml` is reported.
     pub(crate) format: Format,
 }
 
 impl<'a> Location<'a> {
-    pub(crate) fn new(inputs: Inputs<'a>, format: Format) -> Self {
-        Self { inputs, owner: None, prefers_server: false, credentials: None, format }
+    pub(crate) fn new(command: Command, inputs: Inputs<'a>, format: Format) -> Self {
+        Self { inputs, owner: None, command, credentials: None, format }
     }
 
     fn with_documents(self, documents: &'a [PathBuf]) -> Self {
         Self { inputs: Inputs { documents, ..self.inputs }, ..self }
+    }
+}
+
+/// The command that reads a contract.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Command {
+    Check,
+    Conform,
+    Diff,
+    Mock,
+    Publish,
+}
+
+impl Command {
+    fn judges_server(self) -> bool {
+        matches!(self, Self::Conform | Self::Diff)
+    }
+
+    /// Returns true if the command can't read a download from memory.
+    fn needs_files(self) -> bool {
+        matches!(self, Self::Check | Self::Diff)
     }
 }
 
@@ -66,8 +88,11 @@ pub(crate) struct Source {
     /// The path of the first file in the working tree, also for a revision.
     pub(crate) path: PathBuf,
     pub(crate) owner: Option<Owner>,
+    /// The overlays of a crate without a server that the contract is read without.
+    pub(crate) omitted_overlays: Vec<PathBuf>,
     role: Role,
     saved_overlays: Vec<SavedOverlays>,
+    download: Option<Download>,
     copy: Option<TemporaryCopy>,
 }
 
@@ -78,6 +103,8 @@ enum Role {
     Project,
     /// A named document that is read as its crate reads it.
     Document,
+    /// A named document that its crate uses but doesn't serve. It's read without the overlays.
+    Upstream,
     /// The `openapi.json` that the crate has generated.
     Finished,
     /// A named document without a crate, or of one with an earlier interface. The commands were
@@ -95,9 +122,9 @@ impl Role {
         }
     }
 
-    /// Returns true if the overlays and imports of the crate apply.
+    /// Returns true if the imports and options of the crate apply.
     fn is_input_of_crate(self) -> bool {
-        matches!(self, Self::Project | Self::Document)
+        matches!(self, Self::Project | Self::Document | Self::Upstream)
     }
 }
 
@@ -106,7 +133,6 @@ struct TemporaryCopy {
     folder: TempDir,
     /// Stands for the folder in messages: `main:`, or `https://example.com/`.
     prefix: String,
-    download: Option<Download>,
 }
 
 impl Source {
@@ -138,31 +164,29 @@ impl Source {
             };
         }
 
-        let owners = Vec::from_iter(location.owner.cloned());
-        let mut source = Self::new(location, Role::of(location, location.owner), owners)?;
+        let mut source = Self::new(location, Owners::given(location))?;
+        if let Some(url) = url {
+            return source.with_download(&url, location);
+        }
+
         let folder = new_folder()?;
-        let (prefix, download) = if let Some(url) = url {
-            let overlays = &source.files.overlays;
-            let download = Download::new(&url, folder.path(), overlays, location.credentials)?;
-            source.files.first.clone_from(&download.file);
-            (url.origin().ascii_serialization() + "/", Some(download))
-        } else {
-            source.files.first = copy_pipe(argument, folder.path())
-                .map_err(|error| format!("`{}` cannot be read: {error}", argument.display()))?;
-            (argument.with_file_name("").display().to_string(), None)
-        };
-        Ok(Self { copy: Some(TemporaryCopy { folder, prefix, download }), ..source })
+        source.files.first = copy_pipe(argument, folder.path())
+            .map_err(|error| format!("`{}` cannot be read: {error}", argument.display()))?;
+        let prefix = argument.with_file_name("").display().to_string();
+        Ok(Self { copy: Some(TemporaryCopy { folder, prefix }), ..source })
     }
 
     /// Like [`find`](Self::find), but takes each argument for a file or folder.
     pub(crate) fn in_working_tree(location: Location<'_>) -> Result<Self, String> {
-        let owners = owners_in_working_tree(location)?;
-        Self::new(location, Role::of(location, owners.first()), owners)
+        Self::new(location, Owners::in_working_tree(location)?).map(Self::without_client_overlays)
     }
 
     /// The build of `check` and `publish`.
     pub(crate) fn build_to_inspect(&self) -> Result<Build, String> {
-        let build = config::for_inspection(self.build(&self.files)?, self.options())?;
+        let client = self.owner.as_ref().filter(|_| self.role == Role::Upstream);
+        let general = client.map(Owner::general_options);
+        let options = general.as_ref().or(self.options());
+        let build = config::for_inspection(self.build(&self.files), options)?;
         // The published versions of the working tree do not belong to a copy.
         Ok(if self.copy.is_some() { build.published(Vec::new()) } else { build })
     }
@@ -176,20 +200,32 @@ impl Source {
 
     /// The contract of `mock` and `conform`.
     pub(crate) fn load(&self) -> Result<LoadedDocument, String> {
+        if let Some(reason) = self.download().and_then(Download::failure) {
+            anstream::eprintln!("warning: {reason}");
+        }
+        self.load_with(&self.files.overlays)
+    }
+
+    /// Like [`load`](Self::load), with these overlays instead of the contract's own.
+    pub(crate) fn load_with(&self, overlays: &[PathBuf]) -> Result<LoadedDocument, String> {
         let loaded = match self.download() {
             Some(_) if !self.files.includes.is_empty() => {
                 return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
             }
-            Some(download) => download.load(&self.files.overlays),
-            None => LoadedDocument::open(self.input()?, &Disk),
+            Some(download) => download.load(overlays),
+            None => LoadedDocument::open(self.input_with(overlays)?, &Disk),
         };
         loaded.map_err(|errors| self.refusal(&errors))
     }
 
     /// What [`load`](Self::load) reads, for a caller that reads it again after a change. It does
-    /// not suit a [`download`](Self::download), whose references must stay in its copy.
+    /// not suit a [`download`](Self::download), whose references must not reach the disk.
     pub(crate) fn input(&self) -> Result<DocumentInput, String> {
-        let Contract { first, others, includes, overlays, .. } = &self.files;
+        self.input_with(&self.files.overlays)
+    }
+
+    fn input_with(&self, overlays: &[PathBuf]) -> Result<DocumentInput, String> {
+        let Contract { first, others, includes, .. } = &self.files;
         if !others.is_empty() {
             return Err(project::several_documents(std::iter::once(first).chain(others)));
         }
@@ -201,13 +237,17 @@ impl Source {
     }
 
     pub(crate) fn download(&self) -> Option<&Download> {
-        self.copy.as_ref()?.download.as_ref()
+        self.download.as_ref()
     }
 
     /// The message for a contract that cannot be loaded. Detecting the language reads the whole
     /// file again, so it only happens after a failure.
     pub(crate) fn refusal(&self, errors: &str) -> String {
-        self.shown(&match self.files.build().language() {
+        let language = match self.download {
+            Some(_) => Ok(Language::OpenApi),
+            None => self.files.build().language(),
+        };
+        self.shown(&match language {
             Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
             Ok(language) => format!(
                 "this command needs an OpenAPI document or protos, and does not support {language}"
@@ -218,12 +258,12 @@ impl Source {
 
     /// Replaces the paths of the temporary copy in a text by the names that the user knows.
     pub(crate) fn shown(&self, text: &str) -> String {
-        let Some(TemporaryCopy { folder, prefix, .. }) = &self.copy else { return text.to_owned() };
+        let Some(TemporaryCopy { folder, prefix }) = &self.copy else { return text.to_owned() };
         with_prefix(text, folder.path(), prefix)
     }
 
-    /// `owners` has the crate to read the contract with first.
-    fn new(location: Location<'_>, role: Role, owners: Vec<Owner>) -> Result<Self, String> {
+    fn new(location: Location<'_>, owners: Owners) -> Result<Self, String> {
+        let Owners { all: owners, role, .. } = owners;
         let saved_overlays = SavedOverlays::of_owners(&owners, role, location.inputs.overlay);
         let owner = owners.into_iter().next();
         let files = match owner.as_ref().filter(|_| role.is_input_of_crate()) {
@@ -232,7 +272,29 @@ impl Source {
         };
         let files =
             files.ok_or("name a document, or run this in a project from `counterpart init`")?;
-        Ok(Self { path: files.first.clone(), files, owner, role, saved_overlays, copy: None })
+        Ok(Self {
+            path: files.first.clone(),
+            files,
+            owner,
+            omitted_overlays: Vec::new(),
+            role,
+            saved_overlays,
+            download: None,
+            copy: None,
+        })
+    }
+
+    fn with_download(mut self, url: &Url, location: Location<'_>) -> Result<Self, String> {
+        let download = Download::new(url, &self.files.overlays, location.credentials)?;
+        if location.command.needs_files() {
+            let folder = new_folder()?;
+            self.files.first = download.save(folder.path())?;
+            let prefix = url.origin().ascii_serialization() + "/";
+            self.copy = Some(TemporaryCopy { folder, prefix });
+        } else {
+            self.files.first = remote::shown(url).into();
+        }
+        Ok(Self { download: Some(download), ..self })
     }
 
     /// A revision has its own `counterpart.toml`. If that is not committed yet, the one of the
@@ -245,16 +307,14 @@ impl Source {
         let named = named.transpose()?;
         let location = location.with_documents(named.as_slice());
 
-        let current = owners_in_working_tree(location)?;
-        let crates = export.crates(current.first().map(|owner| owner.folder.as_path()))?;
+        let current = Owners::in_working_tree(location)?;
+        let crates = export.crates(current.all.first().map(|owner| owner.folder.as_path()))?;
         let shown = |text: &str| with_prefix(text, export.folder.path(), &prefix);
-        let committed = owners_in_revision(named.as_deref(), current.first(), &crates)
+        let owners = current
+            .in_revision(location, &crates)
             .map_err(|error| report::unreadable(error, location.format, &shown))?;
 
-        // Both versions of a document are read in the same way, even if its interface has changed.
-        let role = Role::of(location, current.first().or(committed.first()));
-        let mut source =
-            Self::new(location, role, if committed.is_empty() { current } else { committed })?;
+        let mut source = Self::new(location, owners)?;
         source.take_overlays_from(&export)?;
         let files = &mut source.files;
         for path in std::iter::once(&mut files.first).chain(&mut files.others) {
@@ -265,8 +325,8 @@ impl Source {
             *argument = include.argument_for(&export.include(include.folder())?);
         }
 
-        let copy = TemporaryCopy { folder: export.folder, prefix, download: None };
-        Ok(Self { copy: Some(copy), ..source })
+        let copy = TemporaryCopy { folder: export.folder, prefix };
+        Ok(Self { copy: Some(copy), ..source.without_client_overlays() })
     }
 
     fn has_server(&self) -> bool {
@@ -284,78 +344,12 @@ impl Source {
     }
 
     /// A build without options, for these files of the contract.
-    fn build(&self, files: &Contract) -> Result<Build, String> {
-        let Some(copy) = &self.copy else { return Ok(files.build()) };
+    fn build(&self, files: &Contract) -> Build {
+        let Some(copy) = &self.copy else { return files.build() };
         // The shared schemas of the working tree do not belong to a copy.
         let build = Contract { extern_schemas: Vec::new(), ..files.clone() }.build();
-        match &copy.download {
-            Some(download) => download.complete().map(|()| build.confined_to(copy.folder.path())),
-            None => Ok(build),
-        }
+        if self.download.is_some() { build.confined_to(copy.folder.path()) } else { build }
     }
-}
-
-/// The crates of a contract in the working tree, with the one to read it with first.
-fn owners_in_working_tree(location: Location<'_>) -> Result<Vec<Owner>, String> {
-    if let Some(owner) = location.owner {
-        return Ok(vec![owner.clone()]);
-    }
-    let mut owners = match location.inputs.documents.first() {
-        Some(document) => owners_of_document(document, location)?,
-        None => project::owners_of_contract(location.format)?,
-    };
-    if location.prefers_server {
-        owners.sort_by_key(|owner| (owner.folder != Path::new(""), !owner.has_server()));
-    }
-    Ok(owners)
-}
-
-fn owners_of_document(document: &Path, location: Location<'_>) -> Result<Vec<Owner>, String> {
-    let document = located(document, location.inputs.include);
-    let mut owners = config::owners_in_workspace(&document);
-    // The workspace of the crate may be anywhere in the repository, as it may in a revision.
-    if owners.as_ref().is_ok_and(Vec::is_empty) {
-        let folders = tree::tracked_crates().into_iter();
-        owners = config::owners(&document, folders.map(|path| (path.clone(), Config::read(&path))));
-    }
-    let owners =
-        owners.map_err(|error| report::unreadable(error, location.format, &str::to_owned))?;
-    if owners.is_empty()
-        && project::nearest_manifest(Path::new(".")).is_some()
-        && let Err(reason) = config::search_crates(Path::new("."))
-    {
-        anstream::eprintln!("warning: the document's crate cannot be looked for: {reason}");
-    }
-    Ok(owners)
-}
-
-/// The crates of a named document, or else of the project's contract, among those of a revision.
-/// `current` is the crate in the working tree, and `crates` is from [`Export::crates`].
-fn owners_in_revision(
-    named: Option<&Path>,
-    current: Option<&Owner>,
-    crates: &[(PathBuf, PathBuf)],
-) -> Result<Vec<Owner>, Unreadable> {
-    let saved = current.map(Owner::documents).unwrap_or_default();
-    let Some(document) = named.or(saved.first().map(PathBuf::as_path)) else {
-        return Ok(Vec::new());
-    };
-    let is_current = |folder: &PathBuf| current.is_some_and(|owner| owner.folder == *folder);
-
-    let candidates = crates.iter().map(|(folder, copy)| (folder.clone(), Config::read(copy)));
-    let mut owners = config::owners(document, candidates)?;
-    // The crate may have been in another folder, but not in one that still has a crate.
-    let is_other = |folder: &PathBuf| !is_current(folder) && folder.join(config::FILE).exists();
-    owners.retain(|owner| current.is_none() || !is_other(&owner.folder));
-    owners.sort_by_key(|owner| !is_current(&owner.folder));
-    // The project's document may have had another name.
-    if let Some((folder, copy)) = crates.iter().find(|(folder, _)| is_current(folder))
-        && owners.is_empty()
-        && named.is_none()
-    {
-        owners.extend(Config::read(copy)?.map(|options| Owner::new(folder, options)));
-    }
-    Ok(owners)
 }
 
 /// As with `protoc`, the path of a proto can be relative to an include folder.

@@ -14,8 +14,8 @@ pub(super) struct SavedOverlays {
     paths: Vec<PathBuf>,
     /// The folder of that file.
     folder: PathBuf,
-    /// The reason why the contract does not get them.
-    pub(super) omission: Option<&'static str>,
+    /// The reason why the contract does not get them, with any advice.
+    pub(super) omission: Option<String>,
 }
 
 impl SavedOverlays {
@@ -35,7 +35,7 @@ impl SavedOverlays {
         let all = std::iter::once((first, omission)).chain(others).map(|(owner, omission)| Self {
             paths: owner.overlays(),
             folder: owner.folder.clone(),
-            omission,
+            omission: omission.map(str::to_owned),
         });
         all.collect()
     }
@@ -53,6 +53,20 @@ impl Source {
         self.saved_overlays.iter_mut().find(|saved| saved.omission.is_none())
     }
 
+    /// Sets the crate's overlays aside if the document is [`Role::Upstream`].
+    pub(super) fn without_client_overlays(mut self) -> Self {
+        if self.role == Role::Upstream
+            && let Some(saved) = self.applied_overlays()
+        {
+            saved.omission = Some(format!(
+                "that crate has no server (to apply them, pass `--overlay` or run this in `{}`)",
+                saved.folder.display()
+            ));
+            self.omitted_overlays = std::mem::take(&mut self.files.overlays);
+        }
+        self
+    }
+
     /// Replaces the overlays of the crate with those of a revision. Typed ones are no part of it.
     pub(super) fn take_overlays_from(&mut self, export: &Export) -> Result<(), String> {
         let Some(saved) = self.applied_overlays() else { return Ok(()) };
@@ -66,7 +80,7 @@ impl Source {
         }
 
         saved.paths.retain(|path| !missing.contains(path));
-        let omission = Some("the revision lacks them");
+        let omission = Some("the revision lacks them".to_owned());
         let missing = SavedOverlays { paths: missing, folder: saved.folder.clone(), omission };
         self.saved_overlays.push(missing);
         self.files.overlays = copies;
@@ -82,7 +96,7 @@ pub(crate) fn print_note(sources: &[&Source]) {
         let name = source.shown(&source.files.first.to_string_lossy());
         for saved in source.saved_overlays.iter().filter(|saved| !saved.paths.is_empty()) {
             let overlays = saved.description();
-            match saved.omission {
+            match &saved.omission {
                 Some(reason) => {
                     clauses.push(format!("`{name}` is read without {overlays}, since {reason}"));
                 }

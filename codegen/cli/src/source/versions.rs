@@ -6,7 +6,7 @@ use counterpart_build::config::{Contract, InterfaceName, Owner};
 use counterpart_build::{Build, Diff, Include};
 
 use super::{Location, Role, Source, is_pipe, revision_and_path};
-use crate::remote;
+use crate::{remote, shell};
 
 pub(crate) struct Versions {
     pub(crate) old: Source,
@@ -16,7 +16,6 @@ pub(crate) struct Versions {
 impl Versions {
     pub(crate) fn find(old: Location<'_>, new: Location<'_>) -> Result<Self, String> {
         let [old_argument, new_argument] = [full_argument(old, new), full_argument(new, old)];
-        let [old, new] = [old, new].map(|version| Location { prefers_server: true, ..version });
         let mut new = Source::find(new.with_documents(new_argument.as_slice()))?;
 
         // Next to the contract of the project, its document counts with any interface.
@@ -31,8 +30,9 @@ impl Versions {
         }
         let mut old = Source::find(old.with_documents(old_argument.as_slice()))?;
 
-        agree_on_overlays(&mut old, &mut new);
-        agree_on_overlays(&mut new, &mut old);
+        let command = format!("counterpart diff {} {}", named_argument(&old), named_argument(&new));
+        agree_on_overlays(&mut old, &mut new, &command);
+        agree_on_overlays(&mut new, &mut old, &command);
         Ok(Self { old, new })
     }
 
@@ -47,26 +47,42 @@ impl Versions {
     }
 }
 
-/// Decides on the overlays if only one version, `own`, is the document of a crate. Nothing tells
-/// whether the other one has their result already.
-fn agree_on_overlays(own: &mut Source, other: &mut Source) {
-    if other.role != Role::Foreign {
-        return;
-    }
+/// Decides on the overlays if only one version, `own`, gets those of a crate. Nothing tells whether
+/// the other one has their result already. `raw_command` compares both without overlays.
+fn agree_on_overlays(own: &mut Source, other: &mut Source, raw_command: &str) {
+    let difference = match other.role {
+        Role::Foreign => "the other version is not the document of a crate",
+        Role::Upstream => "the other version's crate has no server",
+        Role::Project | Role::Document | Role::Finished => return,
+    };
     let is_named = own.role != Role::Project;
     let is_served = other.download().is_some() && own.has_server();
     let Some(saved) = own.applied_overlays() else { return };
 
     if is_named {
-        saved.omission = Some("the other version is not the document of a crate");
+        saved.omission = Some(difference.to_owned());
         own.files.overlays.clear();
     } else if is_served {
         let mut saved = saved.clone();
-        saved.omission = Some("the crate's server shows their result");
+        saved.omission = Some(format!(
+            "the crate's server shows their result (if this is a third party's document, run \
+             `{raw_command}`)"
+        ));
         other.saved_overlays = vec![saved];
     } else {
         other.saved_overlays = vec![saved.clone()];
         other.files.overlays.clone_from(&own.files.overlays);
+    }
+}
+
+/// The argument that names a version, for a suggested command.
+fn named_argument(version: &Source) -> String {
+    let typed = version.path.to_string_lossy();
+    match version.download() {
+        // The query may contain an API key.
+        Some(_) if typed.contains('?') => "URL".to_owned(),
+        Some(_) => shell::quoted(&typed),
+        None => shell::quoted(&version.shown(&version.files.first.to_string_lossy())),
     }
 }
 
@@ -83,7 +99,7 @@ fn build_to_compare(version: &Source, other: &Source) -> Result<Build, String> {
         files.includes.retain(|folder| contains(folder, version) || !contains(folder, other));
     }
 
-    let build = version.build(&files)?;
+    let build = version.build(&files);
     if let Some(options) = version.present_options().or(other.present_options()) {
         return Ok(options.with_names(build).interface(InterfaceName::PRESENT.into()));
     }

@@ -15,6 +15,7 @@ mod init;
 mod losses;
 mod mock;
 mod names;
+mod overlay_scope;
 mod own_types;
 mod pages;
 mod progenitor;

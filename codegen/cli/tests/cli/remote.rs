@@ -284,3 +284,24 @@ fn conform_takes_the_contract_of_the_project() {
 
     assert!(printed.contains("with Pets 1.0.0") && site.has_seen("get /pets"), "{printed}");
 }
+
+#[test]
+fn mock_and_conform_need_no_temporary_directory() {
+    let document = format!("{HEAD}paths: {{ /pets: {{ $ref: pets.yaml }} }}");
+    let site = Site::start(&[
+        ["/api.yaml", "200 OK", &document],
+        ["/pets.yaml", "200 OK", "get: { responses: { 204: { description: Done. } } }"],
+        ["/pets", "204 Done", ""],
+    ]);
+    let command = |arguments: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+        command.args(arguments).arg(format!("{}/api.yaml", site.url));
+        command.env("TMPDIR", folder().join("missing"));
+        command
+    };
+
+    let output = command(&["conform", &site.url]).output().unwrap();
+    assert!(output.status.success(), "{}", text(&output));
+    let mut mock = Program::start(command(&["mock", "--listen", "0"]).stdout(Stdio::piped()));
+    assert!(get(&mock.read_address().unwrap(), "/pets").starts_with("HTTP/1.1 204"));
+}

@@ -120,8 +120,8 @@ fn the_crate_of_a_document_is_found_in_another_workspace_of_the_repository() {
 
 #[test]
 fn each_command_sees_the_same_limit_however_the_document_is_named() {
-    // Neither a selection nor tolerance narrows what the commands see.
-    let root = project(" --only client --operation listToys");
+    // A selection doesn't narrow what the commands see.
+    let root = project(" --operation listToys");
     write(&root, &[("fix.yaml", &overlay(10))]);
     let site = Site::start(&[["/openapi.yaml", "200 OK", DOCUMENT]]);
     let url = format!("{}/openapi.yaml", site.url);
@@ -157,6 +157,54 @@ fn each_command_sees_the_same_limit_however_the_document_is_named() {
         let compared = printed(&root, &format!("diff {versions}"));
         assert!(compared.contains(change), "diff {versions}: {compared}");
     }
+}
+
+#[test]
+fn a_client_in_the_workspace_gives_its_overlays_to_all_but_verdicts_on_a_named_document() {
+    let root = project(" --only client --operation listToys");
+    write(&root, &[("fix.yaml", &overlay(10))]);
+
+    for (argument, limit, judged) in
+        [("", 10, 10), ("main:", 50, 50), ("openapi.yaml", 10, 100), ("main:openapi.yaml", 50, 100)]
+    {
+        assert_eq!(number_after(&printed(&root, &format!("check {argument}")), "at most "), limit);
+        assert_eq!(limit_of_mock(&root, argument), Some(limit), "mock {argument}");
+        assert_eq!(limit_of_conform(&root, argument), Some(judged), "conform {argument}");
+    }
+    assert!(run(&root, "diff main: openapi.yaml", 0).contains("no changes"));
+    for line in ["diff main:", "diff main:openapi.yaml"] {
+        assert!(run(&root, line, 1).contains("from 50 to 10"));
+    }
+}
+
+#[test]
+fn a_client_that_only_git_finds_keeps_its_overlays_to_its_own_directory() {
+    let options = "document = '../../openapi.yaml'\ninterface = 'v4'\noverlay = 'fix.yaml'\n";
+    let root = repository(&[
+        ("openapi.yaml", DOCUMENT),
+        ("clients/rust/counterpart.toml", &format!("{options}only = 'client'")),
+        ("clients/rust/fix.yaml", &overlay(50)),
+    ]);
+    let check = |folder: &str, argument: &str, limit| {
+        let folder = root.join(folder);
+        assert_eq!(
+            number_after(&printed(&folder, &format!("check {argument}")), "at most "),
+            limit
+        );
+        assert_eq!(limit_of_mock(&folder, argument), Some(limit), "mock {argument}");
+        assert_eq!(limit_of_conform(&folder, argument), Some(limit), "conform {argument}");
+    };
+    check("", "openapi.yaml", 100);
+    check("", "main:openapi.yaml", 100);
+    check("", "openapi.yaml --overlay clients/rust/fix.yaml", 50);
+    check("clients/rust", "../../openapi.yaml", 50);
+
+    write(
+        &root,
+        &[("server/api/counterpart.toml", options), ("server/api/fix.yaml", &overlay(10))],
+    );
+    commit(&root);
+    check("", "openapi.yaml", 10);
 }
 
 #[test]
@@ -239,6 +287,9 @@ fn the_document_of_a_server_is_finished_and_that_of_a_vendor_is_raw() {
     let site = Site::start(&[["/own", "200 OK", &served], ["/raw", "200 OK", DOCUMENT]]);
     let url = &site.url;
     assert!(run(&root, &format!("diff {url}/own"), 0).contains("no changes"));
+    let advice = format!("diff {url}/raw openapi.yaml");
+    assert!(run(&root, &format!("diff {url}/raw"), 1).contains(&format!("`counterpart {advice}`")));
+    assert!(run(&root, &advice, 0).contains("no changes"));
 
     write(&root, &[("fix.yaml", &overlay(10))]);
     for versions in [&format!("{url}/own"), "api/openapi.json", "api/openapi.json openapi.yaml"] {

@@ -1,0 +1,90 @@
+//! Decides which operations a run may call, from `--only`, `--skip` and the overlays.
+
+use counterpart_conform::http::{Document, Hints, Selection, Topic};
+use counterpart_diagnostic::nearest_name;
+use counterpart_diagnostic::render::escape;
+
+use super::Conform;
+use crate::source::Source;
+
+/// Selects the operations of `tested`, which was loaded from `source`.
+pub(super) fn select_operations(
+    arguments: &Conform,
+    source: &Source,
+    tested: (&Document, &Hints),
+) -> Result<Selection, String> {
+    let other = other_view(arguments, source)?;
+    let other = other.as_ref().map_or(tested, |(document, hints)| (document, hints));
+    let is_known = |pattern: &str| {
+        let only = [pattern.to_owned()];
+        [tested, other].iter().any(|(view, hints)| Selection::new(view, hints, &only, &[]).is_ok())
+    };
+    let skip = skip_patterns(&arguments.skip, is_known)?;
+    let mut selection = Selection::across_overlays(tested, other, &arguments.only, &skip)?;
+
+    if arguments.all && !source.omitted_overlays.is_empty() {
+        let withheld = selection.withhold_removed_writes(tested.0, other.0);
+        if !withheld.is_empty() {
+            anstream::eprintln!(
+                "note: not calling `{}`, which those overlays remove; to call every operation, \
+                 pass `--overlay` a file without actions",
+                escape(&withheld.join("`, `"))
+            );
+        }
+    }
+    Ok(selection)
+}
+
+/// Loads the document without the overlays that the run applies, or with those that it omits.
+/// Returns `None` if that can't affect the selection.
+fn other_view(arguments: &Conform, source: &Source) -> Result<Option<(Document, Hints)>, String> {
+    let omitted = &source.omitted_overlays;
+    let may_withhold = arguments.all && !omitted.is_empty();
+    let has_patterns = !arguments.only.is_empty() || !arguments.skip.is_empty();
+    let has_overlays = !omitted.is_empty() || !source.files.overlays.is_empty();
+    let is_needed = may_withhold || (has_patterns && has_overlays);
+    if !is_needed {
+        return Ok(None);
+    }
+
+    match source.load_with(omitted) {
+        Ok(loaded) => Ok(Some(Document::from_loaded(loaded))),
+        Err(error) if may_withhold => {
+            Err(format!("`--all` can't tell which operations those overlays remove: {error}"))
+        }
+        Err(_) => {
+            let stage = if omitted.is_empty() { "after" } else { "before" };
+            anstream::eprintln!(
+                "warning: the document is only valid {stage} its overlays, so `--only` and \
+                 `--skip` only match the names and tags that it has then"
+            );
+            Ok(None)
+        }
+    }
+}
+
+/// The values of `--skip` that refer to operations. The flag also takes the names of checks, which
+/// have priority.
+fn skip_patterns(
+    values: &[String],
+    is_known: impl Fn(&str) -> bool,
+) -> Result<Vec<String>, String> {
+    let (topics, patterns): (Vec<String>, Vec<String>) =
+        values.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
+    for topic in topics.iter().filter(|topic| is_known(&format!("tag:{topic}"))) {
+        anstream::eprintln!(
+            "warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations"
+        );
+    }
+    for pattern in &patterns {
+        if let Some(topic) = nearest_name(pattern, ["security", "life-cycle", "acceptance"])
+            && !is_known(pattern)
+        {
+            return Err(format!(
+                "no operation matches `{}`; did you mean the check `{topic}`?",
+                escape(pattern)
+            ));
+        }
+    }
+    Ok(patterns)
+}

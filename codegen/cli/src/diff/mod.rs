@@ -28,109 +28,109 @@ pub(crate) use findings::{Finding, Findings};
 const HELP: &str = "\
 Examples:
   counterpart diff old.yaml new.yaml
-  counterpart diff main:openapi.yaml openapi.yaml             the old version is in a git revision
-  counterpart diff main:                                      the same for the contract of the project
-  counterpart diff https://example.com/api.json openapi.yaml  the old version is that of a running service
-  counterpart diff v1.4.0: protos -I vendor                   the same path as NEW, at a tag
-  counterpart diff main: crds --format markdown               for a comment on a pull request
-  counterpart diff main: openapi.yaml --accept accepted.txt   some breaking changes are intended
+  counterpart diff main:openapi.yaml openapi.yaml             compare against a git revision
+  counterpart diff main:                                      same, for the project's contract
+  counterpart diff https://example.com/api.json openapi.yaml  compare against a running service
+  counterpart diff v1.4.0: protos -I vendor                   compare against the same path at a tag
+  counterpart diff main: crds --format markdown               format as a pull request comment
+  counterpart diff main: openapi.yaml --accept accepted.txt   allow intentional breaking changes
 
-A file of accepted changes has one line for each: its id, and then a reason. `--format accepted` prints such lines.
-Other lines exempt all changes that meet their conditions, in which `*` matches any text:
+An accept file lists one change per line: its ID, then a reason. `--format accepted` prints these
+lines for you. An `exempt` line accepts every change that meets its conditions (`*` is a wildcard):
   exempt rule=response-enum-value-added   # a reason
   exempt rule=operation-removed path=/internal/*
   exempt package=*.v1alpha*
-  exempt sunset                           # operations past the `x-sunset` of the old version
+  exempt sunset                           # operations past their `x-sunset` date in the old version
 
 Exit codes:
-  0  no change breaks callers, or those that do are accepted
-  1  a change breaks callers; for protos, the binary or the JSON format counts too
-  2  the versions cannot be compared: one is missing or has errors, or the new one has more broken references";
+  0  no changes break callers, or all that do are accepted
+  1  a change breaks callers (for protos, this includes the binary and JSON formats)
+  2  the versions can't be compared: one is missing or invalid, or the new one has more broken
+     references";
 
 /// Arguments of `counterpart diff`.
 #[derive(Debug, Args)]
 #[command(after_help = HELP)]
 pub(crate) struct Diff {
-    /// The old version: a file or folder, a URL, `-` for the standard input, or `REVISION:PATH` in
-    /// the git repository of the current folder.
+    /// The old version: a file, a directory, a URL, `-` for stdin, or `REVISION:PATH` in the
+    /// current git repository.
     #[arg(required_unless_present = "rules")]
     old: Option<PathBuf>,
-    /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set;
-    /// or a file or folder with CustomResourceDefinitions. It is named like OLD [default: the
-    /// contract of the project]
+    /// The new version: an OpenAPI document; a `.proto` file, proto directory or descriptor set; or
+    /// a CRD file or directory. Uses the same syntax as OLD [default: the project's contract]
     new: Option<PathBuf>,
-    /// Folder in which the imports of protos are looked up. Can be repeated. For a revision, it is
-    /// taken from there.
+    /// Directory to search for proto imports. Can be repeated. When comparing a git revision, the
+    /// directory is read from that revision.
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     include: Vec<PathBuf>,
-    /// Like `-I`, for the old version, where it replaces `-I`.
+    /// Override `-I` for the old version.
     #[arg(long, value_name = "FOLDER")]
     old_include: Vec<PathBuf>,
-    /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
+    /// Apply an OpenAPI Overlay file to both versions. Can be repeated.
     ///
-    /// An action that selects nothing in either version gets a warning. The flag replaces the
-    /// overlays in `counterpart.toml`, which a revision gets as they were in that revision.
+    /// You get a warning if an action matches nothing in either version. This flag overrides the
+    /// overlays in `counterpart.toml`. Without it, a git revision uses those overlays as they were
+    /// at that revision.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
-    /// File with the ids of changes that must not fail the command, and with exemptions.
+    /// File listing exemptions and the IDs of changes that shouldn't cause a failure.
     ///
-    /// An id depends on the rule, the place and the old and new value, but not on lines or files.
-    /// The ids of earlier releases still match, also where a change now has another rule. A change
-    /// of a schema such as `schemas.yaml#/Pet` is listed once, and its id also depends on the
-    /// places that use the schema.
+    /// An ID is derived from the rule, the location in the API, and the old and new values, not
+    /// from line numbers or file names. IDs from earlier releases still match, even if the change
+    /// now falls under a different rule. A change to a schema such as `schemas.yaml#/Pet` is listed
+    /// once, and its ID also depends on where the schema is used.
     ///
-    /// An exemption that accepts no change is normal, and gets no warning. It gets one if its
-    /// `path=` or `package=` matches nothing in either version, which suggests a misspelling.
+    /// Unused exemptions are normal. You only get a warning if an exemption's `path=` or `package=`
+    /// matches nothing in either version, which usually means a typo.
     #[arg(long, value_name = "FILE")]
     accept: Option<PathBuf>,
-    /// The date with which `exempt sunset` compares, such as 2030-01-31 [default: now]
+    /// Date to treat as today for `exempt sunset`, such as 2030-01-31 [default: now]
     #[arg(long, value_name = "DATE", requires = "accept", value_parser = date)]
     today: Option<Moment>,
-    /// Also fail for changes that break these, and not only callers.
+    /// Fail on changes that break any of these, in addition to callers.
     #[arg(long, value_enum, value_name = "WHOM", value_delimiter = ',')]
     fail_on: Vec<Party>,
-    /// Format of the report, which is on the standard output.
+    /// Format of the report printed to stdout.
     ///
-    /// With `github`, a change that fails the command is an error, one that is safe for callers or
-    /// was not compared is a warning, and an accepted or exempt one is a notice. A compatible
-    /// change has no annotation. A removed part has no line in the new version, so its annotation
-    /// is at the top of the file. GitHub shows only the first ten errors of a step, and the log has
-    /// all.
+    /// With `github`, failing changes are errors, changes that are safe for callers or couldn't be
+    /// compared are warnings, and accepted or exempt changes are notices. Compatible changes aren't
+    /// annotated. Removals have no line in the new version, so they're annotated at the top of the
+    /// file. GitHub only shows the first ten errors per step; see the log for the rest.
     ///
-    /// The Markdown fits into a comment (`gh pr comment --body-file`): it begins with the most
-    /// serious changes and ends after 60,000 bytes. It lists compatible changes too, so you can
-    /// start a changelog from it.
+    /// Markdown output fits in a pull request comment (`gh pr comment --body-file`): it lists the
+    /// most serious changes first and is truncated at 60,000 bytes. It includes compatible changes,
+    /// so you can also use it to draft a changelog.
     ///
-    /// `--format json` prints one object with `changes`, `not_compared`, `unused_entries`, `fails`
-    /// and `version`. A change has `id`, `rule`, `place`, `operations`, `message`, `position`,
-    /// `breaks`, `step`, `example`, `accepted`, `exempt_by` and `reason`. The exit code does not
-    /// show whether anything has changed, so for that, test whether `changes` is empty.
+    /// `--format json` prints a single object with `changes`, `not_compared`, `unused_entries`,
+    /// `fails` and `version`. Each change contains `id`, `rule`, `place`, `operations`, `message`,
+    /// `position`, `breaks`, `step`, `example`, `accepted`, `exempt_by` and `reason`. The exit code
+    /// doesn't tell you whether anything changed; check whether `changes` is empty instead.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// List the rules by which changes are judged, and compare nothing.
+    /// List the rules used to classify changes, then exit.
     #[arg(long, conflicts_with_all = ["old", "new", "include", "old_include", "overlay", "accept", "fail_on"])]
     rules: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// For people
+    /// Human-readable text
     Text,
-    /// For scripts, one JSON object
+    /// A single JSON object, for scripts
     Json,
-    /// For a comment on a pull request
+    /// Markdown for a pull request comment
     Markdown,
-    /// For GitHub Actions, an annotation at the line of each change that breaks something
+    /// A GitHub Actions annotation on the line of each breaking change
     Github,
-    /// A line for the file of `--accept` for each change that fails the command
+    /// An `--accept` file entry for each failing change
     Accepted,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Party {
-    /// Servers that were written for the old version
+    /// Servers written for the old version
     Implementations,
-    /// Code that uses what is generated from protos
+    /// Code that depends on bindings generated from the protos
     Source,
     /// Code that uses the generated crate
     RustNames,

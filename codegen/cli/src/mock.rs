@@ -14,22 +14,22 @@ use crate::arguments::Format;
 use crate::source::{self, Command, Location, Source};
 
 const MOCK_HELP: &str = "\
-Requests are checked as in a generated server; any credentials are accepted.
-Responses have the examples of the document, or valid values that are repeatable.
-The document is shown at /docs, and a file is reloaded when it changes.
+The mock validates requests like a generated server does, but accepts any credentials.
+It responds with the document's examples, or with valid, deterministic generated data.
+API docs are served at /docs, and local files are reloaded when they change.
 
-A request that equals a named example gets the response's example of that name.
-With `stream` set to true in its body or query, it gets the stream.
+A request that exactly matches a named example gets the response example with the same name.
+Set `stream` to true in the body or query to get the streaming response.
 
-With --stateful, what a request creates can be read, listed, changed and deleted.
-`DELETE /_mock/state` forgets it all.
+With --stateful, you can read, list, update and delete the resources you create.
+`DELETE /_mock/state` resets the state.
 
-A request selects another response with a header field:
+Use the `Prefer` header to choose a different response:
   Prefer: code=404        the response with this status
   Prefer: example=NAME    the example with this name
   Prefer: problem=CODE    the problem with this code
-  Prefer: dynamic=true    new generated values instead of examples
-  Prefer: seed=TEXT       other generated values, the same for the same text
+  Prefer: dynamic=true    freshly generated data instead of examples
+  Prefer: seed=TEXT       reproducible data generated from this seed
 
 Examples:
   counterpart mock openapi.yaml
@@ -40,49 +40,49 @@ Examples:
 
 Exit codes:
   0  stopped by Ctrl-C or SIGTERM
-  2  wrong usage, an invalid document, or an address that cannot be used";
+  2  usage error, invalid document, or the address could not be bound";
 
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
-    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default:
-    /// the contract of the project]
+    /// An OpenAPI 3 or Swagger 2.0 document, or a proto file or directory (to mock its REST API).
+    /// Accepts a path, a URL, a git `REVISION:PATH`, or `-` for stdin [default: the project's
+    /// contract]
     document: Option<PathBuf>,
-    /// Folder in which the imports of protos are searched. Can be repeated.
+    /// Directory to search for proto imports. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     include: Vec<PathBuf>,
-    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated [default: the
-    /// overlays of the document's crate]
+    /// Apply an OpenAPI Overlay file to the document. Can be repeated [default: the overlays
+    /// configured for the document's crate]
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
-    /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
+    /// Address and port to listen on, or just a port to use 127.0.0.1. Port 0 picks a free port.
     ///
-    /// While the mock listens on a loopback address, it shows the document only under `localhost`,
-    /// such an address, or the host of an allowed origin. Any other `Host` gets 403, because a
-    /// foreign site can point its name at your machine. Operations respond under any name, so a
-    /// proxy in front of the mock works.
+    /// On a loopback address, the mock only serves the document if `Host` is `localhost`, a
+    /// loopback address or an allowed origin's host. Other hosts get a 403, because any site can
+    /// point its domain at your machine (DNS rebinding). Operations accept any host, so you can
+    /// still put a proxy in front of the mock.
     // The aliases are Prism's flags.
     #[arg(long, alias = "port", short_alias = 'p', value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
     listen: SocketAddr,
-    /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can
-    /// be repeated.
+    /// Allow cross-origin (CORS) requests from this origin as well as local ones, or `*` for any
+    /// origin. Can be repeated.
     ///
-    /// `null` allows pages from local files.
+    /// Use `null` to allow pages opened from local files.
     #[arg(long, value_name = "ORIGIN")]
     allow_origin: Vec<AllowedOrigin>,
-    /// Time for which each response is held back.
+    /// Delay every response by this long.
     #[arg(long, value_name = "MILLISECONDS", default_value_t = 0)]
     delay: u32,
-    /// Respond to invalid requests, and to those without credentials, as if they were valid.
+    /// Treat invalid requests and requests without credentials as valid.
     #[arg(long)]
     no_checks: bool,
-    /// Keep the resources that requests create in memory, until the mock stops.
+    /// Keep created resources in memory until the mock stops.
     #[arg(long)]
     stateful: bool,
-    /// Greatest number of resources in memory. A request that adds another gets the status 507.
+    /// Maximum number of resources to keep in memory. Requests to create more get a 507.
     ///
-    /// The mock also keeps at most 64 MiB of JSON. Nothing is dropped to make room.
+    /// Stored JSON is also capped at 64 MiB. Nothing is evicted to make room.
     #[arg(long, value_name = "NUMBER", default_value_t = 10_000, requires = "stateful")]
     max_resources: usize,
 }

@@ -36,6 +36,8 @@ mod contract;
 mod definition;
 mod fault;
 mod forms;
+#[doc(hidden)]
+pub mod graph;
 pub mod interface;
 mod literal;
 mod name;

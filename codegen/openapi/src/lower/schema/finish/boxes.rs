@@ -1,7 +1,7 @@
 //! Inserts `Box` into recursive types, and into types that contain large ones.
 
-use super::components::{circles, contained_first};
 use super::walk::{by_value, children, insert_boxes as insert, type_by_value};
+use counterpart_model::graph::{circles, contained_first};
 use counterpart_model::{Shape, Type, TypeId, Types};
 
 /// In larger cycles, every reference is boxed, since choosing the best one takes quadratic time.

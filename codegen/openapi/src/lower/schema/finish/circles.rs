@@ -1,9 +1,9 @@
 //! Removes cycles and long chains of aliases.
 
 use super::super::Schemas;
-use super::components::{circles, contained_first};
 use super::walk::references;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_model::graph::{circles, contained_first};
 use counterpart_model::{Definition, Shape, Type, TypeId, Types};
 use std::collections::HashMap;
 

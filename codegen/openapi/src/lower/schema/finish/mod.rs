@@ -2,7 +2,6 @@
 
 mod boxes;
 mod circles;
-mod components;
 mod direction;
 mod finite;
 mod walk;

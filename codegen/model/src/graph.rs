@@ -4,7 +4,15 @@ use std::collections::HashSet;
 
 /// Returns strongly connected components with more than one node, and single nodes with an edge to
 /// themselves. Nodes are in ascending order.
-pub(super) fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
+pub fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
+    let has_loop = |node: &usize| edges.get(*node).is_some_and(|edges| edges.contains(node));
+    let mut found = components(nodes, edges);
+    found.retain(|component| component.len() > 1 || component.iter().any(has_loop));
+    found
+}
+
+/// Returns all strongly connected components, each after the ones that it leads to.
+pub fn components(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> {
     let mut search = Search {
         edges,
         within: vec![false; edges.len()],
@@ -29,7 +37,7 @@ pub(super) fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> 
 }
 
 /// All nodes of a graph without cycles, each after those that it leads to.
-pub(super) fn contained_first(edges: &[Vec<usize>]) -> Vec<usize> {
+pub fn contained_first(edges: &[Vec<usize>]) -> Vec<usize> {
     let mut order = Vec::with_capacity(edges.len());
     let mut found = HashSet::new();
     for start in 0..edges.len() {
@@ -117,11 +125,8 @@ impl Search<'_> {
                 break;
             }
         }
-        let itself = self.edges.get(node).is_some_and(|edges| edges.contains(&node));
-        if component.len() > 1 || itself {
-            component.sort_unstable();
-            self.found.push(component);
-        }
+        component.sort_unstable();
+        self.found.push(component);
     }
 }
 

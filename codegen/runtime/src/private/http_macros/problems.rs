@@ -286,9 +286,10 @@ macro_rules! __return_status {
 macro_rules! __error_conversions {
     ($name:ident) => {
         $crate::__on_server! {
+        // Type parameters aren't hygienic. A problem can be named `E`, but never `E_`.
         #[diagnostic::do_not_recommend]
-        impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
-            fn from(problem: $name) -> Self { Self::Problem(E::from(problem)) }
+        impl<E_: From<$name>> From<$name> for $crate::server::Failure<E_> {
+            fn from(problem: $name) -> Self { Self::Problem(E_::from(problem)) }
         }
         }
     };

@@ -5,8 +5,9 @@ use std::path::{Path, PathBuf};
 use counterpart_check::evolution::{Versioned, check_version};
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_emit::crate_root::{RecursionLimit, RootAttributes};
 use counterpart_emit::outline::Outline;
-use counterpart_emit::{Evolution, Options};
+use counterpart_emit::{Evolution, Layout, Options};
 
 use crate::build::Build;
 use crate::diff::Verdict;
@@ -110,6 +111,20 @@ pub(crate) fn run<S: Stages>(
         (product.files, product.page) = (Vec::new(), None);
     }
     present.finish(generation);
+    add_root_attributes(build, generation);
+}
+
+/// Works out the crate-level attributes, and adds them if the output is a whole crate.
+fn add_root_attributes(build: &Build, generation: &mut Generation) {
+    let product = &mut generation.product;
+    let limit = match &generation.grpc {
+        Some(contract) => RecursionLimit::for_messages(contract),
+        None => product.contract.as_ref().and_then(RecursionLimit::for_schemas),
+    };
+    generation.root_attributes = RootAttributes::new(&product.files, limit);
+    if let Layout::Crate(package) = &build.layout {
+        generation.root_attributes.add_to_package(&package.name, &mut product.files);
+    }
 }
 
 /// Reads the present version into the model, and generates nothing.

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::File;
+use counterpart_emit::crate_root::RootAttributes;
 use counterpart_emit::outline::Outline;
 use counterpart_model::{Contract, Version};
 use counterpart_openapi::PageReport;
@@ -21,6 +22,7 @@ use crate::usage::UsageError;
 pub struct Generation {
     pub(crate) product: Product,
     pub(crate) outline: Outline,
+    pub(crate) root_attributes: RootAttributes,
     pub(crate) language: Language,
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
@@ -64,6 +66,7 @@ impl Generation {
         Self {
             product: Product::default(),
             outline: Outline::default(),
+            root_attributes: RootAttributes::default(),
             language,
             summary: None,
             version: None,
@@ -104,6 +107,32 @@ impl Generation {
     #[doc(hidden)]
     pub fn outline(&self) -> &Outline {
         &self.outline
+    }
+
+    /// The attributes that the CLI adds to each target of a new project.
+    #[doc(hidden)]
+    pub fn root_attributes(&self) -> RootAttributes {
+        self.root_attributes
+    }
+
+    /// A note with the `recursion_limit` line that users of the generated code should add.
+    ///
+    /// Returns `None` if the types don't need one, or if the `lib.rs` and `main.rs` of all these
+    /// package directories already have it.
+    #[doc(hidden)]
+    pub fn recursion_limit_note(&self, packages: &[PathBuf]) -> Option<String> {
+        let limit = self.root_attributes.recursion_limit?;
+        let roots = packages
+            .iter()
+            .flat_map(|package| ["src/lib.rs", "src/main.rs"].map(|root| package.join(root)));
+        let sources: Vec<String> = roots.flat_map(std::fs::read_to_string).collect();
+        if !sources.is_empty() && sources.iter().all(|source| limit.is_set_in(source)) {
+            return None;
+        }
+        Some(format!(
+            "the generated types may nest too deeply for rustc (E0275); add `{limit}` at the top \
+             of each `lib.rs`, `main.rs`, test and example that uses them"
+        ))
     }
 
     /// The language of the contract.

@@ -34,6 +34,8 @@ pub(crate) fn avoid(files: &mut [File]) {
         let mut names: Vec<String> = module.split('/').map(folder_name).collect();
         if names.last().is_some_and(|name| name.ends_with(SUFFIX)) {
             names.push("mod".to_owned());
+            // The file moves down a level, and a CRD's module includes its definition.
+            file.text = file.text.replace("include_str!(\"../", "include_str!(\"../../");
         }
 
         // `#[path]` is relative to the folder of the file, and `a.rs` has its modules in `a/`.
@@ -69,7 +71,7 @@ mod tests {
         let mut files = [
             ("src/lib.rs", "pub mod con;\nmod server;\npub use con::nul::A;\npub use server::*;\n"),
             ("src/con.rs", "pub mod nul;\npub mod v1;\n"),
-            ("src/con/nul.rs", "pub struct A;\n"),
+            ("src/con/nul.rs", "pub struct A;\nconst _: &str = include_str!(\"../lib.rs\");\n"),
             ("src/con/v1.rs", "\n"),
             ("src/server.rs", "mod aux;\nmod com10;\npub use aux::B;\n"),
             ("src/server/aux.rs", "pub struct B;\n"),

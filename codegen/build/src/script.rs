@@ -62,13 +62,16 @@ impl Build {
         for path in self.watched(generation.as_ref().ok(), folder) {
             println!("cargo::rerun-if-changed={}", path.display());
         }
-        let product = generation?.into_product();
+        let generation = generation?;
+        let product = generation.product();
         let input = self.first_input().display();
         if product.has_errors() {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(format!("{input} has errors\n{text}"));
         }
-        for warning in self.warnings(&product) {
+        let package = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+        let note = generation.recursion_limit_note(package.as_slice());
+        for warning in self.warnings(product).into_iter().chain(note) {
             println!("cargo::warning={}", render::escape(&warning));
         }
         let written = write::write(&folder.join(self.contract_name()), &product.files);

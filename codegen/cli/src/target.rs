@@ -14,7 +14,7 @@ use counterpart_diagnostic::codes;
 
 use crate::arguments::{CrateOptions, Format};
 use crate::installation::{self, Installation};
-use crate::report;
+use crate::{handlers, report};
 
 pub(crate) struct Target {
     pub(crate) folder: PathBuf,
@@ -116,6 +116,13 @@ impl Target {
     pub(crate) fn print_notes(&self, generation: &Generation, format: Format) {
         generation.publishing_notes().iter().for_each(|note| anstream::eprintln!("note: {note}"));
         report::print_notes(generation);
+        // Finding the dependents reads the whole workspace, so only do it when necessary.
+        if generation.root_attributes().recursion_limit.is_some()
+            && let Some(note) =
+                generation.recursion_limit_note(&handlers::dependent_folders(&self.folder))
+        {
+            anstream::eprintln!("note: {note}");
+        }
 
         let generator = installation::known_source().unwrap_or_else(RuntimeSource::of_this_version);
         if let Some(warning) = config::runtime_warning(&self.build, &self.folder, &generator) {

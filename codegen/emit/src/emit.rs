@@ -24,6 +24,11 @@ use crate::{
 const UNUSED_ALLOWANCE: &str = "#[allow(dead_code, unreachable_pub, unused_imports, reason = \"a \
                                 program need not use all of a contract\")]";
 
+/// Allows the clippy lints that judge the contract: an operation `from_file`, a schema `New`, a
+/// maximum of `3.14159`. Users can't fix those in generated code. Lints that find bugs stay on.
+const CLIPPY_ALLOWANCE: &str = "allow(clippy::approx_constant, clippy::complexity, clippy::perf, \
+                                clippy::style, reason = \"the contract decides\")";
+
 /// All generated files of a contract, sorted by path.
 pub fn emit_with_settings(
     contract: &Contract,
@@ -83,8 +88,9 @@ pub fn emit_with_outline(
         files.extend(operation_files(served, &modules, options, &mut outline));
     }
     files.extend(webhooks::webhook_files(&modules, options, &files));
-    files
-        .extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
+    files.extend(
+        options.evolution.as_ref().map(|evolution| versions(contract, evolution, &modules)),
+    );
     if settings.is_sdk && options.layout != Layout::Modules {
         files.push(sdk::handwritten_file(features));
     }
@@ -154,11 +160,13 @@ fn operation_files(
     files
 }
 
-fn versions(contract: &Contract, evolution: &Evolution, header: &str) -> File {
+fn versions(contract: &Contract, evolution: &Evolution, modules: &Modules<'_>) -> File {
     let lead = format!("Versions of the contract `{}`.", contract.name.wire);
     let mut sheet = Sheet::default();
-    sheet.file_docs(&Paragraphs::sentence(lead).and_line(header));
-    let services = contract.services.iter().map(|service| service.rust.as_str()).collect();
+    sheet.file_docs(&Paragraphs::sentence(lead).and_line(modules.header));
+    let traits: Vec<String> =
+        contract.services.iter().map(|service| modules.version_trait(&service.rust)).collect();
+    let services = traits.iter().map(String::as_str).collect();
     version::print_versions(
         &Versioned { name: &contract.name.wire, version: &contract.version, services },
         evolution,
@@ -184,6 +192,8 @@ fn root_file(
         let docs = Paragraphs::titled(&lead, &contract.docs).and_line(header);
         let example = front_page::getting_started(contract, options, modules.interface);
         sheet.file_docs_with_markdown(&docs, &example);
+        sheet.line(format!("#![{CLIPPY_ALLOWANCE}]"));
+        sheet.blank();
     } else {
         // An included file can have neither documentation nor attributes of its own.
         sheet.line(format!("// {header}"));
@@ -205,6 +215,10 @@ fn root_file(
             sheet.line(
                 "#[allow(missing_docs, reason = \"the contract need not document everything\")]",
             );
+        }
+        // These crates also contain handwritten code, which clippy should still check.
+        if (!is_crate || modules.is_sdk) && module != "extra" {
+            sheet.line(format!("#[{CLIPPY_ALLOWANCE}]"));
         }
         if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Operation, Service};
+use counterpart_model::{Contract, Operation};
 
 use crate::features::{Condition, Features, Group, Grouping, print_groups};
 use crate::interface::Interface;
+use crate::module_names::{ModuleNames, file_stem};
 use crate::options::{File, Layout, Options, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -23,6 +24,8 @@ pub(crate) struct Modules<'a> {
     /// Set after the first version is published. Handlers and callers then name the version that
     /// they are written for.
     pub is_published: bool,
+    /// The types of the earlier versions, such as `V1_0_0`.
+    earlier_versions: Vec<String>,
     pub interface: Interface,
     pub sides: Sides,
     pub is_sdk: bool,
@@ -64,10 +67,12 @@ impl<'a> Modules<'a> {
     pub(crate) fn new(contract: &'a Contract, options: &Options, header: &'a str) -> Self {
         let parts = parts(contract);
         let rooted = matches!(options.layout, Layout::Crate(_));
+        let versions = options.evolution.iter().flat_map(|evolution| &evolution.versions);
         Self {
             contract,
             header,
             is_published: options.evolution.is_some(),
+            earlier_versions: versions.map(|version| version.rust.clone()).collect(),
             interface: Interface::default(),
             sides: options.sides,
             is_sdk: false,
@@ -108,6 +113,7 @@ impl<'a> Modules<'a> {
         Self {
             contract,
             is_published: false,
+            earlier_versions: Vec::new(),
             has_handlers,
             features: None,
             groups: Vec::new(),
@@ -115,6 +121,14 @@ impl<'a> Modules<'a> {
             parts,
             ..*self
         }
+    }
+
+    /// The name of a service's trait in the `version` module. It's the same as in `server`, unless
+    /// the module needs that name itself, as for the tags `Current` and `v1`.
+    pub(crate) fn version_trait(&self, service: &str) -> String {
+        let is_taken = ["Current", &self.contract.version.rust].contains(&service)
+            || self.earlier_versions.iter().any(|version| version == service);
+        if is_taken { format!("{service}_") } else { service.to_owned() }
     }
 
     /// Returns true if features of the crate decide which modules are compiled.
@@ -193,7 +207,7 @@ impl<'a> Modules<'a> {
             let condition = self.features.zip(operations.first());
             let condition = condition.map(|(features, first)| features.of_operation(first));
             File {
-                path: format!("{module}/{}.rs", name.trim_start_matches("r#")),
+                path: format!("{module}/{}.rs", file_stem(name)),
                 text: print(&Part { docs: docs.clone(), operations, condition }, &self.root(2)),
             }
         };
@@ -207,21 +221,14 @@ impl<'a> Modules<'a> {
 }
 
 fn parts(contract: &Contract) -> Vec<(String, Vec<&Operation>)> {
+    let mut names = ModuleNames::default();
     let mut parts = Vec::new();
-    for (index, service) in contract.services.iter().enumerate() {
-        let own =
-            contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
-        for (number, chunk) in own.collect::<Vec<_>>().chunks(MOST_OPERATIONS).enumerate() {
-            parts.push((part_name(service, number), chunk.to_vec()));
+    for (index, module) in names.claim_services(contract).iter().enumerate() {
+        let operations: Vec<_> = crate::server::service_operations(contract, index).collect();
+        for (number, chunk) in operations.chunks(MOST_OPERATIONS).enumerate() {
+            let name = if number == 0 { module.clone() } else { names.claim(module) };
+            parts.push((name, chunk.to_vec()));
         }
     }
     parts
-}
-
-fn part_name(service: &Service, number: usize) -> String {
-    if number == 0 {
-        service.field.clone()
-    } else {
-        format!("{}_{}", service.field.trim_start_matches("r#"), number + 1)
-    }
 }

@@ -29,6 +29,8 @@
 
 mod arrange;
 mod client;
+#[doc(hidden)]
+pub mod crate_root;
 mod decoding;
 mod deprecation;
 mod emit;
@@ -41,6 +43,7 @@ mod layout;
 mod legacy;
 mod losses;
 mod manifest;
+mod module_names;
 mod operations;
 mod options;
 #[doc(hidden)]

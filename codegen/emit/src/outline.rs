@@ -17,6 +17,8 @@ pub struct Outline {
 #[derive(Debug, Default)]
 pub struct ModuleOutline {
     pub traits: Vec<TraitOutline>,
+    /// For a tag's module, the field of the router that holds its handlers. Empty otherwise.
+    pub router_field: String,
     /// The names that the module imports, and its own types that signatures have.
     ///
     /// Each has two parts as in a `use`, such as `counterpart::server` and `Call`, `self` and

@@ -6,6 +6,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
+
 #[cfg(feature = "client")]
 pub mod client;
 #[cfg(any(feature = "client", feature = "server"))]

@@ -44,8 +44,11 @@ pub(super) struct Trait {
 pub(super) enum Place {
     /// The only service, the authenticator and the audit.
     Server,
-    /// One of several services, with the name of its file.
-    Service(String),
+    /// One of several services, with its file stem and its field in the router.
+    Service {
+        stem: String,
+        field: String,
+    },
     Gate,
     /// A service of gRPC, with the name of its folder.
     Grpc(String),
@@ -76,11 +79,22 @@ impl Trait {
             Some(Import::new(module, name))
         };
         let from_glob = || {
-            let is_type = name.starts_with(char::is_uppercase) && name != "Self";
+            // Many scripts have no uppercase letters.
+            let is_type =
+                (name.starts_with(char::is_uppercase) || !name.is_ascii()) && name != "Self";
             let glob = self.origins.iter().find(|import| import.is_glob()).filter(|_| is_type)?;
             Some(Import::new(&glob.module, name))
         };
         named.or_else(standard).or_else(from_glob)
+    }
+
+    /// The item behind a full path, which a signature has if a tag shadows the item's name. The
+    /// user's crate can only reach it through the generated one.
+    pub(super) fn qualified_origin(&self, path: &str) -> Option<Import> {
+        let (module, name) = path.trim_start_matches("::").rsplit_once("::")?;
+        let (api, _) = self.module.split_once("::")?;
+        let runtime = module.starts_with("counterpart::").then_some(module);
+        Some(Import::new(&joined(api, runtime.or(module.strip_prefix("crate::"))?), name))
     }
 
     pub(super) fn path(&self) -> String {
@@ -94,7 +108,7 @@ fn traits(path: &str, outline: &ModuleOutline, api: &str, language: Language) ->
         ("gate", "") => Place::Gate,
         (_, "") => Place::Server,
         (service, _) if language == Language::Proto => Place::Grpc(service.to_owned()),
-        (_, service) => Place::Service(service.to_owned()),
+        (_, stem) => Place::Service { stem: stem.to_owned(), field: outline.router_field.clone() },
     };
     let traits = outline.traits.iter().map(|declared| Trait {
         name: declared.name.clone(),

@@ -62,10 +62,11 @@ pub(super) fn file_stem(declared: &Trait, is_taken: &dyn Fn(&str) -> bool) -> Op
     let mut stem = match &declared.place {
         Place::Server => return None,
         Place::Gate => "gate".to_owned(),
-        Place::Service(stem) | Place::Grpc(stem) => stem.clone(),
+        Place::Service { stem, .. } | Place::Grpc(stem) => stem.clone(),
     };
-    while is_taken(&stem) || counterpart_build::is_reserved_file_name(&stem) {
-        stem += "_handlers";
+    // Clippy warns about `handlers::handlers`.
+    while stem == "handlers" || is_taken(&stem) || counterpart_build::is_reserved_file_name(&stem) {
+        stem = format!("{}_handlers", stem.trim_end_matches('_'));
     }
     Some(stem)
 }
@@ -73,7 +74,9 @@ pub(super) fn file_stem(declared: &Trait, is_taken: &dyn Fn(&str) -> bool) -> Op
 /// The text of the file that [`file_stem`] names.
 pub(super) fn own_file(api: &Api, declared: &Trait) -> String {
     let subject = match &declared.place {
-        Place::Service(name) | Place::Grpc(name) => format!("Handlers of the service `{name}`."),
+        Place::Service { field: name, .. } | Place::Grpc(name) => {
+            format!("Handlers of the service `{}`.", name.trim_start_matches("r#"))
+        }
         Place::Gate | Place::Server => "Checks of permissions.".to_owned(),
     };
     format!("//! {subject}\n\n{}", module_code(api, &[declared], BTreeSet::new()))

@@ -188,7 +188,7 @@ fn gaps(users: &[User]) -> Vec<Gap<'_>> {
 fn is_declined(user: &User, declared: &Trait) -> bool {
     let mentions = |part: &str| user.package.files.iter().any(|(_, text)| text.contains(part));
     match &declared.place {
-        Place::Service(field) => mentions(&format!("{}: Unimplemented", identifier(field))),
+        Place::Service { field, .. } => mentions(&format!("{field}: Unimplemented")),
         Place::Grpc(module) => {
             ["health", "server_reflection"].iter().any(|name| module.contains(name))
                 || mentions(&format!("{}::PartialHandlers", identifier(module)))

@@ -25,3 +25,4 @@ mod stub;
 pub(crate) use self::files::{new_files, new_grpc_files};
 pub(crate) use self::missing::{Mode, add_missing, note_missing};
 pub(crate) use self::router::router;
+pub(crate) use self::sources::dependent_folders;

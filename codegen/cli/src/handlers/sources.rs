@@ -34,6 +34,11 @@ pub(super) fn dependents(generated: &Path) -> Vec<Package> {
         .unwrap_or_default()
 }
 
+/// The directories of the [`dependents`].
+pub(crate) fn dependent_folders(generated: &Path) -> Vec<PathBuf> {
+    dependents(generated).into_iter().map(|package| package.folder).collect()
+}
+
 fn dependents_in(workspace: &Workspace, generated: &Path) -> Vec<Package> {
     let manifests: Vec<(&Path, toml::Table)> = workspace.manifests().collect();
     let root = manifests.iter().find(|(folder, _)| *folder == workspace.root);

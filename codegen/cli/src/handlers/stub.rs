@@ -70,20 +70,25 @@ fn handler(declared: &Trait, method: &TraitItemFn, spell: &mut Spelling<'_>) -> 
     parse_quote! { #(#docs)* #signature { #body } }
 }
 
-/// Replaces the first name of each path, which is only valid in the generated file.
+/// Rewrites each path for the user's module, since it's only valid in the generated file.
 fn respelled<T: ToTokens + syn::parse::Parse>(
     code: &T,
     declared: &Trait,
     spell: &mut Spelling<'_>,
 ) -> T {
-    let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '#' | '\'');
-    let code = code.to_token_stream().to_string();
+    let ends_path =
+        |letter: char| letter.is_ascii() && !letter.is_alphanumeric() && !"_#':".contains(letter);
+    let code = code.to_token_stream().to_string().replace(" ::", "::").replace(":: ", "::");
     let mut text = String::new();
-    for piece in code.split_inclusive(|letter| !is_in_name(letter)) {
-        let name = piece.trim_end_matches(|letter| !is_in_name(letter));
-        let is_first = !text.trim_end().ends_with("::") && name != "Err";
-        match declared.origin(name).filter(|_| is_first) {
-            Some(item) => text += &piece.replacen(name, &spell(&item.module, &item.name), 1),
+    for piece in code.split_inclusive(ends_path) {
+        let path = piece.trim_end_matches(ends_path);
+        let first = path.split("::").next().unwrap_or(path);
+        let (written, origin) = match declared.qualified_origin(path) {
+            Some(item) => (path, Some(item)),
+            None => (first, declared.origin(first).filter(|_| first != "Err")),
+        };
+        match origin {
+            Some(item) => text += &piece.replacen(written, &spell(&item.module, &item.name), 1),
             None => text += piece,
         }
     }

@@ -116,7 +116,8 @@ fn program(project: &Service, generation: &Generation, needs: &Needs) -> Result<
         ("Cargo.toml", manifest.to_string()),
         ("src/main.rs", main),
     ];
-    let files = files.map(|(path, text)| File { path: path.to_owned(), text }).to_vec();
+    let mut files = files.map(|(path, text)| File { path: path.to_owned(), text }).to_vec();
+    generation.root_attributes().add_to_package(&project.name, &mut files);
     Ok(Code { files, next: needs.next_steps(first_step) })
 }
 

@@ -59,10 +59,12 @@ pub(crate) struct Code {
 impl Service {
     /// Fails if the contract has nothing that a template could serve.
     pub(crate) fn code(&self, generation: &Generation) -> Result<Code, String> {
-        match generation.grpc_contract() {
-            Some(contract) => grpc::code(self, contract, generation),
-            None => http::code(self, generation),
-        }
+        let mut code = match generation.grpc_contract() {
+            Some(contract) => grpc::code(self, contract, generation)?,
+            None => http::code(self, generation)?,
+        };
+        generation.root_attributes().add_to_package(&self.name, &mut code.files);
+        Ok(code)
     }
 
     /// The name of the generated crate in Rust code.

@@ -1,11 +1,11 @@
 //! The private modules of items that have the same features.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::Condition;
 use super::names::words;
+use crate::module_names::ModuleNames;
 use crate::print::Sheet;
-use crate::print::free_name::first_free;
 
 /// A tag can be longer than the name of a file may be.
 const LONGEST_MODULE: usize = 48;
@@ -38,14 +38,12 @@ impl<T> Grouping<T> {
         }
 
         let mut groups = Vec::new();
-        let mut taken = BTreeSet::new();
+        let mut modules = ModuleNames::default();
         for (condition, items) in by_condition {
             let first = items.first().map(self.name).unwrap_or_default();
             let wanted = module_name(condition, first);
             for items in self.chunks(items) {
-                let module = first_free(&wanted, |name| taken.contains(name));
-                taken.insert(module.clone());
-                groups.push(Group { module, condition, items });
+                groups.push(Group { module: modules.claim(&wanted), condition, items });
             }
         }
         groups.sort_by(|one, other| one.module.cmp(&other.module));

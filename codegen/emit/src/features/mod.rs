@@ -16,6 +16,7 @@ mod groups;
 mod names;
 
 pub(crate) use groups::{Group, Grouping, print_groups};
+pub(crate) use names::path_subjects;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -15,7 +15,7 @@ const PREFIX: &str = "tag-";
 pub(super) fn features_of(operation: &Operation) -> BTreeSet<String> {
     let mut names: Vec<String> = operation.tags.iter().filter_map(|tag| words(tag)).collect();
     if names.is_empty() {
-        names.push(subject(&operation.path).unwrap_or_else(|| "root".to_owned()));
+        names.push(path_subjects(&operation.path).next().unwrap_or_else(|| "root".to_owned()));
     }
     names.into_iter().map(|name| format!("{PREFIX}{name}")).collect()
 }
@@ -26,15 +26,15 @@ pub(super) fn words(text: &str) -> Option<String> {
     Some(text.to_kebab_case()).filter(|words| !words.is_empty() && words.is_ascii())
 }
 
-/// The first segment that says what a path is about: `customers` in `/api/v1/customers/{id}`.
-fn subject(path: &PathTemplate) -> Option<String> {
+/// The segments that say what a path is about: `customers` in `/api/v1/customers/{id}`.
+pub(crate) fn path_subjects(path: &PathTemplate) -> impl Iterator<Item = String> {
     let literals = path.segments.iter().filter_map(|segment| match segment.parts.first()? {
         PathPart::Literal(text) => Some(text.as_str()),
         PathPart::Parameter(_) => None,
     });
     // What follows is a format or a verb: `users.json`, `users:search`.
     let stems = literals.filter_map(|text| text.split(['.', ':']).find(|stem| !stem.is_empty()));
-    stems.filter_map(words).find(|name| !is_common_prefix(name))
+    stems.filter_map(words).filter(|name| !is_common_prefix(name))
 }
 
 /// Returns true for `api`, and for versions such as `v1beta1` and `2010-04-01`.

@@ -12,7 +12,7 @@ mod tests;
 pub(crate) use dispatch::page_pattern;
 pub(crate) use mapping::problem_name;
 pub use router::{RouterOutline, router_outline};
-pub(crate) use service::operation_docs;
+pub(crate) use service::{operation_docs, operations as service_operations};
 
 use std::collections::BTreeSet;
 
@@ -21,6 +21,7 @@ use counterpart_model::{AuditPlace, Contract, Operation, TypeId};
 
 use crate::gate::GateChecks;
 use crate::layout::Modules;
+use crate::module_names::{ModuleNames, file_stem};
 use crate::operations::problem_bodies;
 use crate::options::File;
 use crate::outline::Outline;
@@ -70,8 +71,12 @@ pub(crate) fn own_name(name: &str, contract: &Contract) -> String {
     if !has_trait(name, contract) {
         return name.to_owned();
     }
-    let longer = format!("{}{name}", contract.name.pascal);
-    with_suffix(&longer, "Type", |name| has_trait(name, contract))
+    free_name(&format!("{}{name}", contract.name.pascal), contract)
+}
+
+/// A name for a helper trait or type parameter that doesn't clash with any tag's trait.
+fn free_name(name: &str, contract: &Contract) -> String {
+    with_suffix(name, "Type", |name| has_trait(name, contract))
 }
 
 pub(crate) fn has_trait(name: &str, contract: &Contract) -> bool {
@@ -120,14 +125,15 @@ pub(crate) fn module_files(
     let mut files = Vec::new();
     files.extend(mapping::problem_file(modules, &docs, &mut sheet));
     if modules.is_split() {
-        let names: BTreeSet<String> =
-            contract.services.iter().map(|service| service.field.clone()).collect();
+        let services = ModuleNames::default().claim_services(contract);
+        let names = BTreeSet::from_iter(&services);
         names.iter().for_each(|name| sheet.line(format!("mod {name};")));
         sheet.blank();
         names.iter().for_each(|name| sheet.line(format!("pub use self::{name}::*;")));
-        for (index, service) in contract.services.iter().enumerate() {
-            let stem = service.field.trim_start_matches("r#");
+        for (index, (service, name)) in contract.services.iter().zip(&services).enumerate() {
+            let stem = file_stem(name);
             let mut sheet = service_sheet(contract, modules, index, &docs);
+            sheet.outline.router_field.clone_from(&service.field);
             outline.add(&format!("{}/{stem}", module.name), &mut sheet);
             files.push(File { path: format!("{stem}.rs"), text: sheet.finish() });
         }

@@ -4,7 +4,7 @@ use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Service};
 
 use super::dispatch::{self, Targets, has_audit_context};
-use super::{Needs, credentials, mapping, own_name, server_scope, service};
+use super::{Needs, credentials, free_name, has_trait, mapping, own_name, server_scope, service};
 use crate::interface::Interface;
 use crate::layout::Modules;
 use crate::print::Sheet;
@@ -65,10 +65,12 @@ pub(super) fn print_router(
         print_audit(contract, &modules.root(1), scope, sheet);
     }
     if needs.gate.any() {
-        scope.module(&format!("{}::gate", modules.root(1)), "Gate");
+        let alias =
+            has_trait("Gate", contract).then(|| format!("Gate as {}", free_name("Gate", contract)));
+        scope.module(&format!("{}::gate", modules.root(1)), alias.as_deref().unwrap_or("Gate"));
     }
     let bound = |service: &Service| {
-        if modules.is_split() { dispatcher_name(service) } else { service.rust.clone() }
+        if modules.is_split() { dispatcher_name(service, contract) } else { service.rust.clone() }
     };
     let fields = fields(contract, bound, scope);
     let router = own_name("Router", contract);
@@ -132,16 +134,17 @@ fn fields(
     let several = contract.services.len() > 1;
     let mut fields: Vec<Field> = Vec::new();
     for (index, service) in contract.services.iter().enumerate() {
+        let parameter = if several { format!("S{}", index + 1) } else { "S".to_owned() };
         fields.push(Field {
             name: service.field.clone(),
-            ty: if several { format!("S{}", index + 1) } else { "S".to_owned() },
+            ty: free_name(&parameter, contract),
             bound: Some(bound(service)),
             docs: format!("Handlers of [`{}`].", service.rust),
         });
     }
     let field = |name: &str, ty: &str, bound: Option<String>, docs: &str| Field {
         name: field_name(name, contract),
-        ty: ty.to_owned(),
+        ty: free_name(ty, contract),
         bound,
         docs: docs.to_owned(),
     };
@@ -154,7 +157,7 @@ fn fields(
         ));
     }
     if needs.gate.any() {
-        fields.push(field("gate", "G", Some("Gate".to_owned()), "Checks permissions."));
+        fields.push(field("gate", "G", Some(free_name("Gate", contract)), "Checks permissions."));
     }
     if needs.cursors {
         let keys = scope.import("counterpart::server::CursorKeys");
@@ -209,7 +212,8 @@ fn print_impl(of: &str, router: &str, fields: &[Field], sheet: &mut Sheet) {
 fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut Sheet) {
     let bounds: Vec<&String> = fields.iter().filter_map(|field| field.bound.as_ref()).collect();
     let others = fields.iter().filter(|field| field.bound.is_none());
-    let parameters = std::iter::once("all: T".to_owned())
+    let ty = free_name("T", contract);
+    let parameters = std::iter::once(format!("all: {ty}"))
         .chain(others.map(|field| format!("{}: {}", field.name, field.ty)));
     // A handler of this name would make the method ambiguous.
     let has_clone = contract.operations.iter().any(|operation| operation.names.method == "clone");
@@ -225,10 +229,10 @@ fn print_shared(router: &str, fields: &[Field], contract: &Contract, sheet: &mut
     });
     let values = joined(values);
     sheet.blank();
-    sheet.code(format!("impl<T> {router}<{}>", joined(bounds.iter().map(|_| "T".to_owned()))));
+    sheet.code(format!("impl<{ty}> {router}<{}>", joined(bounds.iter().map(|_| ty.clone()))));
     sheet.line("where");
     sheet.code(format!(
-        "    T: Clone + {},",
+        "    {ty}: Clone + {},",
         bounds.iter().map(|bound| bound.as_str()).collect::<Vec<_>>().join(" + ")
     ));
     sheet.open("{");
@@ -304,8 +308,8 @@ fn takes_audit(contract: &Contract, index: usize) -> bool {
 }
 
 /// The name of the trait that calls the handlers of a service.
-pub(super) fn dispatcher_name(service: &Service) -> String {
-    format!("{}Handlers", service.rust)
+fn dispatcher_name(service: &Service, contract: &Contract) -> String {
+    free_name(&format!("{}Handlers", service.rust), contract)
 }
 
 /// Prints the trait that calls the handlers of one service. `Unimplemented` implements it too.
@@ -319,7 +323,7 @@ pub(super) fn print_dispatcher(
     let [exchange, future, unimplemented] = ["Exchange", "HandlerFuture", "Unimplemented"]
         .map(|name| scope.import(&format!("counterpart::server::{name}")));
     let name = &service.rust;
-    let dispatcher = dispatcher_name(service);
+    let dispatcher = dispatcher_name(service, contract);
     let mut lifetimes = "'a".to_owned();
     let mut audit = "";
     if takes_audit(contract, index) {
@@ -346,7 +350,8 @@ pub(super) fn print_dispatcher(
     sheet.code(format!("{};", signature(audit)));
     sheet.close("}");
     sheet.blank();
-    sheet.open(format!("impl<S: {name}> {dispatcher} for S {{"));
+    let ty = free_name("S", contract);
+    sheet.open(format!("impl<{ty}: {name}> {dispatcher} for {ty} {{"));
     sheet.open(format!("{} {{", signature(audit)));
     let targets = Targets { handlers: "self", audit: "audit" };
     dispatch::print_match(service::operations(contract, index), &targets, scope, sheet);

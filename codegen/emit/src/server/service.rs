@@ -12,7 +12,7 @@ use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 
 /// The operations of a service.
-pub(super) fn operations(contract: &Contract, index: usize) -> impl Iterator<Item = &Operation> {
+pub(crate) fn operations(contract: &Contract, index: usize) -> impl Iterator<Item = &Operation> {
     contract.operations.iter().filter(move |operation| operation.service.0 as usize == index)
 }
 
@@ -35,7 +35,7 @@ pub(super) fn print_trait(
     sheet.open_trait(docs, &service.rust);
     if modules.is_published {
         scope.module(root, "version");
-        sheet.required_version(&contract.version.rust, &service.rust);
+        sheet.required_version(&contract.version.rust, &modules.version_trait(&service.rust));
     }
     operations(contract, index).for_each(|operation| print_handler(operation, root, scope, sheet));
     sheet.close("}");

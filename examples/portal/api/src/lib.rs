@@ -24,6 +24,8 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+#![allow(clippy::approx_constant, clippy::complexity, clippy::perf, clippy::style, reason = "the contract decides")]
+
 #[cfg(feature = "server")]
 pub mod operations;
 pub mod prelude;

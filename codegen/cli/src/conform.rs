@@ -25,27 +25,27 @@ use crate::{ExitStatus, remote};
 
 const CONFORM_HELP: &str =
     "\
-Each operation gets valid requests with values at their limits, and requests with exactly one fault
-each, such as a missing property. Ids come from earlier responses. The report lists
-  - responses whose status, header fields, media type or body the document does not declare
-  - invalid requests that are accepted, valid ones that are refused, and server errors
-  - requests that succeed without the declared credentials
-  - new resources that cannot be read, and deleted ones that can
-  - the statuses and error codes that no request has reached, and trials that did not take place
+Each operation is tested with valid requests that use boundary values, and with requests that have
+exactly one error, such as a missing property. IDs come from earlier responses. The report lists:
+  - responses whose status, headers, media type or body don't match the document
+  - invalid requests that were accepted, valid requests that were rejected, and server errors
+  - requests that succeeded without the declared credentials
+  - newly created resources that can't be read, and deleted ones that still can
+  - statuses and error codes that were never triggered, and test cases that didn't run
 
-Each failure shows its request as a `curl` command and the start of the response or its wrong
-value, both without credentials.
+Each failure includes the request as a `curl` command, and either the start of the response or the
+offending value. Credentials are removed from both.
 
-Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
-invented data, so use it only on a server whose data you can restore. The run avoids the ids, names
-and keys of the data that responses have shown. It can still replace data that it has not seen, and
-the server may delete existing data together with the run's own. At its end, the run deletes its
-resources, lists those that it knows to be left, and warns if data that it has read has changed.
-Ctrl-C ends the tests early, with the same clean-up and report. A second one ends the run at once.
-SIGTERM works like the first Ctrl-C, however often it is sent.
+By default, only read-only operations are called. `--all` also sends POST, PUT, PATCH and DELETE
+requests with generated data, so only use it on a server whose data you can restore. The run avoids
+IDs, names and keys that it has seen in existing data. It can still overwrite data it hasn't seen,
+and the server may delete existing data along with the test data. Afterward, the run deletes the
+resources it created, lists any known leftovers, and warns if data it read earlier has changed.
+Press Ctrl-C once to stop testing, clean up and print the report, or twice to exit immediately.
+SIGTERM always acts like the first Ctrl-C, no matter how many times it's sent.
 
-`--pages` checks the rules for pages of a client instead. It reads each list with two page sizes,
-and reports items that are missing or repeated, with the key to correct.
+`--pages` tests a client's pagination rules instead. It fetches each list with two page sizes and
+reports missing or duplicate items, along with the setting to fix.
 
 Examples:
   counterpart conform http://localhost:8080 --pages api/counterpart.toml
@@ -57,181 +57,181 @@ Examples:
   counterpart conform https://api.example.com openapi.yaml --header \"Authorization: Bearer $TOKEN\"
 
 Exit codes:
-  0  no difference was found, or all are accepted
-  1  the server differs from the document, no request succeeded, the run was interrupted, or
-     `--fail-on-untested` applies
-  2  wrong usage, an unreadable document, or no connection to the server";
+  0  no mismatches were found, or all are accepted
+  1  the server doesn't match the document, no request succeeded, the run was interrupted, or
+     `--fail-on-untested` was triggered
+  2  usage error, unreadable document, or the server could not be reached";
 
 const ORDER: &str = "the URL of the server comes first: `counterpart conform URL DOCUMENT`";
 
 #[derive(Debug, Args)]
 #[command(after_help = CONFORM_HELP)]
 pub(crate) struct Conform {
-    /// Address of the server, to which the paths of the document are added. Without a path, that of
-    /// `servers` is tried.
+    /// The server's base URL. If it has no path, the path from `servers` is tried.
     ///
     /// The hosts in `servers` are never used.
     pub(crate) url: String,
-    /// An OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST
-    /// interface. A path, a URL, `REVISION:PATH` in git, or `-` for the standard input [default:
-    /// the contract of the project]
+    /// An OpenAPI 3 or Swagger 2.0 document, or a proto file or directory (to test its REST API).
+    /// Accepts a path, a URL, a git `REVISION:PATH`, or `-` for stdin [default: the project's
+    /// contract]
     pub(crate) document: Option<PathBuf>,
-    /// Only check the rules `[[pages]]` of this `counterpart.toml`, which also names the document.
+    /// Test only the `[[pages]]` pagination rules in this `counterpart.toml`, using the document it
+    /// specifies.
     ///
-    /// The `document` of that file can be a URL.
+    /// The file's `document` can be a URL.
     ///
-    /// Each list is read with a large page size and a small one. It has the result `pass` if both
-    /// sizes give the same items, and no others were found. It has `fail` if items are missing,
-    /// repeated or in another array, or the list ends with an error. It has `warn` if only a part
-    /// was compared, the list kept changing, or the rule lacks the `first` that the message gives.
-    /// It has `skip` if the list has only one page, or could not be requested. The exit code is 1
-    /// if a list fails, or if all are skipped.
+    /// Each list is fetched with a large and a small page size. The result is `pass` if both return
+    /// the same items and no others turn up. It's `fail` if items are missing, duplicated or in a
+    /// different array, or if the list ends with an error. It's `warn` if only part of the list was
+    /// compared, the list kept changing, or the rule is missing `first`. It's `skip` if the list
+    /// has only one page or couldn't be requested. The exit code is 1 if any list fails or all are
+    /// skipped.
     ///
-    /// You can leave `first` out of a rule for this check, and the command tells you that number.
+    /// If you omit `first` from a rule, this check tells you which value to use.
     ///
-    /// The command sets the size with the rule's `limit`, or else with a parameter that has a usual
-    /// name, such as `per_page`. If the operation has neither, it reads the list only in the
-    /// server's own size. The command does not compare items with their schema, which `conform`
-    /// without `--pages` does.
+    /// The page size is set through the rule's `limit`, falling back to a parameter with a common
+    /// name such as `per_page`. If the operation has neither, the list is only fetched at the
+    /// server's default page size. Items aren't validated against their schema; run `conform`
+    /// without `--pages` for that.
     ///
-    /// `--header` sends credentials. `--value owner=ada` sets a parameter, or a property of the
-    /// body. A list is skipped if its path has a parameter with neither a value nor an example.
-    /// `--only` and `--skip` select lists. `--time` and `--requests` limit the run. The lists share
-    /// the time, and a long one is compared as far as its share allows.
+    /// Use `--header` to send credentials, and `--value owner=ada` to set a parameter or body
+    /// property. A list is skipped if one of its path parameters has no value or example. `--only`
+    /// and `--skip` select lists, and `--time` and `--requests` limit the run. The time is split
+    /// between the lists, so a long one may only be partly compared.
     #[arg(long, value_name = "FILE")]
     #[arg(conflicts_with_all = ["include", "write_overlay", "overwrite", "accept"])]
     #[arg(conflicts_with = "fail_on_untested")]
     pub(crate) pages: Option<PathBuf>,
-    /// Folder in which the imports of protos are searched. Can be repeated.
+    /// Directory to search for proto imports. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
     pub(crate) include: Vec<PathBuf>,
-    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated [default: the
-    /// overlays of the document's crate]
+    /// Apply an OpenAPI Overlay file to the document. Can be repeated [default: the overlays
+    /// configured for the document's crate]
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
-    /// Write an overlay that adds to the document what the server does. If the file is the last
-    /// `--overlay`, add to it.
+    /// Write an overlay that adds the server's actual behavior to the document. If the file is also
+    /// the last `--overlay`, append to it.
     ///
-    /// No other file that has content is replaced. The command prints a warning for each difference
-    /// in a response that the overlay does not correct, such as a string that is too long, or a
-    /// schema in another file. In Swagger 2.0, a media type that `produces` lacks is declared with
-    /// `content`, and a union with `anyOf`, which other tools may refuse.
+    /// Other non-empty files are never overwritten. You get a warning for each response mismatch
+    /// the overlay can't fix, such as a string that's too long or a schema defined in another file.
+    /// For Swagger 2.0, the overlay uses `content` for media types missing from `produces`, and
+    /// `anyOf` for unions. Other tools may reject these keywords.
     #[arg(long, value_name = "FILE")]
     pub(crate) write_overlay: Option<PathBuf>,
-    /// Also call operations that may change data. Only for a server whose data you can restore.
+    /// Also call operations that may modify data. Only use this on a server whose data you can
+    /// restore.
     #[arg(long)]
     pub(crate) all: bool,
-    /// Header field for each request, such as credentials. Can be repeated.
+    /// Header to send with every request, for example to authenticate. Can be repeated.
     ///
-    /// Responses in `gzip` and `deflate` are decoded, and other codings are removed from an
-    /// `Accept-Encoding` that you pass.
+    /// `gzip` and `deflate` responses are decompressed. If you pass `Accept-Encoding`, any other
+    /// encodings are removed from it.
     #[arg(short = 'H', long, value_name = "NAME: VALUE")]
     pub(crate) header: Vec<String>,
-    /// Value for parameters and properties with this name, such as the id of an existing resource.
-    /// Can be repeated.
+    /// Value to use for parameters and properties with this name, such as an existing resource's
+    /// ID. Can be repeated.
     ///
-    /// `--value petId=7` sets a parameter, a property or an API key for the query.
-    /// `--value auto_init=true` adds a boolean to each body that declares it.
+    /// `--value petId=7` sets a parameter, a property or a query string API key.
+    /// `--value auto_init=true` adds a boolean to every body that declares it.
     ///
-    /// With `--all`, the run may change and delete a resource that you name. Below any other
-    /// existing parent, it changes and deletes only what it has created, since
-    /// `PUT /tasks/1/assignees/4` may replace the assignee of that task. To allow that too, name
+    /// With `--all`, the run may modify or delete any resource you specify here. Under other
+    /// existing parents, it only modifies or deletes what it created, because a request like
+    /// `PUT /tasks/1/assignees/4` could replace that task's assignee. To allow such requests, pass
     /// the parent with `--value`.
     #[arg(long, value_name = "NAME=VALUE")]
     pub(crate) value: Vec<String>,
-    /// Let this operation change data that the run has not created: `PUT /settings`, or an
-    /// `operationId`. Can be repeated.
+    /// Allow this operation to modify data the run didn't create. Takes an `operationId` or a route
+    /// such as `PUT /settings`. Can be repeated.
     ///
-    /// Even if `--overwrite` names an operation that creates a resource, the run first calls it
-    /// with made-up unique values. Only a resource with such values is certain to be new, so only
-    /// that can be deleted afterwards.
+    /// Even with `--overwrite`, an operation that creates a resource is first called with unique
+    /// generated values. That's the only way to be sure a resource is new and safe to delete
+    /// afterward.
     #[arg(long, value_name = "OPERATION", requires = "all")]
     pub(crate) overwrite: Vec<String>,
-    /// Call only these operations: an `operationId`, a tag, or a path with or without a method,
-    /// such as `GET /pets/*`. Can be repeated.
+    /// Call only the operations that match an `operationId`, a tag, or a path with an optional
+    /// method, such as `GET /pets/*`. Can be repeated.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) only: Vec<String>,
-    /// Never call these operations, or turn off the checks `security`, `life-cycle` or
-    /// `acceptance`. Can be repeated.
+    /// Never call these operations, or disable the `security`, `life-cycle` or `acceptance` check.
+    /// Can be repeated.
     ///
-    /// To skip a tag that is named like a check, write `--skip tag:security`. An operation is
-    /// skipped if the pattern matches it before or after the overlays.
+    /// To skip a tag with the same name as a check, use `--skip tag:security`. An operation is
+    /// skipped if the pattern matches it either before or after overlays are applied.
     #[arg(long, value_name = "PATTERN")]
     pub(crate) skip: Vec<String>,
-    /// Maximum number of requests to each operation.
+    /// Maximum number of requests per operation.
     ///
-    /// With 6 or more, the run keeps enough requests to create, delete and read one resource of
-    /// each kind.
+    /// If this is at least 6, the run reserves enough requests to create, delete and read one
+    /// resource of each kind.
     #[arg(long, value_name = "NUMBER", default_value_t = Options::default().requests)]
     pub(crate) requests: usize,
-    /// Maximum duration of the whole run, in seconds. The operations share it.
+    /// Time limit for the whole run, in seconds, shared between all operations.
     ///
-    /// If an operation's share of `--time` is too short for all its trials, those at and just
-    /// beyond the documented limits come first. The order of the requests then depends on the speed
-    /// of the server, and not only on `--seed`.
+    /// If an operation's share of `--time` is too short for all of its test cases, values at and
+    /// just past the documented limits are tested first. Request order then depends on the server's
+    /// speed as well as `--seed`.
     ///
-    /// With `--all`, the last fifth of `--time` is reserved for removing the test data and reading
-    /// the existing data again. No request is started after `--time`.
+    /// With `--all`, the last fifth of `--time` is reserved for removing test data and rereading
+    /// existing data. No new requests start once `--time` is up.
     ///
-    /// After status 429, or 403 or 503 with `Retry-After`, the whole run waits as long as that
-    /// field says, and sends the request again, up to four times. The document has to declare these
-    /// statuses like any other.
+    /// After a 429, or a 403 or 503 with `Retry-After`, the whole run pauses for as long as that
+    /// header specifies, then retries the request up to four times. The document still has to
+    /// declare these statuses.
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) time: u64,
-    /// Fail if an operation has not succeeded, or if some of its trials did not take place.
+    /// Fail if an operation never succeeded, or if some of its test cases didn't run.
     ///
-    /// The flag ignores the operations that `--skip` or `--only` exclude, those that need a missing
-    /// `--all`, and those whose body cannot be generated. An operation that cannot be read only
-    /// counts if a broken reference is the reason. Trials that could change existing data are never
-    /// sent, so they count as `withheld` and cause no warning.
+    /// This ignores operations that are excluded by `--skip` or `--only`, need `--all` when you
+    /// haven't passed it, or have a body that can't be generated. An operation that can't be parsed
+    /// only counts if the cause is a broken reference. Test cases that could modify existing data
+    /// are never sent; they count as `withheld` and don't cause a warning.
     ///
-    /// JSON names the reason for missing trials. For `time` and `requests`, raise that flag, or
-    /// select fewer operations. `busy` means that the server responded with 429, 408, or a declared
-    /// 502, 503 or 504: raise its limit, or `--time`. `valid-request-fails` means that the valid
-    /// request now gets the same status as the trials, such as 401: check whether your token has
-    /// expired, or the operation can only succeed once. The other reasons are `interrupted`, after
-    /// a signal, and `no-response`, if the server stopped responding.
+    /// The JSON report says why test cases didn't run. For `time` or `requests`, raise the
+    /// corresponding flag or select fewer operations. `busy` means the server returned 429, 408, or
+    /// a declared 502, 503 or 504: raise its limit or `--time`. `valid-request-fails` means the
+    /// valid request now gets the same status as the test cases, such as 401: check whether your
+    /// token expired or the operation can only succeed once. `interrupted` means the run received a
+    /// signal, and `no-response` means the server stopped responding.
     #[arg(long)]
     pub(crate) fail_on_untested: bool,
     /// Maximum time to wait for a response, in seconds.
     #[arg(long, value_name = "SECONDS", default_value_t = 10)]
     pub(crate) timeout: u64,
-    /// Seed of the generated values. The same seed yields the same requests.
+    /// Seed for generated values. The same seed produces the same requests.
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     pub(crate) seed: u64,
-    /// File with the ids of differences that are known, and must not fail the command.
+    /// File listing the IDs of known mismatches that shouldn't cause a failure.
     ///
-    /// The id in an entry stands for one violated rule in one operation, and is the same for every
-    /// seed. All server errors of an operation with the same status share one id. An entry is stale
-    /// if the run no longer finds its difference, and a warning names such entries. An entry is not
-    /// stale if its operation lacks trials, or if its trial was withheld.
+    /// Each ID identifies one violated rule in one operation, and doesn't depend on the seed.
+    /// Server errors with the same operation and status share an ID. If the run no longer finds an
+    /// entry's mismatch, it warns that the entry is stale. An entry isn't considered stale if some
+    /// of its operation's test cases didn't run, or if its own test case was withheld.
     #[arg(long, value_name = "FILE")]
     pub(crate) accept: Option<PathBuf>,
-    /// Format of the report, which is on the standard output.
+    /// Format of the report printed to stdout.
     ///
-    /// The report has one entry for each cause, with failures before warnings. `--format json` has
-    /// these entries in `causes`, and the results for each operation in `checks`. `--format junit`
-    /// has the results for each operation.
+    /// The report has one entry per cause, with failures before warnings. `--format json` puts
+    /// these entries in `causes` and per-operation results in `checks`. `--format junit` reports
+    /// per-operation results.
     ///
-    /// JSON also has the numbers of trials for each operation in `coverage.operations[].trials`,
-    /// and the start of the server's response in `response`, with the `pointer` and the `value` of
-    /// a wrong part. It has the existing data that has changed in `changes`, each with `resource`,
-    /// `properties`, and a `state` of `gone`, `changed` or `unknown`. The test data that stays on
-    /// the server is in `leftovers`, and `new_items` has the number of new items for each list that
-    /// has grown.
+    /// In JSON, `coverage.operations[].trials` counts each operation's test cases. `response` holds
+    /// the start of the server's response, with the `pointer` and `value` of the offending part.
+    /// `changes` lists existing data that changed, each entry with `resource`, `properties`, and a
+    /// `state` of `gone`, `changed` or `unknown`. `leftovers` lists test data left on the server,
+    /// and `new_items` counts the new items in each list that grew.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// For people, with one entry for each cause
+    /// Human-readable text, with one entry per cause
     Text,
-    /// For scripts, one JSON object
+    /// A single JSON object, for scripts
     Json,
-    /// For CI systems
+    /// An XML test report, for CI systems
     Junit,
-    /// A line for the file of `--accept` for each difference that it lacks
+    /// An `--accept` file entry for each mismatch that isn't accepted yet
     Accepted,
 }
 

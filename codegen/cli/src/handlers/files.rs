@@ -21,7 +21,7 @@ pub(crate) fn new_files(generation: &Generation, api: &str, interface: Interface
     if !interface.has(Difference::Prelude) {
         api.prelude.clear();
     }
-    layout(&api, "Handlers of the operations.")
+    layout(&api, "Request handlers.")
 }
 
 /// `src/handlers.rs`, and a file for each of these services of gRPC.
@@ -34,7 +34,7 @@ pub(crate) fn new_grpc_files(
     let modules: Vec<String> =
         services.iter().map(|service| format!("{}::{}", api.name, service.name.rust)).collect();
     api.traits.retain(|declared| modules.contains(&declared.module));
-    layout(&api, "Handlers of the methods.")
+    layout(&api, "RPC handlers.")
 }
 
 fn layout(api: &Api, subject: &str) -> Vec<File> {
@@ -75,9 +75,9 @@ pub(super) fn file_stem(declared: &Trait, is_taken: &dyn Fn(&str) -> bool) -> Op
 pub(super) fn own_file(api: &Api, declared: &Trait) -> String {
     let subject = match &declared.place {
         Place::Service { field: name, .. } | Place::Grpc(name) => {
-            format!("Handlers of the service `{}`.", name.trim_start_matches("r#"))
+            format!("Handlers for the `{}` service.", name.trim_start_matches("r#"))
         }
-        Place::Gate | Place::Server => "Checks of permissions.".to_owned(),
+        Place::Gate | Place::Server => "Permission checks.".to_owned(),
     };
     format!("//! {subject}\n\n{}", module_code(api, &[declared], BTreeSet::new()))
 }

@@ -6,6 +6,7 @@ mod files;
 mod layers;
 mod matches;
 mod packages;
+mod paths;
 mod quick_tests;
 
 use crate::workspace::Outcome;
@@ -18,6 +19,7 @@ pub(crate) fn run() -> Outcome {
     findings.extend(build_script::check(&build_script::crates()?));
     findings.extend(quick_tests::check(&quick_tests::crates()?));
     findings.extend(files::check());
+    findings.extend(paths::check()?);
     findings.extend(layers::check());
     findings.extend(matches::check());
     if findings.is_empty() {

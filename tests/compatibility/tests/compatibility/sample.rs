@@ -163,8 +163,15 @@ impl Sample {
     }
 }
 
-/// Git does not keep the permissions with which the programs created their files.
+/// Copies a fixture with owner-only permissions, which git doesn't keep. An archive `NAME.tar`
+/// becomes the directory `NAME`.
 fn copy_private(from: &Path, to: &Path) {
+    if from.extension().is_some_and(|extension| extension == "tar") {
+        let unpacked = tempfile::tempdir().unwrap();
+        output(Command::new("tar").arg("-xf").arg(from).current_dir(&unpacked));
+        return copy_private(unpacked.path(), &to.with_extension(""));
+    }
+
     let mode = if from.is_dir() {
         fs::create_dir_all(to).unwrap();
         for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {

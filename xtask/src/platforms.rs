@@ -17,7 +17,8 @@ const CROSS_RUST: &str = "COUNTERPART_RUST_CROSS";
 /// The variable with the folder of the Rust that the manifest of the runtime names.
 const OLDEST_RUST: &str = "COUNTERPART_RUST_OLDEST";
 
-const TARGETS: [&str; 2] = ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"];
+const WINDOWS: &str = "x86_64-pc-windows-msvc";
+const TARGETS: [&str; 2] = [WINDOWS, "aarch64-apple-darwin"];
 
 /// The features of the runtime that are not checked with the others. `rpc` needs a newer Rust, and
 /// `reqwest` only adds a C library to `reqwest-no-tls`.
@@ -29,8 +30,8 @@ const PACKAGES: [&str; 5] =
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
-    /// Also check the command, the other runtimes and `cargo xtask`, and not only the README's
-    /// program with the runtime.
+    /// Also check the command, the other runtimes, `cargo xtask` and, for Windows, the tests that
+    /// plain `cargo test` runs.
     #[arg(long)]
     pub(crate) all: bool,
 }
@@ -64,6 +65,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
             toolkit.args(["--locked", "--target", platform]).args(without_c_libraries(platform)?);
             workspace::run(toolkit.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
         }
+    }
+    if arguments.all {
+        println!("the default members' tests, for {WINDOWS}");
+        let mut tests = cargo(&cross, "check", &checkout);
+        workspace::run(tests.args(["--locked", "--all-targets", "--target", WINDOWS]))?;
     }
     Ok(())
 }

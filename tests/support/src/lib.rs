@@ -14,7 +14,7 @@
 //! - [`issuer`]: an authorization server for client credentials.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`ports`]: reserves a port for a program.
-//! - [`postgres`]: a PostgreSQL server for a test, with a standby or a PgBouncer.
+//! - `postgres`: a PostgreSQL server for a test, with a standby or a PgBouncer.
 //! - [`spicedb`]: a SpiceDB server for a test.
 //! - `tofu`: OpenTofu with providers that work offline.
 //! - [`programs`]: finds and starts the programs under test.
@@ -46,6 +46,7 @@ pub mod issuer;
 pub mod markdown;
 mod packaged;
 pub mod ports;
+#[cfg(unix)]
 pub mod postgres;
 pub mod programs;
 pub mod random;

@@ -1,7 +1,10 @@
 //! Ports for programs that cannot listen on port 0.
 
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::os::fd::OwnedFd;
+#[cfg(unix)]
+use std::os::fd::OwnedFd as OwnedSocket;
+#[cfg(windows)]
+use std::os::windows::io::OwnedSocket;
 
 /// A free address of the loopback interface, which Linux assigns to no other socket for a minute.
 ///
@@ -27,7 +30,7 @@ fn reserve(listener: TcpListener) -> SocketAddr {
     // A program that another thread is starting holds copies of all descriptors for a moment. So
     // after a mere `drop`, the socket could go on listening, and be taken for the server. Only
     // streams have `shutdown`, which ends all copies; macOS refuses it for a listener.
-    let _ = TcpStream::from(OwnedFd::from(listener)).shutdown(Shutdown::Both);
+    let _ = TcpStream::from(OwnedSocket::from(listener)).shutdown(Shutdown::Both);
     address
 }
 

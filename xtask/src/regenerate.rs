@@ -1,7 +1,7 @@
 //! `cargo xtask regenerate`: generates the crates and pages of this repository's contracts, and the
 //! crates of its examples.
 
-use std::path::Path;
+use std::path::{MAIN_SEPARATOR, Path};
 
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
@@ -26,6 +26,7 @@ pub(crate) struct Arguments {
 /// Generates `generated/<name>` and `docs/contracts/<name>.md` for each folder of `contracts/`, and
 /// the crate of each `counterpart.toml`.
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
+    require_symbolic_links(&root())?;
     if let Some(name) = &arguments.publish {
         publish(name)?;
     }
@@ -92,6 +93,7 @@ fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let layout = Layout::Crate(Package { name: format!("{}-crds", package.name), ..package });
     let build =
         Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
+    let build = project.interface().into_iter().fold(build, Build::interface);
     let files = complete(&build, &name)?.files;
     Ok(Some((name, files)))
 }
@@ -120,8 +122,27 @@ fn update(folder: &Path, files: &[File], check: bool, differences: &mut Vec<Stri
     Ok(())
 }
 
+/// A path for headers and messages: relative to the root, and with `/` on every platform.
 fn shown(path: &Path) -> String {
-    path.strip_prefix(root()).unwrap_or(path).display().to_string()
+    with_slashes(path.strip_prefix(root()).unwrap_or(path), MAIN_SEPARATOR)
+}
+
+fn with_slashes(path: &Path, separator: char) -> String {
+    path.to_string_lossy().replace(separator, "/")
+}
+
+/// Fails if git checked out symbolic links as text files, as it does by default on Windows.
+fn require_symbolic_links(root: &Path) -> Outcome {
+    const LINK_TO_DIRECTORY: &str = "clients/portal";
+    if root.join(LINK_TO_DIRECTORY).is_file() {
+        return Err(
+            "some contracts share files through symbolic links, but this clone has none\n  \
+                    help: enable Developer Mode on Windows, and clone again with \
+                    `git clone -c core.symlinks=true`"
+                .to_owned(),
+        );
+    }
+    Ok(())
 }
 
 /// Files that belong into a generated crate although they are not generated. Published crates link
@@ -154,9 +175,9 @@ fn build(project: &Project) -> Outcome<Build> {
         // Protos are many files, so headers name their folder.
         return Ok(build.shown(shown(&project.folder)));
     }
-    // A published crate keeps the interface with which it was released. Others have the one that
-    // new users get.
-    let build = if project.package.is_some() { build } else { build.interface(Interface::V2) };
+    // Without an `interface` key, a published crate has `v1` and a private one has `v2`.
+    let is_v2 = project.interface().is_none() && project.package.is_none();
+    let build = if is_v2 { build.interface(Interface::V2) } else { build };
     let document = build.inputs().remove(0);
     Ok(build.shown(shown(&document)))
 }
@@ -178,4 +199,61 @@ fn publish(name: &str) -> Outcome {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const DOCUMENT: &str = "openapi: 3.1.0
+info: { title: Shop, version: 1.0.0 }
+paths: { /ping: { get: { operationId: ping, responses: { '204': { description: Up. } } } } }
+";
+    const PROTO: &str = "syntax = 'proto3'; package shop.v1;
+message Empty {}
+service Shop { rpc Ping(Empty) returns (Empty); }
+";
+
+    #[test]
+    fn a_contract_selects_its_interface() {
+        let contracts = std::env::temp_dir().join(format!("xtask-shop-{}", std::process::id()));
+        let put = |name, text: &str| write::replace(&contracts.join("shop").join(name), text);
+        put("openapi.yaml", DOCUMENT).unwrap();
+        put("shop.proto", PROTO).unwrap();
+        let generate = |keys: &str| -> Outcome<String> {
+            put("contract.toml", &format!("name = 'shop'\n{keys}")).unwrap();
+            let (files, _) = product(&counterpart_build::projects(&contracts)?[0])?;
+            Ok(files.into_iter().map(|file| file.text).collect())
+        };
+
+        for (keys, only_in_v4) in [
+            ("document = 'openapi.yaml'", "pub mod prelude;"),
+            ("document = 'openapi.yaml'\npackage = 'shop-api'", "pub mod prelude;"),
+            ("document = 'shop.proto'\nversion = '1.0.0'", "mask_backend_statuses"),
+        ] {
+            assert!(!generate(keys).unwrap().contains(only_in_v4), "{keys}");
+            let v4 = generate(&format!("{keys}\ninterface = 'v4'")).unwrap();
+            assert!(v4.contains(only_in_v4), "{keys}");
+        }
+        let error = generate("document = 'openapi.yaml'\ninterface = 'v9'").unwrap_err();
+        assert!(error.contains("unknown variant `v9`"), "{error}");
+        std::fs::remove_dir_all(contracts).unwrap();
+    }
+
+    #[test]
+    fn headers_have_slashes_on_windows() {
+        let path = Path::new(r"contracts\hub\openapi.yaml");
+        assert_eq!(with_slashes(path, '\\'), "contracts/hub/openapi.yaml");
+    }
+
+    #[test]
+    fn a_clone_without_symbolic_links_is_rejected() {
+        let clone = std::env::temp_dir().join(format!("xtask-links-{}", std::process::id()));
+        let target = root().join("clients/portal").read_link().unwrap();
+        write::replace(&clone.join("clients/portal"), &target.to_string_lossy()).unwrap();
+
+        assert!(require_symbolic_links(&clone).unwrap_err().contains("core.symlinks=true"));
+        assert_eq!(require_symbolic_links(&root()), Ok(()));
+        std::fs::remove_dir_all(clone).unwrap();
+    }
 }

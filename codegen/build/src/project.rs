@@ -6,7 +6,9 @@ use counterpart_diagnostic::{Sources, Span};
 use counterpart_emit::{Layout, Membership, Package, Runtime};
 use serde::Deserialize;
 
+use crate::Interface;
 use crate::build::Build;
+use crate::config::InterfaceName;
 use crate::published::{entries, published_versions};
 
 pub(crate) const MANIFEST: &str = "contract.toml";
@@ -69,6 +71,14 @@ impl Project {
         Package { name: name.clone(), runtime: Runtime::Workspace, membership }
     }
 
+    /// Reads the `interface` key from the contract's `contract.toml`.
+    ///
+    /// Returns `None` if the key or the file is missing. [`projects`] rejects an invalid value.
+    pub fn interface(&self) -> Option<Interface> {
+        let text = std::fs::read_to_string(self.folder.join(MANIFEST)).ok()?;
+        toml::from_str::<Manifest>(&text).ok()?.interface.map(Interface::from)
+    }
+
     /// The line with the version in `contract.toml`; the start of the file if there is none.
     pub(crate) fn version_place(&self, sources: &mut Sources) -> Span {
         let path = self.folder.join(MANIFEST);
@@ -88,7 +98,7 @@ impl Project {
     }
 }
 
-/// Generates the crate of [`Project::generated_package`].
+/// Generates the crate of [`Project::generated_package`], with [`Project::interface`].
 impl From<&Project> for Build {
     fn from(project: &Project) -> Self {
         let build = match &project.kind {
@@ -99,6 +109,7 @@ impl From<&Project> for Build {
         };
         let build = build.name(&project.name).layout(Layout::Crate(project.generated_package()));
         let build = build.published(project.published.clone());
+        let build = project.interface().into_iter().fold(build, Self::interface);
         Self { version: project.version.clone(), project: Some(project.clone()), ..build }
     }
 }
@@ -110,6 +121,7 @@ struct Manifest {
     document: String,
     version: Option<String>,
     package: Option<String>,
+    interface: Option<InterfaceName>,
 }
 
 /// The contracts in the folders of `folder`, in the order of their paths.

@@ -1,4 +1,4 @@
-//! Warnings that the user has read, and does not want to see again.
+//! Turns individual warnings off and on.
 
 use counterpart_diagnostic::{Code, codes};
 
@@ -17,6 +17,15 @@ impl Build {
     #[must_use]
     pub fn accept(mut self, code: impl Into<String>) -> Self {
         self.accepted.push(code.into());
+        self
+    }
+
+    /// Enables a warning that is off by default, because it applies to valid documents and would
+    /// make them fail `check --fail-on-warnings`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn advise(mut self, code: &'static Code) -> Self {
+        self.advice.push(code);
         self
     }
 }

@@ -86,6 +86,7 @@ pub struct Build {
     pub(crate) published: Option<Vec<PathBuf>>,
     pub(crate) is_judged: bool,
     pub(crate) lint: Option<Lint>,
+    pub(crate) advice: Vec<&'static counterpart_diagnostic::Code>,
     /// The folder that references cannot leave.
     pub(crate) root: Option<PathBuf>,
     /// The `contract.toml` that the options come from.
@@ -159,6 +160,7 @@ impl Build {
             published: None,
             is_judged: false,
             lint: None,
+            advice: Vec::new(),
             root: None,
             project: None,
         }

@@ -2,12 +2,13 @@
 
 pub(crate) mod short;
 
+use std::collections::BTreeSet;
 use std::io::{IsTerminal, Write};
 
 use counterpart_build::config::Unreadable;
 use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, LossKind, Severity, Sources};
 
 use crate::annotation::{Annotation, Level};
 use crate::arguments::Format;
@@ -237,7 +238,18 @@ fn summary(generation: &Generation) -> String {
     };
     let found = render::summary(diagnostics) + noun;
     let parts = [generation.summary().unwrap_or_default(), &found];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    parts.join("; ") + &failing_operations(diagnostics)
+}
+
+/// Returns a summary suffix such as `; 3 operations always fail`, or an empty string if none do.
+fn failing_operations(diagnostics: &Diagnostics) -> String {
+    let names = |kind: LossKind| -> BTreeSet<&String> {
+        diagnostics.lost_parts().filter(|loss| loss.kind == kind).map(|loss| &loss.name).collect()
+    };
+    let failing = names(LossKind::Success).difference(&names(LossKind::Operation)).count();
+    let text = counted(failing, "operation always fails", "operations always fail");
+    text.map(|text| format!("; {text}")).unwrap_or_default()
 }
 
 /// Runs the generator, and shows its present stage if the error stream is a terminal.

@@ -35,6 +35,10 @@ pub enum LossKind {
     File,
     /// A property or a header has no field.
     Field,
+    /// An operation needs an `Authorization` header, but has no argument or scheme for it.
+    Credential,
+    /// A method is named after a hash.
+    Name,
 }
 
 impl LossKind {
@@ -48,6 +52,8 @@ impl LossKind {
             Self::Values => "types that refuse real values",
             Self::File => "files that are read as text",
             Self::Field => "missing fields",
+            Self::Credential => "operations without their `Authorization` header",
+            Self::Name => "unreadable method names",
         }
     }
 }

@@ -15,6 +15,14 @@ paths:
     put: { produces: [text/xml], responses: { '200': { description: A., schema: {} } } }
     post: { responses: { '200': { $ref: '#/responses/Gone' } } }
     delete: { responses: { '404': { description: Missing. } } }
+  /photo:
+    get: { produces: [application/*], responses: { '200': { $ref: '#/responses/File' } } }
+  /shelves/:id:
+    get: { security: [{ token: [] }], responses: { '200': { description: A. } } }
+  /shelves:
+    get: { produces: [application/json], responses: { '200': { description: A. } } }
+responses:
+  File: { description: A., schema: { type: string } }
 parameters:
   Grid: { name: grid, in: query, schema: { type: array, items: { $ref: '#/definitions/Kiln' } } }
 definitions:

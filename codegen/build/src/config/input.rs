@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use counterpart_diagnostic::codes;
 use counterpart_model::interface::Difference;
 
 use super::{ClientInterface, Config, InterfaceName, Owner, Side, own_types};
@@ -111,6 +112,11 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
         own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
+    let build = if options.is_tolerant_client() && options.is_present() {
+        build.advise(codes::lint::UNDESCRIBED_BODY)
+    } else {
+        build
+    };
     let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
     let build = options.idempotent.0.iter().fold(build, Build::idempotent);
     let build = options.with_names(build);

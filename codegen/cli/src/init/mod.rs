@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::config::{self, ClientInterface, Config, Contract, InterfaceName, Side};
 use counterpart_build::{Generation, Language};
+use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::escape;
 
 use self::needs::Needs;
@@ -38,7 +39,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     options.name = Some(place.name.clone());
     let mut target = Target::new(&options)?;
     if target.has_own_client() {
-        target.build = target.build.suggest_pages();
+        target.build = target.build.suggest_pages().advise(codes::lint::HASHED_OPERATION_ID);
     }
     let is_new = !matches!(place.project, Project::Existing(_));
     let is_copied = is_new && is_any_outside(&contract.inputs());

@@ -7,7 +7,7 @@ use std::path::Path;
 use counterpart_build::{Generation, Product};
 use counterpart_diagnostic::codes::{lint, load, lower, operation, policy, resolve};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Code, Diagnostic};
+use counterpart_diagnostic::{Code, Diagnostic, Severity};
 
 use crate::arguments::Format;
 
@@ -81,12 +81,16 @@ const REMARKS: &[&Code] = &[
 /// `counterpart.toml`.
 pub(crate) fn print(generation: &Generation, settings: &Path) {
     let product = generation.product();
+    if product.has_errors() {
+        return print_errors(generation);
+    }
+
     let diagnostics = &product.diagnostics;
     let mut losses = render::losses(diagnostics, Style::Coloured);
     let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(
-            "note: put these actions into a file below `overlay: 1.0.0` and `actions:`, and name \
+            "note: put these actions into a file below `overlay: 1.1.0` and `actions:`, and name \
              it as `overlay` in `{}`, by a path relative to that file\n",
             settings.display()
         );
@@ -109,8 +113,21 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     if !counts.is_empty() {
         anstream::eprintln!("note: {}; see `counterpart check`", counts.join(", and "));
     }
-    if let Some(missing) = render::missing_operations(diagnostics) {
-        anstream::eprintln!("{missing}");
+    let summary = generation.summary().unwrap_or_default();
+    anstream::eprintln!("{summary}{}", super::failing_operations(diagnostics));
+}
+
+/// Prints only the errors, because the other diagnostics may be side effects. A duplicate
+/// `components` key, for example, makes valid references look broken.
+fn print_errors(generation: &Generation) {
+    let product = generation.product();
+    let mut errors = product.diagnostics.clone();
+    errors.retain(|found| found.severity == Severity::Error);
+    super::print_diagnostics(&errors, &product.sources, &str::to_owned, Format::Text);
+    super::print_history(generation, Format::Text);
+
+    let others = product.diagnostics.len() - errors.len();
+    if let Some(count) = super::counted(others, "other diagnostic is", "other diagnostics are") {
+        anstream::eprintln!("note: {count} not shown; fix the errors first");
     }
-    anstream::eprintln!("{}", generation.summary().unwrap_or_default());
 }

@@ -61,7 +61,6 @@ types without a valid value: `Move`
 types without a valid value: `Kiln.a`, `Kiln.b`, `Kiln.c`, and 1 more
 ";
     let end = "note: 1 remark is not shown; see `counterpart check`
-missing operations: `addFile` (CP1542)
 0 of 1 operations are supported
 ";
     for command in [INIT, "generate"] {
@@ -140,7 +139,19 @@ fn only_what_costs_something_is_a_loss() {
         post(&format!("multipart/form-data: {{ schema: {{ properties: {{ a: {{}} }}, {more} }} }}"))
     };
 
+    let authorized = |security: &str| {
+        let parameter = "{ name: authorization, in: header, schema: { type: string } }";
+        format!("get: {{ parameters: [{parameter}], security: [{{ {security} }}], {DONE} }}")
+    };
+    let unauthorized = "operations without their `Authorization` header: `GET /a`";
+    let empty = "responses: { '200': { description: A. } }";
+
     for (operations, expected) in [
+        (authorized(""), unauthorized),
+        (authorized("key: []"), unauthorized),
+        (authorized("token: []"), ""),
+        (format!("get: {{ {empty} }}"), "missing bodies: `GET /a`"),
+        (format!("get: {{ {DONE} }}, post: {{ {empty} }}"), ""),
         (post("text/xml: { schema: {} }"), "missing operations: `POST /a`"),
         (post("text/xml: { schema: {} }, application/json: {}"), ""),
         (post("multipart/form-data: {}, application/json: {}"), "missing bodies: `POST /a`"),
@@ -170,6 +181,9 @@ fn only_what_costs_something_is_a_loss() {
         let document = format!(
             "paths: {{ /a: {{ {operations} }} }}
 components:
+  securitySchemes:
+    key: {{ type: apiKey, in: header, name: X-Key }}
+    token: {{ type: http, scheme: bearer }}
   schemas:
     User: {{ properties: {{ id: {{}}, pin: {{ writeOnly: true }} }}, example: {{ pin: 1 }} }}
     Admin: {{ allOf: [{{ $ref: '#/components/schemas/User' }}] }}"
@@ -259,6 +273,94 @@ fn the_printed_actions_are_the_overlay_of_the_repaired_client() {
 }
 
 #[test]
+fn one_round_of_copying_repairs_the_mistakes_of_frameworks() {
+    let document = read(&root(), "tests/toolkit/repairs/frameworks.yaml");
+    let root = package("losses-frameworks");
+    fs::write(root.join("openapi.yaml"), document).unwrap();
+    let printed = run(&root, &format!("{INIT} --dry-run"), 0);
+    assert!(printed.contains("use a defined scheme (`token`)"), "{printed}");
+
+    let actions: Vec<&str> = printed.lines().filter(|line| line.starts_with("  - ")).collect();
+    let overlay = format!("overlay: 1.1.0\nactions:\n{}", actions.join("\n"));
+    fs::write(root.join("overlay.yaml"), overlay).unwrap();
+    let printed = run(&root, &format!("{INIT} --overlay overlay.yaml"), 0);
+    assert!(printed.contains("6 of 6 operations are supported\n"), "{printed}");
+    assert!(!printed.contains("CP") && !printed.contains("remark"), "{printed}");
+}
+
+#[test]
+fn operations_without_a_success_share_one_action_and_are_counted() {
+    let paths: Vec<String> = (0..12).map(|at| format!("'/a{at}'")).collect();
+    let items: Vec<String> = paths.iter().map(|path| format!("{path}: {{ post: {{}} }}")).collect();
+    let root = project("losses-no-success", &format!("paths: {{ {} }}", items.join(", ")));
+    for command in [INIT, "check"] {
+        let printed = run(&root, command, 0);
+        assert_eq!(printed.matches("target:").count(), 1, "{printed}");
+        assert!(printed.contains(&format!("$.paths[{}].post", paths.join(","))), "{printed}");
+        assert!(printed.contains("; 12 operations always fail\n"), "{printed}");
+    }
+}
+
+#[test]
+fn advice_about_a_valid_document_does_not_fail_check() {
+    let id = "9f86d081884c7d659a2feaa0c55ad015";
+    let get = format!("operationId: {id}, responses: {{ '200': {{ description: A. }} }}");
+    let root = project("losses-valid", &format!("paths: {{ /a: {{ get: {{ {get} }} }} }}"));
+    for (command, expected) in [
+        ("check openapi.yaml --fail-on-warnings", [false, false]),
+        ("init openapi.yaml --dry-run", [false, true]),
+        (INIT, [true, true]),
+        ("generate", [true, false]),
+        ("check --fail-on-warnings", [false, false]),
+    ] {
+        let printed = run(&root, command, 0);
+        assert_eq!(["CP2930", "CP2931"].map(|code| printed.contains(code)), expected, "{printed}");
+    }
+}
+
+#[test]
+fn missing_operations_are_listed_once_in_short_lines() {
+    let paths: Vec<_> = (0..40).map(|at| format!("/a{at}: {{ get: {{ {DONE} }} }}")).collect();
+    let document = format!("security: [{{ token: [] }}]\npaths: {{ {} }}", paths.join(", "));
+    let printed = run(&project("losses-wrapped", &document), INIT, 0);
+    let lines: Vec<&str> = printed.lines().filter(|line| line.contains("`GET /a")).collect();
+    assert_eq!(lines.concat().matches("`GET /a").count(), 40, "{printed}");
+    assert!(lines.iter().all(|line| line.len() <= 100), "{printed}");
+}
+
+#[test]
+fn an_error_hides_its_side_effects() {
+    let responses = returning("{ schema: { $ref: '#/components/schemas/Kiln' } }");
+    let document = format!(
+        "paths: {{ /a: {{ get: {{ {responses} }} }} }}
+components: {{}}
+components: {{ schemas: {{ Kiln: {{}} }} }}"
+    );
+    let printed = run(&project("losses-error", &document), INIT, 1);
+    assert!(printed.contains("error[CP0016]") && !printed.contains("CP1001"), "{printed}");
+    assert!(printed.contains("1 other diagnostic is not shown"), "{printed}");
+}
+
+#[test]
+fn no_action_turns_a_shared_swagger_error_into_a_file() {
+    let document = "swagger: '2.0'
+info: { title: Kilns, version: 1.0.0 }
+paths:
+  /a:
+    get:
+      produces: [application/*]
+      responses: { '200': { $ref: '#/responses/File' }, '400': { $ref: '#/responses/Error' } }
+responses:
+  Error: { description: A., schema: { type: string } }
+  File: { description: A., schema: { type: string } }";
+    let root = package("losses-swagger-shared");
+    fs::write(root.join("openapi.yaml"), document).unwrap();
+    let printed = run(&root, INIT, 0);
+    assert!(printed.contains("target: \"$.responses.File.schema\""), "{printed}");
+    assert_eq!(printed.matches("target:").count(), 1, "{printed}");
+}
+
+#[test]
 fn a_place_in_a_minified_file_has_a_name() {
     let document = serde_json::json!({
         "openapi": "3.1.0",
@@ -324,11 +426,13 @@ fn a_public_document_gets_one_screen_that_names_each_missing_operation() {
         let short = printed.split_inclusive("\n\n").filter(|entry| !entry.contains("--> "));
         assert!(short.flat_map(str::lines).count() <= 40, "{printed}");
 
-        let summary = printed.lines().find(|line| line.ends_with("are supported")).unwrap();
+        let summary = printed.lines().find(|line| line.contains("are supported")).unwrap();
+        let summary = summary.split(';').next().unwrap();
         let counts: Vec<usize> = summary.split(' ').filter_map(|word| word.parse().ok()).collect();
-        let missing = printed.lines().rfind(|line| line.starts_with("missing operations"));
+        let entries = printed.split("missing operations:").skip(1);
+        let lists = entries.filter_map(|entry| entry.split("\n  CP").next());
         let names: BTreeSet<_> =
-            missing.unwrap_or_default().split('`').skip(1).step_by(2).collect();
+            lists.flat_map(|list| list.split('`').skip(1).step_by(2)).collect();
         let skipped: usize = counts.chunks(2).map(|pair| pair[1] - pair[0]).sum();
         assert_eq!(names.len(), skipped, "{printed}");
     }

@@ -7,16 +7,21 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{Build, Interface, Product, Sides};
-use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_diagnostic::{Code, Diagnostic, codes};
 use counterpart_test_support::{corpus, root};
 
 use crate::command::folder;
+
+/// The codes whose actions rename an operation or add a parameter, so only counts are comparable.
+const RENAMING: [&Code; 2] = [codes::operation::PATH_COLON, codes::lint::HASHED_OPERATION_ID];
 
 /// The tolerant client for a document with these actions. `None` if the file is no OpenAPI document.
 fn generate(document: &Path, actions: &[&str], scratch: &Path) -> Option<Product> {
     let overlay = scratch.join("overlay.yaml");
     fs::write(&overlay, format!("overlay: 1.0.0\nactions: [{}]", actions.join(", "))).unwrap();
     let build = Build::new(document).name("api").overlay(overlay).interface(Interface::V4);
+    let build =
+        build.advise(codes::lint::UNDESCRIBED_BODY).advise(codes::lint::HASHED_OPERATION_ID);
     let generation = build.sides(Sides::Client).tolerant().generate(&mut |_| ());
     Some(generation.ok()?.into_product())
 }
@@ -38,6 +43,10 @@ fn apply_each(document: &Path, scratch: &Path) -> BTreeSet<&'static str> {
     let place = |found: &Diagnostic| (found.code.id, found.labels.first().map(|label| label.span));
     let mut applied = BTreeSet::new();
     for found in before.diagnostics.iter().filter(|found| found.actions().next().is_some()) {
+        // A public document can have dozens of these, which differ only in their path.
+        if found.code == codes::lint::UNDESCRIBED_BODY && applied.contains(found.code.id) {
+            continue;
+        }
         let actions: Vec<&str> = found.actions().collect();
         let after = generate(document, &actions, scratch).unwrap();
         let case = format!("{}: {actions:?}", document.display());
@@ -47,21 +56,26 @@ fn apply_each(document: &Path, scratch: &Path) -> BTreeSet<&'static str> {
             assert!(left.code != codes::load::OVERLAY_TARGET, "{case} selects nothing");
         }
         assert_eq!(after.has_errors(), before.has_errors(), "{case}: {:?}", after.diagnostics);
-        let new = &losses(&after) - &losses(&before);
-        assert!(new.is_empty(), "{case} loses {new:?}");
-        assert!(operations(&after).is_superset(&operations(&before)), "{case}");
+        if RENAMING.contains(&found.code) {
+            assert!(losses(&after).len() < losses(&before).len(), "{case}");
+            assert_eq!(operations(&after).len(), operations(&before).len(), "{case}");
+        } else {
+            let new = &losses(&after) - &losses(&before);
+            assert!(new.is_empty(), "{case} loses {new:?}");
+            assert!(operations(&after).is_superset(&operations(&before)), "{case}");
+        }
         applied.insert(found.code.id);
     }
     applied
 }
 
 /// The documents in which every loss has an action.
-fn repairable(scratch: &Path) -> [PathBuf; 4] {
-    let [openapi, swagger, vendor] = ["openapi", "swagger", "vendor"]
+fn repairable(scratch: &Path) -> [PathBuf; 5] {
+    let [openapi, swagger, vendor, frameworks] = ["openapi", "swagger", "vendor", "frameworks"]
         .map(|name| root().join(format!("tests/toolkit/repairs/{name}.yaml")));
     let earlier = scratch.join("3.0.yaml");
     fs::write(&earlier, fs::read_to_string(&openapi).unwrap().replace("3.1.0", "3.0.3")).unwrap();
-    [openapi, earlier, swagger, vendor]
+    [openapi, earlier, swagger, vendor, frameworks]
 }
 
 #[test]
@@ -76,8 +90,8 @@ fn each_action_for_the_test_documents_removes_its_diagnostic_and_loses_nothing()
     let applied: BTreeSet<_> = documents.flat_map(|path| apply_each(&path, &scratch)).collect();
     assert_eq!(
         Vec::from_iter(applied).join(" "),
-        "CP1001 CP1131 CP1170 CP1171 CP1172 CP1173 CP1174 CP1521 CP1531 CP1534 CP1540 CP1541 \
-         CP1542 CP1549 CP1580"
+        "CP1001 CP1131 CP1170 CP1171 CP1172 CP1173 CP1174 CP1517 CP1521 CP1531 CP1534 \
+         CP1540 CP1541 CP1542 CP1549 CP1560 CP1580 CP2930 CP2931"
     );
 }
 

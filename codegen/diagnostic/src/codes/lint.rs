@@ -137,4 +137,33 @@ crate::code::codes! {
     /// `check` does not validate examples of other bodies than JSON, of header fields in responses,
     /// of error responses with codes, or in `externalValue`.
     INVALID_EXAMPLE = "CP2920" "an example violates its schema";
+    /// A `GET` operation doesn't describe its response body, so the generated method doesn't return
+    /// it. The bytes are still available: call `.reply()`, and read `reply.body()`.
+    ///
+    /// ```yaml
+    /// '200': { description: The leads. }
+    /// ```
+    ///
+    /// Add `content` to get `Json`, or use `*/*` for bytes if the body might not be JSON:
+    ///
+    /// ```yaml
+    /// '200': { description: The leads., content: { application/json: {} } }
+    /// ```
+    ///
+    /// The document is valid, so `check` doesn't report this. `init` and `generate` report it for a
+    /// tolerant `v4` client. If the responses really are empty, add this code to `accept` in
+    /// `counterpart.toml`.
+    UNDESCRIBED_BODY = "CP2930" "`GET` response without content";
+    /// An `operationId` consists of 32 or more hexadecimal digits, which makes an unreadable method
+    /// name.
+    ///
+    /// ```yaml
+    /// operationId: 9f86d081884c7d659a2feaa0c55ad015
+    /// ```
+    ///
+    /// Replace it with a name, or remove it to get a name such as `post_accounts_verify` from the
+    /// HTTP method and path.
+    ///
+    /// Only `init` reports this, because renaming the methods later breaks code that uses them.
+    HASHED_OPERATION_ID = "CP2931" "`operationId` is a hash";
 }

@@ -181,6 +181,24 @@ crate::code::codes! {
     ///
     /// A query parameter is always encoded, so pass its value without percent-encoding.
     PATH_SEGMENTS = "CP1516" "parameter is percent-encoded although it should not be";
+    /// Express, NestJS and Postman mark a path parameter with a colon, but OpenAPI requires braces.
+    /// The segment is treated as literal text: clients send `/users/:id`, and servers answer
+    /// `/users/7` with 404.
+    ///
+    /// ```yaml
+    /// /users/:id: {}
+    /// ```
+    ///
+    /// Use braces, and declare the parameter:
+    ///
+    /// ```yaml
+    /// /users/{id}:
+    ///   parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
+    /// ```
+    ///
+    /// A colon inside a segment, as in `/users:purge`, isn't reported. If a segment really does
+    /// start with a colon, add this code to `accept` in `counterpart.toml`.
+    PATH_COLON = "CP1517" "path parameter written with a colon";
 
     /// Several operations have the same `operationId`. In generated code, they are named after
     /// their method and path instead.
@@ -306,6 +324,9 @@ crate::code::codes! {
     /// ```yaml
     /// security: [{ token: [] }]
     /// ```
+    ///
+    /// If you can't change the document, set the `Authorization` header with the client's
+    /// `with_credential` method. Operations with `security: []` need `with_header` instead.
     PARAMETER_RESERVED = "CP1532" "header parameter is ignored";
     /// Path parameters are always required, and OpenAPI demands `required: true` for them.
     /// Counterpart treats the parameter as required.
@@ -553,6 +574,9 @@ crate::code::codes! {
     /// components:
     ///   securitySchemes: { token: { type: http, scheme: bearer } }
     /// ```
+    ///
+    /// The overlay action in the help assumes a bearer token. If the API expects something else,
+    /// edit the action, or pass the credential to the client's `with_credential` method.
     SECURITY_UNKNOWN = "CP1560" "undefined security scheme";
     /// The type of a security scheme is unknown, or a required property is missing. Operations that
     /// require the scheme are skipped.

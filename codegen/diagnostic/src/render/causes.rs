@@ -3,6 +3,7 @@
 //! Only text is merged. Scripts and editors get a line of JSON for each place, and comparisons of
 //! versions identify their gaps by place.
 
+use super::actions;
 use crate::{Diagnostic, Diagnostics, Label, Severity, Span};
 use std::collections::{HashMap, HashSet};
 
@@ -43,11 +44,12 @@ pub(super) fn by_cause(diagnostics: &Diagnostics) -> Vec<Diagnostic> {
         .collect()
 }
 
-/// All that a diagnostic says, without its positions.
+/// All that a diagnostic says, without its positions and overlay actions.
 fn wording(diagnostic: &Diagnostic) -> String {
-    let Diagnostic { code, severity, message, labels, notes, help } = diagnostic;
+    let Diagnostic { code, severity, message, labels, notes, help: _ } = diagnostic;
+    let advice = diagnostic.advice();
     let labels: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
-    format!("{code} {severity} {message:?} {labels:?} {notes:?} {help:?}")
+    format!("{code} {severity} {message:?} {labels:?} {notes:?} {advice:?}")
 }
 
 /// Removes the text between backticks.
@@ -75,6 +77,10 @@ fn merged(first: &Diagnostic, others: &[&Diagnostic]) -> Diagnostic {
     }
     let hidden = places.len().saturating_sub(SHOWN - 1);
     let mut diagnostic = first.clone();
+    if let Some(advice) = first.advice() {
+        let all = std::iter::once(first).chain(others.iter().copied());
+        diagnostic = diagnostic.help_with_actions(advice, &actions::combined(all));
+    }
     diagnostic.labels.extend(places.into_iter().take(SHOWN - 1));
     let has_other_names = others.iter().any(|other| other.message != first.message);
     match hidden {

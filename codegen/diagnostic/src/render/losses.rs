@@ -7,12 +7,15 @@
 //!   - { target: "$.components.schemas.Move.required[?@ == 'shelve']", remove: true }
 //! ```
 
-use super::{Role, Style, escape};
+use super::{Role, Style, actions, escape};
 use crate::{Diagnostic, Diagnostics, Loss, LossKind};
 use std::collections::{BTreeMap, HashSet};
 
-/// The most names and repairs in an entry that is not about operations.
+/// The maximum number of names in an entry. Missing operations are always listed in full.
 const SHOWN: usize = 3;
+
+/// The column at which a list of names wraps.
+const WIDTH: usize = 100;
 
 /// An entry for each reason why operations are missing, and then one for each other kind of loss.
 #[must_use]
@@ -53,26 +56,41 @@ fn entry(kind: LossKind, losses: &[&Loss], style: Style) -> String {
         let more = names.split_off(most).len();
         names.push(format!("and {more} more"));
     }
-    let mut out = format!("{}: {}\n", style.paint(Role::Skipped, kind.heading()), names.join(", "));
+    let names = wrapped(&names, kind.heading().len() + ":".len());
+    let mut out = format!("{}:{names}\n", style.paint(Role::Skipped, kind.heading()));
 
     let causes = || losses.iter().filter_map(|loss| loss.cause.as_ref());
     let repairable = || causes().filter(|cause| cause.actions().next().is_some());
     let Some(first) = repairable().chain(causes()).next() else { return out };
     out += &format!("  {}: {}\n", first.code, escape(&first.message));
 
-    let repairs = distinct(repairable().map(|cause| cause.actions().collect::<Vec<_>>()));
+    let repairs = actions::combined(repairable());
     if let Some(advice) = first.advice() {
         let end = if repairs.is_empty() { "" } else { "; in an overlay:" };
         out += &format!("  help: {}{end}\n", escape(advice));
     }
-    for action in repairs.iter().take(most).flatten() {
+    for action in &repairs {
         out += &format!("  - {}\n", escape(action));
     }
-    if repairs.len() > most {
-        let more = repairs.len() - most;
-        out += &format!("  # and {more} more; `counterpart check --format json` lists all\n");
-    }
     out
+}
+
+/// Formats a comma-separated list that starts at `column`, and indents its continuation lines.
+fn wrapped(names: &[String], mut column: usize) -> String {
+    const INDENT: &str = "   ";
+
+    let mut out = String::new();
+    for name in names {
+        let item = format!(" {name},");
+        let width = item.chars().count();
+        if column + width > WIDTH && !out.is_empty() {
+            out.extend(["\n", INDENT]);
+            column = INDENT.len();
+        }
+        out += &item;
+        column += width;
+    }
+    out.trim_end_matches(',').to_owned()
 }
 
 /// The items without repetitions, in their order.

@@ -1,5 +1,6 @@
 //! Output of diagnostics as text or JSON.
 
+mod actions;
 mod causes;
 mod excerpt;
 mod json;

@@ -29,7 +29,7 @@ pub(crate) mod x_counterpart;
 
 use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::interface::Difference;
@@ -80,6 +80,8 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
+    /// The warnings to report that are off by default.
+    pub advice: Vec<&'static Code>,
     /// True if the model is only for a tolerant client, which keeps all that it can.
     pub is_tolerant_client: bool,
     /// True if a property whose schemas contradict each other is kept, as for a tolerant client.

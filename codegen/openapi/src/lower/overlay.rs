@@ -4,8 +4,9 @@
 //! An action is only offered if it is right whatever the server does. Each function returns the
 //! actions for one change, or none if an overlay cannot reach the value.
 
+use super::{path, status};
 use counterpart_document::load::{Node, Workspace};
-use counterpart_model::{Literal, Origin};
+use counterpart_model::{Literal, Method, Origin};
 
 /// The schema of a file.
 pub(super) const FILE: &str = "{ type: string, format: binary }";
@@ -38,6 +39,24 @@ pub(super) fn remove_at(path: &str) -> String {
     action(path, "remove: true")
 }
 
+/// Returns the action that merges the value at the JSONPath `source` into the one at `path`.
+pub(super) fn copy_to(path: &str, source: &str) -> String {
+    action(path, &format!("copy: {}", yaml_string(source)))
+}
+
+/// Returns the key that the repair of a path such as `/users/:id` moves the path item to. Returns
+/// `None` if the path needs no repair, or if that key already has one of the same methods.
+pub(super) fn repaired_path(item: Node<'_>) -> Option<String> {
+    let paths = item.parent().filter(|paths| paths.key() == Some("paths"))?;
+    let repaired = path::colons_to_braces(item.key()?)?;
+    let mut existing = paths.get(&repaired).into_iter().flat_map(Node::members);
+    let overlaps = existing.any(|member| {
+        (Method::KEYS.contains(&member.name) || member.name == "$ref")
+            && item.get(member.name).is_some()
+    });
+    (!overlaps).then_some(repaired)
+}
+
 /// A response that fits whatever the server sends.
 pub(super) fn any_response(workspace: &Workspace) -> String {
     if workspace.is_converted() {
@@ -58,6 +77,7 @@ pub(super) fn target(workspace: &Workspace, node: Node<'_>) -> Option<String> {
         return None;
     }
 
+    let node = if workspace.is_converted() { before_copying(workspace, node)? } else { node };
     let outwards = std::iter::successors(Some(node), |inner| inner.parent());
     let steps: Vec<String> = outwards.filter_map(step).collect();
     let steps: Vec<&str> = steps.iter().rev().map(String::as_str).collect();
@@ -70,8 +90,12 @@ pub(super) fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\\', r"\\").replace('\'', r"\'"))
 }
 
+pub(super) fn yaml_string(text: &str) -> String {
+    Literal::String(text.to_owned()).to_json()
+}
+
 fn action(path: &str, change: &str) -> String {
-    let path = Literal::String(path.to_owned()).to_json();
+    let path = yaml_string(path);
     // A backtick would end the action in the help. Only strings in double quotes can have one.
     format!("{{ target: {path}, {change} }}").replace('`', r"\u0060")
 }
@@ -81,6 +105,10 @@ fn action(path: &str, change: &str) -> String {
 fn step(node: Node<'_>) -> Option<String> {
     let parent = node.parent()?;
     if let Some(name) = node.key() {
+        // Selecting both keys lets the action run before or after the path is repaired.
+        if let Some(repaired) = repaired_path(node) {
+            return Some(format!("[{},{}]", quoted(name), quoted(&repaired)));
+        }
         let is_word = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
             && name.starts_with(|letter: char| letter.is_ascii_alphabetic());
         return Some(if is_word { format!(".{name}") } else { format!("[{}]", quoted(name)) });
@@ -94,6 +122,34 @@ fn step(node: Node<'_>) -> Option<String> {
         (Some(name), Some(place)) => Some(format!("[?@.name == {name} && @.in == {place}]")),
         _ => parent.items().position(|item| item == node).map(|index| format!("[{index}]")),
     }
+}
+
+/// Maps a node in a copy of a shared Swagger 2.0 response back to the shared response, and returns
+/// other nodes unchanged. The conversion makes such a copy for an operation with its own `produces`.
+///
+/// Returns `None` for a copied error response: adapting it to one operation's media type would
+/// change the errors of all the others.
+fn before_copying<'w>(workspace: &'w Workspace, node: Node<'w>) -> Option<Node<'w>> {
+    let pointer = node.pointer();
+    let tokens: Vec<&str> = pointer.split('/').collect();
+    let ["", "paths", _, _, "responses", key, "content", _, rest @ ..] = tokens.as_slice() else {
+        return Some(node);
+    };
+
+    // A copy keeps the source position of its original.
+    let position = |medium: Node<'_>| medium.get("schema").map(Node::span);
+    let copy = rest.iter().try_fold(node, |inner, _| inner.parent())?;
+    let shared = workspace.root().at("/components/responses").into_iter().flat_map(Node::members);
+    let mut media = shared.filter_map(|response| response.value.get("content")?.members().next());
+    let original =
+        position(copy).and_then(|at| media.find(|medium| position(medium.value) == Some(at)));
+    let Some(original) = original else {
+        return Some(node);
+    };
+    if status::parse(key).and_then(status::is_error) != Some(false) {
+        return None;
+    }
+    original.value.at(pointer.strip_prefix(&copy.pointer())?)
 }
 
 /// Overlays apply before the conversion, which moves schemas.

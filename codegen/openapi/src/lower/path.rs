@@ -45,6 +45,39 @@ pub(crate) fn parse_with_patterns(text: &str) -> Result<Parsed, Fault> {
     Ok(Parsed { patterns, ..parse(&plain)? })
 }
 
+/// Rewrites Express-style parameters: `/users/:id` becomes `/users/{id}`. Returns `None` if no
+/// segment starts with one.
+pub(crate) fn colons_to_braces(text: &str) -> Option<String> {
+    let (path, _) = cut(text, '?');
+    let has_parameter = path.split('/').any(|segment| colon_parameter(segment).is_some());
+    has_parameter.then(|| text.split('/').map(braced_segment).collect::<Vec<_>>().join("/"))
+}
+
+/// Rewrites a segment such as `:id` or `:name.:extension`.
+fn braced_segment(mut rest: &str) -> String {
+    let mut braced = String::new();
+    while let Some((name, after)) = colon_parameter(rest) {
+        braced.extend(["{", name, "}"]);
+        // A path template can't express an optional parameter (`:id?`) or a pattern (`:id(\d+)`).
+        if after == "?" || after.starts_with('(') {
+            return braced;
+        }
+        let next = after.find(':').filter(|at| *at > 0).unwrap_or(after.len());
+        let (literal, remaining) = after.split_at(next);
+        braced.push_str(literal);
+        rest = remaining;
+    }
+    braced + rest
+}
+
+/// Splits text that starts with `:name` into the name and the rest.
+fn colon_parameter(text: &str) -> Option<(&str, &str)> {
+    let text = text.strip_prefix(':')?;
+    let word = text.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)).next()?;
+    let name = word.trim_end_matches('-');
+    name.starts_with(|c: char| c.is_alphabetic() || c == '_').then(|| text.split_at(name.len()))
+}
+
 /// `None` if the path has no patterns.
 fn without_patterns(text: &str) -> Option<(String, Patterns)> {
     GoogleTemplate::parse(text).ok()?;

@@ -3,6 +3,7 @@
 use super::context::{Lowering, Reported, docs, origin};
 use super::names::fields;
 use super::operation::Site;
+use super::overlay;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{
@@ -168,20 +169,47 @@ fn alternative<'a>(
             if let Some((_, place)) = unsupported.find(|(name, _)| name == member.name) {
                 lowering.skipped.causes.push(*place);
             } else {
-                lowering.report(
-                    Diagnostic::skipped(
-                        codes::operation::SECURITY_UNKNOWN,
-                        format!("undefined security scheme `{}`", member.name),
-                    )
-                    .at(member.name_span, "not in `components.securitySchemes`")
-                    .at(operation.place(), "this operation is skipped")
-                    .help("define the scheme, or correct its name in `security`"),
-                );
+                report_undefined(lowering, operation, member.value);
             }
-            return Err(Reported);
+            continue;
         };
         let scopes = member.value.items().filter_map(Node::as_str).map(str::to_owned).collect();
         schemes.push((id, scopes));
     }
-    Ok(Alternative { schemes })
+    if schemes.len() == node.members().count() {
+        Ok(Alternative { schemes })
+    } else {
+        Err(Reported)
+    }
+}
+
+/// Reports an entry of a security requirement whose key isn't a defined scheme.
+///
+/// The repair defines the scheme. Removing the requirement instead would open up any server that
+/// shares the overlay.
+fn report_undefined(lowering: &mut Lowering<'_>, operation: Node<'_>, entry: Node<'_>) {
+    let name = entry.key().unwrap_or_default();
+    let key = overlay::yaml_string(name);
+    let definition = if lowering.is_swagger() {
+        let scheme = "{ type: apiKey, in: header, name: Authorization }";
+        format!("{{ securityDefinitions: {{ {key}: {scheme} }} }}")
+    } else {
+        let scheme = "{ type: http, scheme: bearer }";
+        format!("{{ components: {{ securitySchemes: {{ {key}: {scheme} }} }} }}")
+    };
+
+    let defined: Vec<String> =
+        lowering.schemes.all.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
+    let mut advice = "define the missing scheme (the action assumes a bearer token)".to_owned();
+    if !defined.is_empty() {
+        advice = format!("use a defined scheme ({}), or {advice}", defined.join(", "));
+    }
+
+    let message = format!("undefined security scheme `{name}`");
+    lowering.report(
+        Diagnostic::skipped(codes::operation::SECURITY_UNKNOWN, message)
+            .at(entry.place(), "not in `components.securitySchemes`")
+            .at(operation.place(), "this operation is skipped")
+            .help_with_actions(&advice, &[overlay::update_at("$", &definition)]),
+    );
 }

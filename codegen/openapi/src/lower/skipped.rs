@@ -18,6 +18,8 @@ use std::collections::{HashMap, HashSet};
 pub(super) struct Skipped {
     /// The positions at which the present operation has failed.
     pub(super) causes: Vec<Span>,
+    /// The diagnostic for the current operation's ignored `Authorization` parameter.
+    pub(super) authorization: Option<Diagnostic>,
     /// Repairs for the diagnostics at these positions.
     pub(super) repairs: HashMap<Span, Repair>,
     parts: Vec<(LossKind, String, Vec<Span>)>,

@@ -249,3 +249,20 @@ paths:
 ",
     );
 }
+
+#[test]
+fn colon_parameters() {
+    check(
+        "colon_parameters",
+        "\
+paths:
+  '/files/:name.:extension': { get: { responses: { '204': { description: Done. } } } }
+  '/jobs/:job-id:cancel': { get: { responses: { '204': { description: Done. } } } }
+  '/pages/:number?': { get: { responses: { '204': { description: Done. } } } }
+  '/taken/:id': { get: { responses: { '204': { description: Done. } } } }
+  '/taken/{id}': { get: { responses: { '204': { description: Done. } } } }
+  '/users:purge': { get: { responses: { '204': { description: Done. } } } }
+  '/:/timeline': { get: { responses: { '204': { description: Done. } } } }
+",
+    );
+}

@@ -1,6 +1,7 @@
 //! Operations: one method of one path, with its parameters, bodies, responses and errors.
 
 mod alike;
+mod mistakes;
 mod naming;
 mod overloads;
 pub(super) mod response;
@@ -15,11 +16,11 @@ use super::context::{Lowering, Reported, docs};
 use super::policy;
 use super::problem;
 use super::x_counterpart::{self, OperationNotation};
-use super::{body, overlay, parameter, security, skipped};
+use super::{body, parameter, security};
 use counterpart_diagnostic::{Diagnostic, LossKind, codes};
 use counterpart_document::load::Node;
 use counterpart_model::interface::Difference;
-use counterpart_model::{Method, Operation, Policy, ServiceId};
+use counterpart_model::{Operation, Policy, ServiceId};
 
 const OPERATION: &[&str] = &[
     "tags",
@@ -60,8 +61,7 @@ pub(super) fn lower<'a>(
     lowering.skipped.causes.clear();
     draft(lowering, site).inspect_err(|Reported| {
         let causes = std::mem::take(&mut lowering.skipped.causes);
-        let name = skipped::operation_name(site.operation, site.method.as_str(), site.path);
-        lowering.skipped.add(LossKind::Operation, name, causes);
+        lowering.skipped.add(LossKind::Operation, mistakes::operation_name(site), causes);
     })
 }
 
@@ -77,6 +77,14 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     let body = body::lower(lowering, site);
     let answers = response::lower(lowering, site);
     let security = security::requirements(lowering, site);
+
+    mistakes::check_path(lowering, site);
+    mistakes::check_operation_id(lowering, site);
+    mistakes::check_authorization(lowering, site, security.as_ref().ok());
+    if let Ok(answers) = &answers {
+        mistakes::check_responses(lowering, site, &answers.responses);
+    }
+
     let parameters = parameters?;
     let body = body?;
     let mut answers = answers?;
@@ -85,9 +93,6 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
         problem::compact::cases(lowering, site, notation.as_ref(), &mut answers.errors);
     }
     answers.errors.sort_by_key(|case| case.status);
-    if answers.responses.is_empty() {
-        report_no_success(lowering, site);
-    }
     let tags = lowering.list(node, "tags");
     let tag = tags.first().copied().and_then(Node::as_str);
     let mut operation = Operation {
@@ -114,23 +119,6 @@ fn draft<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Draft<'a>, 
     };
     let pending = policy::lower(lowering, site, notation.as_ref(), &mut operation);
     Ok(Draft { operation, notation, pending, tag, is_webhook })
-}
-
-fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
-    let workspace = lowering.resolver.workspace();
-    let response = if site.method == Method::Head || site.webhook.is_some() {
-        "{ description: Unknown. }".to_owned()
-    } else {
-        overlay::any_response(workspace)
-    };
-    let update = format!("{{ responses: {{ 2XX: {response} }} }}");
-    let actions = overlay::update(workspace, site.operation, &update);
-
-    let message = format!("`{}` has no successful response", site.names.wire);
-    let warning = Diagnostic::warning(codes::operation::NO_SUCCESS, message)
-        .at(site.operation.place(), "every call fails")
-        .help_with_actions("describe the response, or accept any", &actions);
-    lowering.report_loss(LossKind::Success, site.operation, warning);
 }
 
 fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<OperationNotation<'a>> {

@@ -161,16 +161,7 @@ fn written<'a>(
     lowering.known(node, "a parameter", PARAMETER);
     lowering.known_aside(node);
     if place == Place::Header && is_reserved(name) {
-        lowering.diagnostics.push(
-            Diagnostic::unsupported(
-                codes::operation::PARAMETER_RESERVED,
-                format!(
-                    "header parameter `{name}` is ignored: media types and security schemes \
-                     describe it"
-                ),
-            )
-            .at(node.place(), "no effect"),
-        );
+        report_reserved(lowering, name, node);
         return Ok(None);
     }
     let docs = resolved_docs(&resolved);
@@ -182,6 +173,22 @@ fn is_reserved(name: &str) -> bool {
     ["accept", "content-type", "authorization"]
         .iter()
         .any(|reserved| name.eq_ignore_ascii_case(reserved))
+}
+
+fn report_reserved(lowering: &mut Lowering<'_>, name: &str, node: Node<'_>) {
+    let message = format!(
+        "header parameter `{name}` is ignored: media types and security schemes describe it"
+    );
+    let mut diagnostic = Diagnostic::unsupported(codes::operation::PARAMETER_RESERVED, message)
+        .at(node.place(), "no effect");
+    if name.eq_ignore_ascii_case("authorization") {
+        diagnostic = diagnostic.help(
+            "use a security scheme, or call `.with_credential(Credential::bearer(token))` on the \
+             client (`with_header` for operations with `security: []`)",
+        );
+        lowering.skipped.authorization = Some(diagnostic.clone());
+    }
+    lowering.diagnostics.push(diagnostic);
 }
 
 fn newer<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Reported {
@@ -378,6 +385,12 @@ fn contentless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) ->
 }
 
 fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a>) {
+    let placeholder = format!("{{{}}}", written.name);
+    if path::colons_to_braces(site.path).is_some_and(|braced| braced.contains(&placeholder)) {
+        // The colon in the path is the cause, and has its own warning.
+        return;
+    }
+
     let message = match site.webhook {
         Some(_) => format!(
             "path parameter `{}` has no effect: the sender is given the whole URL",

@@ -1,0 +1,168 @@
+//! Reports common mistakes that make a generated operation fail or hard to use.
+//!
+//! These checks also run for skipped operations, so that repairing one problem doesn't reveal the
+//! next.
+
+use super::super::context::Lowering;
+use super::super::{overlay, path, skipped, status};
+use super::Site;
+use counterpart_diagnostic::{Diagnostic, LossKind, codes};
+use counterpart_document::load::Node;
+use counterpart_model::{ApiKeyPlace, Method, Response, SchemeKind, Security, Status};
+
+/// The number of hexadecimal digits in an MD5 hash.
+const SHORTEST_HASH: usize = 32;
+
+/// Reports an operation with no success response, and a `GET` with no response content.
+pub(super) fn check_responses(
+    lowering: &mut Lowering<'_>,
+    site: &Site<'_>,
+    successes: &[Response],
+) {
+    let Some(first) = successes.first() else { return report_no_success(lowering, site) };
+    if lowering.options.advice.contains(&codes::lint::UNDESCRIBED_BODY)
+        && site.method == Method::Get
+        && site.webhook.is_none()
+        && site.operation.at("/x-counterpart/pass-through").is_none()
+        && matches!(first.status, Status::Exact(200 | 201) | Status::Range(2))
+        && successes.iter().all(|response| response.media.is_empty())
+    {
+        report_no_content(lowering, site, first);
+    }
+}
+
+/// Reports a path such as `/users/:id`.
+pub(super) fn check_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
+    let Some(braced) = path::colons_to_braces(site.path).filter(|_| site.webhook.is_none()) else {
+        return;
+    };
+    let actions = move_path(lowering, site).unwrap_or_default();
+    let message = format!("path `{}` marks a parameter with a colon instead of braces", site.path);
+    let warning = Diagnostic::warning(codes::operation::PATH_COLON, message)
+        .at(site.path_span, "treated as literal text")
+        .help_with_actions(&format!("write `{braced}`"), &actions);
+    lowering.diagnostics.push_loss(LossKind::Success, operation_name(site), warning);
+}
+
+/// Reports an `operationId` that is a hash.
+pub(super) fn check_operation_id(lowering: &mut Lowering<'_>, site: &Site<'_>) {
+    let Some(id) = site.operation.get("operationId") else { return };
+    let text = id.scalar_text().unwrap_or_default();
+    let is_hash = text.len() >= SHORTEST_HASH && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    if !is_hash || !lowering.options.advice.contains(&codes::lint::HASHED_OPERATION_ID) {
+        return;
+    }
+
+    let operation = overlay::target(lowering.resolver.workspace(), site.operation);
+    let removal = operation.map(|path| overlay::remove_at(&format!("{path}.operationId")));
+    let warning = Diagnostic::warning(codes::lint::HASHED_OPERATION_ID, "`operationId` is a hash")
+        .at(id.span(), "becomes the method name")
+        .help_with_actions("remove it to name the method after its path", removal.as_slice());
+    let name = format!("{} {}", site.method.as_str(), site.path);
+    lowering.diagnostics.push_loss(LossKind::Name, name, warning);
+}
+
+/// Marks an ignored `Authorization` parameter as a loss, unless a security scheme sets that header.
+pub(super) fn check_authorization(
+    lowering: &mut Lowering<'_>,
+    site: &Site<'_>,
+    security: Option<&Security>,
+) {
+    let Some(cause) = lowering.skipped.authorization.take() else { return };
+    let alternatives = security.iter().flat_map(|security| &security.alternatives);
+    let required = alternatives.flat_map(|alternative| &alternative.schemes);
+    let mut schemes = required.filter_map(|(id, _)| lowering.schemes.all.get(id.0 as usize));
+    let has_scheme = schemes.any(|scheme| match &scheme.kind {
+        SchemeKind::Bearer | SchemeKind::Basic | SchemeKind::Http(_) => true,
+        SchemeKind::ApiKey(ApiKeyPlace::Header, name) => name.eq_ignore_ascii_case("authorization"),
+        SchemeKind::ApiKey(..) | SchemeKind::MutualTls => false,
+    });
+    if !has_scheme {
+        lowering.diagnostics.mark_loss(LossKind::Credential, operation_name(site), Some(cause));
+    }
+}
+
+pub(super) fn operation_name(site: &Site<'_>) -> String {
+    skipped::operation_name(site.operation, site.method.as_str(), site.path)
+}
+
+fn report_no_success(lowering: &mut Lowering<'_>, site: &Site<'_>) {
+    let workspace = lowering.resolver.workspace();
+    let response = if site.method == Method::Head || site.webhook.is_some() {
+        "{ description: Unknown. }".to_owned()
+    } else {
+        overlay::any_response(workspace)
+    };
+    let update = format!("{{ responses: {{ 2XX: {response} }} }}");
+    let actions = overlay::update(workspace, site.operation, &update);
+
+    let message = format!("`{}` has no successful response", site.names.wire);
+    let warning = Diagnostic::warning(codes::operation::NO_SUCCESS, message)
+        .at(site.operation.place(), "every call fails")
+        .help_with_actions("describe the response, or accept any", &actions);
+    lowering.diagnostics.push_loss(LossKind::Success, operation_name(site), warning);
+}
+
+fn report_no_content(lowering: &mut Lowering<'_>, site: &Site<'_>, response: &Response) {
+    let mut written = site.operation.get("responses").into_iter().flat_map(Node::members);
+    let Some(written) = written.find(|one| status::parse(one.name) == Some(response.status)) else {
+        return;
+    };
+
+    let key = overlay::quoted(written.name);
+    let update = if lowering.is_swagger() {
+        format!("{{ produces: [application/json], responses: {{ {key}: {{ schema: {{}} }} }} }}")
+    } else {
+        format!("{{ responses: {{ {key}: {{ content: {{ application/json: {{}} }} }} }} }}")
+    };
+    // Other operations may rely on a shared response being empty, so only the reference to it is
+    // replaced. That isn't offered if it would lose the response's headers.
+    let is_shared = written.value.get("$ref").is_some();
+    let actions = match overlay::target(lowering.resolver.workspace(), site.operation) {
+        Some(path) if !is_shared => vec![overlay::update_at(&path, &update)],
+        Some(path) if response.headers.is_empty() => vec![
+            overlay::remove_at(&format!("{path}.responses[{key}]['$ref']")),
+            overlay::update_at(&path, &update),
+        ],
+        _ => Vec::new(),
+    };
+
+    let message = "a `GET` response has no content, so the call doesn't return its body";
+    let advice = "get the bytes with `.reply()`, or add content for the paths that return JSON";
+    let warning = Diagnostic::warning(codes::lint::UNDESCRIBED_BODY, message)
+        .at(written.name_span, "the body isn't described")
+        .help_with_actions(advice, &actions);
+    lowering.diagnostics.push_loss(LossKind::Body, operation_name(site), warning);
+}
+
+/// Returns the actions that move a path item to its key with braces, and declare its parameters.
+fn move_path<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<Vec<String>> {
+    let paths = lowering.root.get("paths")?;
+    let braced = overlay::repaired_path(paths.get(site.path)?)?;
+    let template = path::parse(&braced).ok()?.template;
+
+    // An operation's own declaration overrides the added one, but a path item's would clash.
+    let items = site.path_item.iter().copied().chain(paths.get(&braced));
+    let declared: Vec<&str> = items
+        .filter_map(|item| item.get("parameters"))
+        .flat_map(Node::items)
+        .filter_map(|parameter| lowering.object(parameter))
+        .filter(|parameter| parameter.get("in").and_then(Node::as_str) == Some("path"))
+        .filter_map(|parameter| parameter.get("name")?.as_str())
+        .collect();
+    let string = if lowering.is_swagger() { "type: string" } else { "schema: { type: string }" };
+    let added: Vec<String> = path::parameters(&template)
+        .filter(|name| !declared.contains(name))
+        .map(overlay::yaml_string)
+        .map(|name| format!("{{ name: {name}, in: path, required: true, {string} }}"))
+        .collect();
+
+    let key = overlay::yaml_string(&braced);
+    let item = format!("{{ {key}: {{ parameters: [{}] }} }}", added.join(", "));
+    let [old, new] = [site.path, &braced].map(|path| format!("$.paths[{}]", overlay::quoted(path)));
+    Some(vec![
+        overlay::update_at("$.paths", &item),
+        overlay::copy_to(&new, &old),
+        overlay::remove_at(&old),
+    ])
+}

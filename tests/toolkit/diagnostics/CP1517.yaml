@@ -1,0 +1,7 @@
+openapi: 3.1.0
+info: { title: Things, version: 1.0.0 }
+paths:
+  /things/:id:
+    get:
+      operationId: getThing
+      responses: { '204': { description: Done. } }

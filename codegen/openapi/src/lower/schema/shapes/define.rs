@@ -1,6 +1,6 @@
 //! Creates definitions for schemas that need a type of their own.
 
-use super::shape::LoweredSchema;
+use super::shape::{Form, LoweredSchema};
 use crate::lower::schema::reading::facts::Facts;
 use crate::lower::schema::reading::lenient::holder_of;
 use crate::lower::schema::{Hint, Schemas, docs, origin};
@@ -104,9 +104,11 @@ impl<'a> Schemas<'a> {
         }
         let LoweredSchema { shape, assertions, .. } = self.shape(&facts, &hint);
         match shape {
-            Ok(ty) if assertions.is_empty() && !is_limited(&ty) => (Shape::Alias(ty), assertions),
-            Ok(ty) => (Shape::Newtype(ty), assertions),
-            Err(shape) => (shape, assertions),
+            Form::Inline(ty) if assertions.is_empty() && !is_limited(&ty) => {
+                (Shape::Alias(ty), assertions)
+            }
+            Form::Inline(ty) => (Shape::Newtype(ty), assertions),
+            Form::Definition(shape) => (shape, assertions),
         }
     }
 
@@ -114,15 +116,25 @@ impl<'a> Schemas<'a> {
     pub(crate) fn place(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
         let lowered = self.shape(facts, hint);
         let nullable = lowered.nullable;
-        let ty = match lowered.shape {
-            Ok(ty) if lowered.assertions.is_empty() => ty,
-            Ok(ty) => self.share(Shape::Newtype(ty), lowered.assertions, facts, hint),
-            Err(shape) => self.share(shape, lowered.assertions, facts, hint),
-        };
+        let ty = self.type_of(lowered, facts, hint);
         if nullable && !matches!(ty, Type::Nullable(_) | Type::Null | Type::Json) {
             return Type::Nullable(Box::new(ty));
         }
         ty
+    }
+
+    /// Like [`place`](Self::place), but ignores whether the schema allows `null`.
+    pub(crate) fn type_of(
+        &mut self,
+        lowered: LoweredSchema,
+        facts: &Facts<'a>,
+        hint: &Hint,
+    ) -> Type {
+        match lowered.shape {
+            Form::Inline(ty) if lowered.assertions.is_empty() => ty,
+            Form::Inline(ty) => self.share(Shape::Newtype(ty), lowered.assertions, facts, hint),
+            Form::Definition(shape) => self.share(shape, lowered.assertions, facts, hint),
+        }
     }
 
     pub(crate) fn add(

@@ -1,7 +1,7 @@
 //! Lowers objects.
 
 use super::members::{FoundProperty, LoweredProperty, name_fields};
-use super::shape::LoweredSchema;
+use super::shape::{Form, LoweredSchema};
 use crate::lower::overlay;
 use crate::lower::schema::reading::facts::{All, Cover, Facts};
 use crate::lower::schema::reading::type_set::TypeSet;
@@ -46,7 +46,7 @@ impl<'a> Schemas<'a> {
             lowered.assertions.push(assertion);
         }
         match lowered.shape {
-            Err(Shape::Object(object)) => Some((object, lowered.assertions)),
+            Form::Definition(Shape::Object(object)) => Some((object, lowered.assertions)),
             _ => None,
         }
     }
@@ -224,7 +224,7 @@ impl<'a> SchemaReader<'a> {
             return None;
         }
         match self.text(&facts).shape {
-            Ok(Type::Text(text)) => Some(Text { trim: false, own: None, ..text }),
+            Form::Inline(Type::Text(text)) => Some(Text { trim: false, own: None, ..text }),
             _ => None,
         }
     }

@@ -18,21 +18,29 @@ const DEEPEST: usize = 100;
 /// The result of lowering a schema.
 #[derive(Debug, Clone)]
 pub(crate) struct LoweredSchema {
-    /// A type that can be used directly, or a shape that needs a definition.
-    pub(crate) shape: Result<Type, Shape>,
+    pub(crate) shape: Form,
     /// Restrictions that the type does not cover.
     pub(crate) assertions: Vec<Assertion>,
     /// Whether `null` is also allowed.
     pub(crate) nullable: bool,
 }
 
+/// How Rust code can refer to a lowered schema.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) enum Form {
+    /// A type that can be written in place, such as `Vec<String>`.
+    Inline(Type),
+    /// A struct, enum or newtype, which needs a name.
+    Definition(Shape),
+}
+
 impl LoweredSchema {
     pub(crate) fn ty(ty: Type) -> Self {
-        Self { shape: Ok(ty), assertions: Vec::new(), nullable: false }
+        Self { shape: Form::Inline(ty), assertions: Vec::new(), nullable: false }
     }
 
     pub(crate) fn shape(shape: Shape) -> Self {
-        Self { shape: Err(shape), assertions: Vec::new(), nullable: false }
+        Self { shape: Form::Definition(shape), assertions: Vec::new(), nullable: false }
     }
 
     /// A schema that accepts no value.
@@ -185,8 +193,9 @@ impl<'a> Schemas<'a> {
             TypeSet::NUMBER => self.reader.number(&facts.of_kind(kind)),
             _ => return None,
         };
-        if let Ok(Type::Integer(Integer { quoted, .. }) | Type::Number(Number { quoted, .. })) =
-            &mut lowered.shape
+        if let Form::Inline(
+            Type::Integer(Integer { quoted, .. }) | Type::Number(Number { quoted, .. }),
+        ) = &mut lowered.shape
         {
             *quoted = true;
         }

@@ -14,6 +14,7 @@ mod responses;
 
 use super::reading::facts::{All, Facts};
 use super::reading::keywords::Keyword;
+use super::shapes::shape::Form;
 use super::{SchemaReader, Schemas, origin};
 use counterpart_diagnostic::{Diagnostic, LossKind, Span};
 use counterpart_document::load::Node;
@@ -66,15 +67,18 @@ pub(super) struct Unheld {
 
 impl<'a> Schemas<'a> {
     /// Records the keywords of a schema that only became checks.
-    pub(super) fn note_checks(&mut self, facts: &Facts<'a>, shape: &Result<Type, Shape>) {
+    pub(super) fn note_checks(&mut self, facts: &Facts<'a>, shape: &Form) {
         let mut keywords = Facts::anything(None);
         keywords.asserted.clone_from(&facts.asserted);
         keywords.unevaluated.clone_from(&facts.unevaluated);
-        if matches!(shape, Err(Shape::Object(_))) {
+        if matches!(shape, Form::Definition(Shape::Object(_))) {
             keywords.unions.clone_from(&facts.unions);
         }
         if !keywords.is_plain() {
-            let shape = shape.clone().map_or_else(|shape| shape, Shape::Alias);
+            let shape = match shape.clone() {
+                Form::Inline(ty) => Shape::Alias(ty),
+                Form::Definition(shape) => shape,
+            };
             self.note_beside(keywords, shape, facts.place());
         }
     }

@@ -44,11 +44,7 @@ impl<'a> Schemas<'a> {
         let lowered = self.union_of(&rest, &union, variants, hint);
         // A component keeps all its variants, so this type belongs to the place that refers to it.
         let place = Facts::anything(Some(schema));
-        let ty = match lowered.shape {
-            Ok(ty) if lowered.assertions.is_empty() => ty,
-            Ok(ty) => self.share(Shape::Newtype(ty), lowered.assertions, &place, hint),
-            Err(shape) => self.share(shape, lowered.assertions, &place, hint),
-        };
+        let ty = self.type_of(lowered, &place, hint);
         self.settle();
         self.roots.push((ty.clone(), direction));
         ty

@@ -6,7 +6,7 @@ use super::super::reading::type_set::TypeSet;
 use super::super::shapes::enumeration::enum_of;
 use super::super::shapes::format;
 use super::super::shapes::limits::range;
-use super::super::shapes::shape::LoweredSchema;
+use super::super::shapes::shape::{Form, LoweredSchema};
 use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
 use counterpart_document::load::Node;
@@ -54,7 +54,7 @@ impl<'a> Schemas<'a> {
             TypeSet::NUMBER => self.reader.double(&base),
             _ => return None,
         };
-        if lowered.shape == Ok(Type::Text(Text::default()))
+        if lowered.shape == Form::Inline(Type::Text(Text::default()))
             && variants.iter().any(|variant| takes_any_string(&variant.facts))
             && union.rule == UnionRule::AnyOf
         {
@@ -105,7 +105,7 @@ impl<'a> SchemaReader<'a> {
     fn double(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let lowered = self.number(facts);
         let number = match lowered.shape {
-            Ok(Type::Number(number)) => Number { single: false, ..number },
+            Form::Inline(Type::Number(number)) => Number { single: false, ..number },
             // The limits contradict each other, and an assertion rejects every value.
             _ => Number { own: self.own_type(facts), ..Number::default() },
         };

@@ -13,7 +13,7 @@ pub(super) use subtypes::Subtypes;
 
 use super::reading::facts::{Facts, Union};
 use super::reading::type_set::TypeSet;
-use super::shapes::shape::LoweredSchema;
+use super::shapes::shape::{Form, LoweredSchema};
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_document::load::Node;
 use counterpart_model::{Shape, TaggedUnion, Type, UnionRule, UntaggedUnion};
@@ -36,7 +36,7 @@ impl<'a> Schemas<'a> {
             || unions.iter().any(|union| union.variants.len().saturating_mul(beside) > 1_000_000);
         if too_many {
             let lowered = self.constrained(&rest, &unions, hint);
-            if let (Ok(Type::Json), Some(place)) = (&lowered.shape, facts.place()) {
+            if let (Form::Inline(Type::Json), Some(place)) = (&lowered.shape, facts.place()) {
                 self.reader.report_untyped(
                     place,
                     "the unions of this schema have too many combinations for an enum",
@@ -66,7 +66,7 @@ impl<'a> Schemas<'a> {
         let closing = rest.unevaluated.clone();
         let variants = self.reader.variants(&rest, &union);
         let mut lowered = self.union_of(&rest, &union, variants, hint);
-        if matches!(lowered.shape, Err(Shape::Untagged(_))) {
+        if matches!(lowered.shape, Form::Definition(Shape::Untagged(_))) {
             // A resolved `unevaluated…` keyword can reject the values of other variants, so that
             // several matches look like one.
             for unevaluated in closing {

@@ -39,6 +39,9 @@ pub enum LossKind {
     Credential,
     /// A method is named after a hash.
     Name,
+    /// A recursive inline schema is unrolled. This comes last because its repair moves the schema,
+    /// which other actions may target.
+    Recursion,
 }
 
 impl LossKind {
@@ -54,6 +57,7 @@ impl LossKind {
             Self::Field => "missing fields",
             Self::Credential => "operations without their `Authorization` header",
             Self::Name => "unreadable method names",
+            Self::Recursion => "recursive schemas that end in `Json`",
         }
     }
 }

@@ -23,3 +23,8 @@ components:
     Done: { description: Done. }
   securitySchemes:
     token: { type: http, scheme: bearer }
+  schemas:
+    Category:
+      properties:
+        code: { type: string }
+        parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }

@@ -28,6 +28,7 @@ parameters:
 definitions:
   IntOrString: { type: string, format: int-or-string }
   Move: { properties: { shelf: {} }, required: [shelve], additionalProperties: false }
+  Tree: { properties: { parent: { allOf: [{ $ref: '#/definitions/Tree' }], minProperties: 1 } } }
   Owner: { $ref: '#/definitions/Unwritten' }
   Kiln:
     required: ['@odata.type']

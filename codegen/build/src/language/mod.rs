@@ -3,6 +3,7 @@
 mod crd;
 mod openapi;
 mod proto;
+mod unrolled;
 
 use std::fmt;
 use std::path::Path;

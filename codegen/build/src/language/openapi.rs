@@ -13,8 +13,9 @@ use counterpart_emit::outline::Outline;
 use counterpart_emit::{File, Layout, Options, Sides};
 use counterpart_model::interface::Difference;
 use counterpart_model::{Contract, Method, Remainder};
-use counterpart_openapi::PageReport;
+use counterpart_openapi::{Lowered, PageReport, lower_with_options};
 
+use super::unrolled;
 use crate::build::Build;
 use crate::dialect::Dialect;
 use crate::pipeline::Stages;
@@ -250,7 +251,8 @@ fn lower(
     } else {
         Version::of(workspace.root(), &mut product.diagnostics)?
     };
-    let resolver = Resolver::new(&workspace, version);
+    let fresh;
+    let mut resolver = &Resolver::new(&workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
     let mut options = crate::document::lowering_options(build);
@@ -260,22 +262,31 @@ fn lower(
         // Webhooks matter to callers even if the interface has no code for them.
         options.differences.insert(Difference::Webhooks);
         options.differences.extend(counterpart_openapi::Options::WITHOUT_CODE);
+        options.finite_cycles = true;
     }
     // Servers have no pagers, so nothing is suggested for them.
     if subject == Subject::Present && build.sides != Sides::Server {
         options.pages.clone_from(&build.pages);
     }
-    let (lowered, diagnostics) =
-        counterpart_openapi::lower_with_options(&resolver, &settings, &options);
+    let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
+    if let Some(Lowered { contract, .. }) = &lowered
+        && unrolled::breaks_client(contract, &diagnostics, &options, build.sides)
+    {
+        options.finite_cycles = true;
+        // A resolver reports each broken reference only once.
+        fresh = Resolver::new(&workspace, resolver.version());
+        resolver = &fresh;
+        (lowered, diagnostics) = lower_with_options(resolver, &settings, &options);
+    }
     product.diagnostics.extend(diagnostics);
-    product.declared = declared(&resolver, "paths");
+    product.declared = declared(resolver, "paths");
     // An interface that lacks these operations cannot tell which of them are selected.
     if build.selection.is_empty() || options.differences.contains(&Difference::OverloadedPaths) {
-        product.declared += declared(&resolver, "x-ms-paths");
+        product.declared += declared(resolver, "x-ms-paths");
     }
     let lowered = lowered?;
     if let Some(lint) = build.lint.filter(|_| subject == Subject::Present) {
-        product.diagnostics.extend(lint(&lowered.contract, &resolver));
+        product.diagnostics.extend(lint(&lowered.contract, resolver));
     }
     // A crate contains its document, and progenitor reads one.
     let expands = subject == Subject::Present

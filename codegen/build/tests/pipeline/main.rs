@@ -10,3 +10,4 @@ mod publish;
 mod rest_document;
 mod sdk;
 mod secrets;
+mod self_refinement;

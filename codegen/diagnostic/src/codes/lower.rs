@@ -466,6 +466,19 @@ crate::code::codes! {
     /// each time. Beyond these limits, any JSON value is accepted.
     ///
     /// Move schemas to `components` and refer to them with `$ref`.
+    ///
+    /// An inline schema that refines a reference to its own parent expands until it hits these
+    /// limits:
+    ///
+    /// ```yaml
+    /// Category:
+    ///   properties:
+    ///     parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }
+    /// ```
+    ///
+    /// Make `parent` a component to get one recursive type; the overlay in the help does that. You
+    /// get the recursive type automatically if a `v4` client uses the schema in a request or an
+    /// error.
     BOUND = "CP1152" "too many or too deeply nested schemas";
     /// A `oneOf` or `anyOf` without schemas accepts no value.
     ///

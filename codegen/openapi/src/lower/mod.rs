@@ -80,6 +80,9 @@ pub struct Options {
     /// The files whose types come from other crates. The subtypes of a schema are also looked for
     /// in them.
     pub schema_files: Vec<SourceId>,
+    /// True if an inline schema that contains itself gets a recursive type instead of being
+    /// unrolled.
+    pub finite_cycles: bool,
     /// The warnings to report that are off by default.
     pub advice: Vec<&'static Code>,
     /// True if the model is only for a tolerant client, which keeps all that it can.

@@ -19,11 +19,20 @@ pub(super) struct Budget {
     /// The amount that the current schema has used, and its limit.
     used: usize,
     limit: usize,
+    /// Whether the current schema contains a cycle that is being unrolled.
+    pub(super) is_unrolling: bool,
 }
 
 impl Budget {
     pub(super) fn new(reserve: usize) -> Self {
-        Self { allowance: reserve / 100, reserve, total: reserve * 4, used: 0, limit: 0 }
+        Self {
+            allowance: reserve / 100,
+            reserve,
+            total: reserve * 4,
+            used: 0,
+            limit: 0,
+            is_unrolling: false,
+        }
     }
 
     pub(super) fn begin_schema(&mut self) {
@@ -31,6 +40,7 @@ impl Budget {
         self.total = self.total.saturating_sub(self.used);
         self.limit = self.total.min(self.allowance + self.reserve / 2);
         self.used = 0;
+        self.is_unrolling = false;
     }
 
     pub(super) fn spend(&mut self) {

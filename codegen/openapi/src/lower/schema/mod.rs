@@ -77,8 +77,8 @@ use counterpart_model::{
     Types,
 };
 use naming::TypeNames;
-use reading::facts::All;
 use reading::reader::SchemaReader;
+use shapes::cycles::Cycles;
 use shapes::share::Sharing;
 use std::collections::{HashMap, HashSet, VecDeque};
 use unheld::Declarations;
@@ -105,8 +105,7 @@ pub(crate) struct Schemas<'a> {
     declarations: Declarations<'a>,
     /// Current depth of inline schemas.
     depth: usize,
-    /// The combinations of schemas that are being lowered, to detect recursion.
-    combining: Vec<All<'a>>,
+    cycles: Cycles<'a>,
     budget: Budget,
 }
 
@@ -123,6 +122,7 @@ impl<'a> Schemas<'a> {
         let reader =
             SchemaReader { patterns, ..SchemaReader::new(resolver, root, version, options) };
         let mut schemas = Self::with_reader(reader, MOST);
+        schemas.cycles = Cycles::new(options);
         if !options.selection.is_empty() {
             schemas.unused = schemas.waiting.drain(..).collect();
         }
@@ -161,7 +161,7 @@ impl<'a> Schemas<'a> {
             inlining: Inlining::default(),
             declarations: Declarations::default(),
             depth: 0,
-            combining: Vec::new(),
+            cycles: Cycles::default(),
             budget: Budget::new(most),
         };
         if let Some(reference) = schemas.reader.schemas_reference() {
@@ -252,6 +252,7 @@ impl<'a> Schemas<'a> {
             self.types.get_mut(alias).direction = self.types.get(main).direction;
         }
         self.report_unheld(unheld);
+        self.report_cycles();
         let unenforced = self.reader.report.unenforced();
         for node in std::mem::take(&mut self.reader.xml) {
             if !self.modelled.contains(&node.identity()) {

@@ -31,7 +31,12 @@ impl<'a> Schemas<'a> {
         }
         let id = self.slot(target);
         let facts = self.reader.facts(target);
-        if self.reader.admits_null(&facts) {
+        self.named(id, &facts)
+    }
+
+    /// Returns the type that refers to a definition. A definition never includes `null` itself.
+    pub(super) fn named(&mut self, id: TypeId, facts: &Facts<'a>) -> Type {
+        if self.reader.admits_null(facts) {
             Type::Nullable(Box::new(Type::Named(id)))
         } else {
             Type::Named(id)
@@ -85,6 +90,9 @@ impl<'a> Schemas<'a> {
         let hint = self.names.hint(id).cloned();
         let hint =
             hint.unwrap_or_else(|| Hint::identifier(&self.types.get(id).name.rust, "Schema"));
+        if let Some(facts) = self.cycles.take_deferred(id) {
+            return self.own_shape(&facts, &hint);
+        }
         if let Some(pointed) = self
             .reader
             .pointed(node)
@@ -102,7 +110,11 @@ impl<'a> Schemas<'a> {
             self.note_beside(Facts::clone(&facts), union.clone(), Some(node));
             return (union, Vec::new());
         }
-        let LoweredSchema { shape, assertions, .. } = self.shape(&facts, &hint);
+        self.own_shape(&facts, &hint)
+    }
+
+    fn own_shape(&mut self, facts: &Facts<'a>, hint: &Hint) -> (Shape, Vec<Assertion>) {
+        let LoweredSchema { shape, assertions, .. } = self.shape(facts, hint);
         match shape {
             Form::Inline(ty) if assertions.is_empty() && !is_limited(&ty) => {
                 (Shape::Alias(ty), assertions)
@@ -113,8 +125,7 @@ impl<'a> Schemas<'a> {
     }
 
     /// The type of an inline schema, which has a definition if Rust needs one.
-    pub(crate) fn place(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
-        let lowered = self.shape(facts, hint);
+    pub(crate) fn place(&mut self, lowered: LoweredSchema, facts: &Facts<'a>, hint: &Hint) -> Type {
         let nullable = lowered.nullable;
         let ty = self.type_of(lowered, facts, hint);
         if nullable && !matches!(ty, Type::Nullable(_) | Type::Null | Type::Json) {

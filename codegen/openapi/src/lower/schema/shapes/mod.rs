@@ -4,6 +4,7 @@
 //! definition.
 
 pub(super) mod array;
+pub(super) mod cycles;
 pub(super) mod define;
 pub(super) mod enumeration;
 pub(super) mod format;

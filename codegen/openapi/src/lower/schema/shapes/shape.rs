@@ -13,7 +13,7 @@ use counterpart_model::{
 };
 
 /// Maximum depth of inline schemas.
-const DEEPEST: usize = 100;
+pub(super) const DEEPEST: usize = 100;
 
 /// The result of lowering a schema.
 #[derive(Debug, Clone)]
@@ -69,10 +69,16 @@ impl<'a> Schemas<'a> {
             return self.lower_all(&vec![narrowed], hint);
         }
         let facts = self.reader.facts_of_all(all);
-        self.combining.push(all.clone());
-        let ty = self.place_within(&facts, hint);
-        self.combining.pop();
-        ty
+        self.find_cycle(all);
+        if let Some(ty) = self.cycle_type(all, &facts) {
+            return ty;
+        }
+
+        self.cycles.enter(all, &facts, hint);
+        let lowered = self.shape_within(&facts, hint);
+        self.cycles.leave();
+        // Lowering its parts may have revealed that this schema is on a cycle.
+        self.cycle_type(all, &facts).unwrap_or_else(|| self.place(lowered, &facts, hint))
     }
 
     /// Of several references, the one whose target extends the others, if their combination would
@@ -92,20 +98,25 @@ impl<'a> Schemas<'a> {
             let extends = pointed.iter().all(|other| {
                 facts.sources.contains(&other.target) && (other.nullable || !own.nullable)
             });
-            (extends && (is_inside || self.combining.contains(all))).then_some(node)
+            (extends && (is_inside || self.cycles.is_inside(all))).then_some(node)
         })
     }
 
     /// Lowers an inline schema, unless a limit is exceeded.
     pub(crate) fn place_within(&mut self, facts: &Facts<'a>, hint: &Hint) -> Type {
+        let lowered = self.shape_within(facts, hint);
+        self.place(lowered, facts, hint)
+    }
+
+    fn shape_within(&mut self, facts: &Facts<'a>, hint: &Hint) -> LoweredSchema {
         if self.is_beyond_bounds(facts) {
-            return Type::Json;
+            return LoweredSchema::ty(Type::Json);
         }
         self.depth += 1;
         self.budget.spend();
-        let ty = self.place(facts, hint);
+        let lowered = self.shape(facts, hint);
         self.depth -= 1;
-        ty
+        lowered
     }
 
     /// Returns `true` if inline schemas are too deep or too many. Reports it if so.
@@ -122,7 +133,12 @@ impl<'a> Schemas<'a> {
         } else {
             return false;
         };
-        if let Some(place) = facts.place() {
+        let Some(place) = facts.place() else { return true };
+        if self.budget.is_unrolling {
+            // `report_cycles` names the cause, which is more useful than the limit.
+            self.cycles.reached_limit = true;
+            self.reader.report.untyped.insert(place.identity());
+        } else {
             self.reader.report_untyped(place, &message);
         }
         true

@@ -125,7 +125,7 @@ fn step(node: Node<'_>) -> Option<String> {
 }
 
 /// Maps a node in a copy of a shared Swagger 2.0 response back to the shared response, and returns
-/// other nodes unchanged. The conversion makes such a copy for an operation with its own `produces`.
+/// other nodes unchanged. The conversion copies it for an operation with its own `produces`.
 ///
 /// Returns `None` for a copied error response: adapting it to one operation's media type would
 /// change the errors of all the others.

@@ -1,6 +1,6 @@
 //! `$id`, `$anchor` and `$dynamicAnchor`, which OpenAPI 3.1 allows as names of schemas.
 
-use crate::load::reference::{has_scheme, join};
+use crate::load::reference::{has_scheme, join, percent_decode};
 use crate::load::{Document, Node, Version, Workspace};
 use std::collections::HashMap;
 use std::path::Path;
@@ -110,13 +110,25 @@ pub(super) fn absolute(base: &str, reference: &str) -> String {
         return format!("{scheme}://{host}{reference}");
     }
     let (folder, _) = path.rsplit_once('/').unwrap_or_default();
-    let path = join(Path::new(&format!("{folder}/document")), reference);
-    format!("{scheme}://{host}{}", path.display())
+    let reference = percent_decode(reference).unwrap_or_else(|| reference.to_owned());
+
+    // A `Path` would use the platform's separator.
+    let mut segments = Vec::new();
+    for segment in folder.split('/').chain(reference.split('/')) {
+        match segment {
+            "" | "." => {}
+            ".." => {
+                segments.pop();
+            }
+            name => segments.push(name),
+        }
+    }
+    format!("{scheme}://{host}/{}", segments.join("/"))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::absolute;
+    use super::*;
 
     #[test]
     fn references_apply_to_their_base() {
@@ -132,6 +144,7 @@ mod tests {
             absolute("https://example.com/a/", "cat.json"),
             "https://example.com/a/cat.json"
         );
-        assert_eq!(absolute("api/openapi.yaml", "cat.json"), "api/cat.json");
+        assert_eq!(absolute(base, "../../a/./b/../cat"), "https://example.com/a/cat");
+        assert_eq!(Path::new(&absolute("api/openapi.yaml", "cat.json")), Path::new("api/cat.json"));
     }
 }

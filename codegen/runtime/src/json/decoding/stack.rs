@@ -8,8 +8,6 @@ use std::ops::Range;
 
 /// What decoding may use before the size of the stack is looked up. Most texts need far less.
 pub(crate) const UNCHECKED: usize = 128 << 10;
-/// What it may use of a stack whose size is unknown. Threads of Rust and of tokio have 2 MiB.
-const ASSUMED: usize = 1536 << 10;
 /// The most that stays free for the frames between two checks.
 const RESERVE: usize = 512 << 10;
 
@@ -29,8 +27,16 @@ pub(crate) fn floor(start: usize) -> usize {
     // A coroutine has another stack than its thread.
     match bounds.ok().flatten().filter(|bounds| bounds.contains(&start)) {
         Some(bounds) => bounds.start + RESERVE.min(bounds.len() / 4),
-        None => start.saturating_sub(ASSUMED),
+        None => start.saturating_sub(assumed_size(std::env::consts::OS) - RESERVE),
     }
+}
+
+/// The current thread's likely stack size, for when it can't be looked up.
+///
+/// Rust and tokio spawn threads with 2 MiB. On Windows, the linker sizes the main thread's stack,
+/// and MSVC's default is 1 MiB.
+fn assumed_size(os: &str) -> usize {
+    if os == "windows" && std::thread::current().name() == Some("main") { 1 << 20 } else { 2 << 20 }
 }
 
 /// The stack that contains an address. Only Linux reveals it without unsafe code.
@@ -69,5 +75,22 @@ fn main_stack_size() -> Option<usize> {
     {
         "unlimited" => Some(usize::MAX),
         bytes => bytes.parse().ok(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_main_thread_on_windows_has_a_smaller_budget() {
+        let budget_in_kib = |os: &'static str, thread: &str| {
+            let thread = std::thread::Builder::new().name(thread.to_owned());
+            let size = thread.spawn(move || assumed_size(os)).unwrap().join().unwrap();
+            (size - RESERVE) >> 10
+        };
+        assert_eq!(budget_in_kib("windows", "main"), 512);
+        assert_eq!(budget_in_kib("windows", "worker"), 1536);
+        assert_eq!(budget_in_kib("macos", "main"), 1536);
     }
 }

@@ -501,12 +501,13 @@ impl Build {
         // The folders of this machine do not belong into a published crate.
         let file_name = self.first_input().file_name().filter(|_| self.is_sdk);
         let input = file_name.map_or(self.first_input(), Path::new);
+        let input = input.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
         Options {
             layout: self.layout.clone(),
             sides: self.sides,
             enums: self.enums.unwrap_or(if self.is_tolerant { Enums::Open } else { Enums::Closed }),
             command: self.command.clone(),
-            source: self.shown.clone().unwrap_or_else(|| input.display().to_string()),
+            source: self.shown.clone().unwrap_or(input),
             evolution,
         }
     }

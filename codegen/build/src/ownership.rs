@@ -7,8 +7,9 @@
 use std::fs;
 use std::path::Path;
 
+use crate::config::{Config, with_stored_name};
 use crate::reserved_names::module_name;
-use crate::write::{File, HEADER};
+use crate::write::{File, HEADER, path_below};
 
 /// Whether `file` may replace what is at its path.
 pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
@@ -30,12 +31,35 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
             mentions("src/lib.rs", "pub mod types;")
         }
     } else if file.path.starts_with("definitions/") {
-        mentions("src/lib.rs", &format!("\"../{}\"", file.path))
+        let spellings = [with_stored_name(&path), path];
+        spellings.iter().any(|path| mentions("src/lib.rs", &include_literal(folder, path)))
     } else {
         // Other files without a header do not come from the generator, but from the tool that calls
         // it.
         !has_header(&file.text) || generated_text(&path).is_some()
     }
+}
+
+/// Returns true for a CRD copy that the crate on disk includes, but the new `files` don't.
+pub(crate) fn is_dropped_copy(folder: &Path, path: &Path, files: &[File]) -> bool {
+    let literal = include_literal(folder, path);
+    path.starts_with(folder.join("definitions"))
+        && generated_text(&folder.join("src/lib.rs")).is_some_and(|text| text.contains(&literal))
+        && files.iter().any(|file| file.path == "src/lib.rs" && !file.text.contains(&literal))
+        && !is_generated_from_copies(folder)
+}
+
+/// Returns true if the crate's saved inputs are its own CRD copies, which may be the only ones.
+fn is_generated_from_copies(folder: &Path) -> bool {
+    let saved = Config::read(folder).ok().flatten().unwrap_or_default();
+    let mut inputs = saved.document.0.iter().flat_map(|input| folder.join(input).canonicalize());
+    let copies = folder.join("definitions").canonicalize();
+    copies.is_ok_and(|copies| inputs.any(|input| input.starts_with(&copies)))
+}
+
+/// The string literal with which `src/lib.rs` includes a file.
+fn include_literal(folder: &Path, path: &Path) -> String {
+    format!("\"../{}\"", path_below(path, folder))
 }
 
 /// Returns true if the user's own `openapi.json` is where that of protos would be written.

@@ -7,7 +7,10 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::build::Build;
-use crate::config::{SavedCrate, runtime_warning, saved_crates, source_of_this_library};
+use crate::config::{
+    PinChange, SavedCrate, mixed_runtimes_warning, runtime_warning, saved_crates,
+    source_of_this_library,
+};
 use crate::product::Product;
 use crate::write::{self, File};
 
@@ -18,7 +21,7 @@ use crate::write::{self, File};
 /// ignores, and the folders in `exclude` of `[workspace.metadata.counterpart]`. A crate whose
 /// options name no `runtime` keeps the folder or git revision in its `Cargo.toml`; a version
 /// becomes that of this library. [`diagnostics`](GeneratedWorkspace::diagnostics) warns if that
-/// runtime may be older than this library.
+/// runtime may be older than this library, or if the workspace has several runtimes.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;
@@ -35,15 +38,23 @@ use crate::write::{self, File};
 pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
     let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
     let generator = source_of_this_library(folder.as_ref());
-    let mut workspace = GeneratedWorkspace { crates: Vec::new(), warnings: Vec::new() };
+    let mut workspace =
+        GeneratedWorkspace { crates: Vec::new(), notes: Vec::new(), warnings: Vec::new() };
+    let mut changes = Vec::new();
     for saved in found {
         let build = saved.build();
         if let Ok(build) = &build {
             workspace.warnings.extend(runtime_warning(build, &saved.folder, &generator));
         }
         let product = build.and_then(|build| generate(&build, &saved.folder));
+        if let Ok(product) = &product {
+            changes.extend(PinChange::find(&saved.folder, &product.files));
+        }
         workspace.crates.push(GeneratedCrate { saved, product });
     }
+
+    workspace.notes.extend(changes.iter().map(|change| change.message(&generator)));
+    workspace.warnings.extend(mixed_runtimes_warning(folder.as_ref(), &generator, &changes));
     Ok(workspace)
 }
 
@@ -51,6 +62,8 @@ pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace
 #[derive(Debug)]
 pub struct GeneratedWorkspace {
     crates: Vec<GeneratedCrate>,
+    /// About runtime pins that change.
+    notes: Vec<String>,
     /// About runtimes that do not fit.
     warnings: Vec<String>,
 }
@@ -124,8 +137,9 @@ impl GeneratedWorkspace {
     /// broken contract are in the error of the other methods instead.
     pub fn diagnostics(&self) -> String {
         let sound = self.products().filter(|product| !product.is_faulty());
+        let notes = self.notes.iter().map(|note| format!("note: {note}\n"));
         let warnings = self.warnings.iter().map(|warning| format!("warning: {warning}\n"));
-        sound.map(diagnostics_text).chain(warnings).collect()
+        sound.map(diagnostics_text).chain(notes).chain(warnings).collect()
     }
 
     /// The model and the diagnostics of each crate that has valid options.

@@ -7,7 +7,10 @@ use std::path::{Path, PathBuf};
 
 pub use counterpart_emit::File;
 
-use crate::ownership::{is_displaced, is_generated_module, is_replaceable, is_taken_over};
+use crate::config::with_stored_name;
+use crate::ownership::{
+    is_displaced, is_dropped_copy, is_generated_module, is_replaceable, is_taken_over,
+};
 
 /// Part of the comment at the top of each generated file, by which files of earlier runs are
 /// recognised.
@@ -50,9 +53,27 @@ impl Difference {
 /// `Cargo.lock`) and hidden files are ignored, and so are the files of an [SDK](crate::Build::sdk)
 /// that its owner has taken over.
 pub fn compare(folder: &Path, files: &[File]) -> io::Result<Difference> {
+    compare_with_spelling(folder, files, with_stored_name)
+}
+
+/// [`compare`], where `stored_path` tells which file the file system opens for a path.
+fn compare_with_spelling(
+    folder: &Path,
+    files: &[File],
+    stored_path: fn(&Path) -> PathBuf,
+) -> io::Result<Difference> {
+    let listed = files_below(folder)?;
     let mut difference = Difference::default();
+    let mut misspelled = Vec::new();
     for file in files.iter().filter(|file| !is_taken_over(folder, file)) {
         let path = folder.join(&file.path);
+        // A file whose name has the wrong case works here, but is missing in a clone on Linux.
+        let stored = listed.binary_search(&path).is_err().then(|| stored_path(&path));
+        if let Some(stored) = stored.filter(|stored| *stored != path) {
+            misspelled.push(stored);
+            difference.missing.push(path);
+            continue;
+        }
         match fs::read(&path) {
             Ok(bytes) if is_same_text(&bytes, &file.text) => {}
             Ok(_) => difference.stale.push(path),
@@ -62,14 +83,17 @@ pub fn compare(folder: &Path, files: &[File]) -> io::Result<Difference> {
     }
     let known = files.iter().filter(|file| !is_displaced(folder, file));
     let known: BTreeSet<PathBuf> = known.map(|file| folder.join(&file.path)).collect();
-    let others = files_below(folder)?.into_iter().filter(|path| !known.contains(path));
+    let others = listed.into_iter().filter(|path| !known.contains(path));
     let root = folder.join(if files.iter().any(|file| file.path == "mod.rs") {
         "mod.rs"
     } else {
         "src/lib.rs"
     });
-    (difference.obsolete, difference.foreign) =
-        others.partition(|path| is_generated_module(&root, path));
+    (difference.obsolete, difference.foreign) = others.partition(|path| {
+        misspelled.contains(path)
+            || is_generated_module(&root, path)
+            || is_dropped_copy(folder, path, files)
+    });
     Ok(difference)
 }
 
@@ -276,6 +300,20 @@ mod tests {
         let done = write(&folder, &files).unwrap();
         assert_eq!((done.written.len(), done.removed.len(), done.foreign.len()), (2, 1, 1));
         assert_eq!(fs::read_to_string(folder.join("notes.txt")).unwrap(), "mine");
+        fs::remove_dir_all(folder).unwrap();
+    }
+
+    #[test]
+    fn a_file_stored_in_another_case_is_replaced() {
+        let folder = std::env::temp_dir().join(format!("counterpart-case-{}", std::process::id()));
+        write(&folder, &[file("Classes.yaml", "a")]).unwrap();
+
+        let ignoring_case = |path: &Path| path.with_file_name("Classes.yaml");
+        let files = [file("classes.yaml", "a")];
+        let difference = compare_with_spelling(&folder, &files, ignoring_case).unwrap();
+
+        assert_eq!(difference.missing, [folder.join("classes.yaml")]);
+        assert_eq!(difference.obsolete, [folder.join("Classes.yaml")]);
         fs::remove_dir_all(folder).unwrap();
     }
 }

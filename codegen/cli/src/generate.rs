@@ -4,14 +4,21 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use counterpart_build::Generation;
-use counterpart_build::config::{self, SavedCrate};
+use counterpart_build::config::{self, PinChange, SavedCrate};
 use counterpart_build::write::{self, File};
 
 use crate::arguments::{CrateOptions, Format, Generate};
 use crate::target::Target;
-use crate::{ExitStatus, handlers, project, report, shell};
+use crate::{ExitStatus, handlers, installation, project, report, shell};
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
+    let status = generate_selected(arguments)?;
+    let folder = arguments.options.output.as_deref().unwrap_or(Path::new("."));
+    installation::warn_of_mixed_runtimes(folder);
+    Ok(status)
+}
+
+fn generate_selected(arguments: &Generate) -> Result<ExitStatus, String> {
     if arguments.workspace {
         return generate_all(&config::saved_crates(Path::new("."))?, arguments);
     }
@@ -64,8 +71,12 @@ pub(crate) fn generate_crate(
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
+    let pin_change = PinChange::find(&target.folder, &generation.product().files);
     let is_current = update(target, &generation, arguments)
         .map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    if let Some(change) = pin_change {
+        anstream::eprintln!("note: {}", change.message(&installation::generator()));
+    }
     if target.is_new && !arguments.check && !arguments.dry_run {
         after_creation();
     }

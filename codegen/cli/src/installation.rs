@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Once;
 
-use counterpart_build::config::{RuntimeSource, is_runtime, relative};
+use counterpart_build::config::{RuntimeSource, is_runtime, mixed_runtimes_warning, relative};
 use url::Url;
 
 /// The methods of [`RuntimeSource`] that only the command needs.
@@ -29,18 +29,11 @@ impl Installation for RuntimeSource {
     }
 
     fn installation(&self, folder: &Path) -> Result<String, String> {
-        let source = match self {
+        match self {
             // A later release may lay out the code differently, which fails `generate --check`.
-            Self::Version(_) => format!("counterpart-cli --version {}", env!("CARGO_PKG_VERSION")),
-            Self::Git { url, revision: None } => format!("counterpart-cli --git {url}"),
-            Self::Git { url, revision: Some(revision) } => {
-                format!("counterpart-cli --git {url} --rev {revision}")
-            }
-            Self::Folder(path) => {
-                format!("--path {}", relative(&path.with_file_name("cli"), folder)?)
-            }
-        };
-        Ok(format!("cargo install --locked {source}"))
+            Self::Version(_) => Self::of_this_version().install_command(folder),
+            _ => self.install_command(folder),
+        }
     }
 
     fn fill_in(&self, manifest: &str, folder: &Path) -> Result<String, String> {
@@ -70,6 +63,19 @@ impl Installation for RuntimeSource {
 pub(crate) fn known_source() -> Option<RuntimeSource> {
     let program = std::env::current_exe().unwrap_or_default();
     of_archive().or_else(|| of_checkout(&program)).or_else(|| of_installation(&program))
+}
+
+/// Like [`known_source`], but falls back to the CLI's version.
+pub(crate) fn generator() -> RuntimeSource {
+    known_source().unwrap_or_else(RuntimeSource::of_this_version)
+}
+
+/// Warns if the workspace around `folder` has several runtime sources. Call it once all crates are
+/// written, because the pins disagree while a run is moving them.
+pub(crate) fn warn_of_mixed_runtimes(folder: &Path) {
+    if let Some(warning) = mixed_runtimes_warning(folder, &generator(), &[]) {
+        anstream::eprintln!("warning: {warning}");
+    }
 }
 
 /// For a crate that takes the runtime from the registry although the user has not asked for that.

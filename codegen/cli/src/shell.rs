@@ -1,8 +1,3 @@
 //! Commands that are printed for the user to copy.
 
-/// A word that a shell reads as this text.
-pub(crate) fn quoted(text: &str) -> String {
-    let is_plain =
-        !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./:=@+,".contains(c));
-    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
-}
+pub(crate) use counterpart_build::config::shell_word as quoted;

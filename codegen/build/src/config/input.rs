@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::codes;
 use counterpart_model::interface::Difference;
 
+use super::path::with_stored_names;
 use super::{ClientInterface, Config, InterfaceName, Owner, Side, own_types};
 use crate::{Build, Enums};
 
@@ -31,8 +32,13 @@ impl Contract {
     /// The arguments, and else the options that are saved in `folder`. `None` if neither names a
     /// document.
     pub fn new(arguments: Inputs<'_>, saved: &Config, folder: &Path) -> Option<Self> {
-        let choose =
-            |given: &[PathBuf], saved| if given.is_empty() { saved } else { given.to_vec() };
+        let choose = |given: &[PathBuf], saved| {
+            if given.is_empty() {
+                saved
+            } else {
+                given.iter().map(|path| with_stored_names(path)).collect()
+            }
+        };
         let mut documents =
             choose(arguments.documents, saved.document.in_folder(folder)).into_iter();
         let includes = choose(arguments.include, saved.include.includes_in_folder(folder));

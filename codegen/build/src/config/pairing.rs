@@ -8,8 +8,10 @@ use std::process::Command;
 
 use semver::{Version, VersionReq};
 
+use super::path::is_same_file;
+use super::runtime::named_release;
 use super::saved_crate::RUNTIMES;
-use super::{Config, FILE, RuntimeSource};
+use super::{Config, FILE, RuntimeSource, shell_word};
 use crate::{Build, Layout, Runtime};
 
 const OWN_VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -34,23 +36,26 @@ pub fn runtime_warning(build: &Build, folder: &Path, generator: &RuntimeSource) 
         }
         Runtime::Path(path) => {
             let version = version_in(&folder.join(path)).filter(is_older)?;
-            (format!("version {version} in `{path}`"), replacement(folder, generator))
+            let pinned = RuntimeSource::Folder(folder.join(path));
+            (format!("version {version} in `{path}`"), remedies(folder, &pinned, generator))
         }
-        Runtime::Git { revision: Some(revision), .. } => {
+        Runtime::Git { url, revision: Some(revision) } => {
             let locked = locked.filter(|locked| locked.is_for(revision));
             if is_of_generator(revision, locked.as_ref(), generator) {
                 return None;
             }
-            (format!("the revision `{revision}`"), replacement(folder, generator))
+            let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(revision.clone()) };
+            (format!("the revision `{revision}`"), remedies(folder, &pinned, generator))
         }
-        Runtime::Git { revision: None, .. } => {
+        Runtime::Git { url, revision: None } => {
             let locked = locked?;
             let commit = locked.commit()?;
             if is_of_generator(commit, Some(&locked), generator) {
                 return None;
             }
             let found = format!("the revision `{commit}`, which `Cargo.lock` names");
-            (found, replacement(folder, generator))
+            let pinned = RuntimeSource::Git { url: url.clone(), revision: Some(commit.to_owned()) };
+            (found, remedies(folder, &pinned, generator))
         }
     };
     Some(format!(
@@ -83,27 +88,61 @@ pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
     })
 }
 
-/// What to write, so that the crate gets the runtime of the generator.
-fn replacement(folder: &Path, generator: &RuntimeSource) -> String {
-    let is_saved = Config::read(folder).ok().flatten().is_some_and(|saved| saved.runtime.is_some());
-    let source = generator.clone().relative_to(folder).unwrap_or_else(|_| generator.clone());
-    match source {
-        RuntimeSource::Git { url, revision: Some(revision) } if !is_saved => format!(
-            "write `git = \"{url}\", rev = \"{revision}\"` for it in `{}`",
-            folder.join("Cargo.toml").display()
-        ),
-        // A copy of the command knows only its version, which crates.io may not have.
-        RuntimeSource::Version(_) => format!(
-            "name the source of version {OWN_VERSION} in `{}`, as `runtime = \"URL#COMMIT\"` or \
-             `runtime = \"FOLDER\"`, and generate again",
-            folder.join(FILE).display()
-        ),
-        source => format!(
-            "write `runtime = {}` in `{}`, and generate again",
-            toml::Value::from(String::from(source)),
+/// The instruction that moves the generated crate in `folder` to a runtime source.
+pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String {
+    let command = generate_command(folder);
+    let relative_to = |folder| source.clone().relative_to(folder).unwrap_or(source.clone());
+    let wanted = relative_to(folder);
+
+    match Config::read(folder).ok().flatten().and_then(|saved| saved.runtime) {
+        None => {
+            let argument = shell_word(&String::from(relative_to(Path::new("."))));
+            format!("run `{command} --runtime {argument}`")
+        }
+        Some(saved) if saved == wanted => format!("run `{command}`"),
+        // The next run would undo the flag.
+        Some(_) => format!(
+            "write `runtime = {}` in `{}`, and run `{command}`",
+            toml::Value::from(String::from(wanted)),
             folder.join(FILE).display()
         ),
     }
+}
+
+/// Returns true if `source` is known to hold the generator's own runtime.
+pub(super) fn is_source_of_generator(source: &RuntimeSource, generator: &RuntimeSource) -> bool {
+    match source {
+        RuntimeSource::Version(requirement) => named_release(requirement) == OWN_VERSION,
+        RuntimeSource::Git { revision, .. } => {
+            revision.as_ref().is_some_and(|revision| is_of_generator(revision, None, generator))
+        }
+        RuntimeSource::Folder(path) => {
+            matches!(generator, RuntimeSource::Folder(own) if is_same_file(own, path))
+        }
+    }
+}
+
+/// Both ways to make the runtime and the generator match: move one, or move the other.
+fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) -> String {
+    let step = match generator {
+        // A copy of the command knows only its version, which crates.io may not have.
+        RuntimeSource::Version(_) => format!(
+            "name the source of version {OWN_VERSION} in `{}`, as `runtime = \"URL#COMMIT\"` or \
+             `runtime = \"FOLDER\"`, and run `{}`",
+            folder.join(FILE).display(),
+            generate_command(folder)
+        ),
+        _ => regeneration_step(folder, generator),
+    };
+    let mut help = format!("to move the crate to the generator's runtime, {step}");
+    if let Ok(install) = pinned.install_command(Path::new(".")) {
+        help += &format!("\n  help: to keep its runtime, run `{install}`, and regenerate");
+    }
+    help
+}
+
+fn generate_command(folder: &Path) -> String {
+    format!("counterpart generate --output {}", shell_word(&folder.to_string_lossy()))
 }
 
 /// `revision` can be a tag or an abbreviation, which only `Cargo.lock` resolves.
@@ -146,7 +185,7 @@ fn version_in(folder: &Path) -> Option<Version> {
     })
 }
 
-fn table(file: &Path) -> Option<toml::Table> {
+pub(super) fn table(file: &Path) -> Option<toml::Table> {
     std::fs::read_to_string(file).ok()?.parse().ok()
 }
 

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use semver::{Version, VersionReq};
 use serde::{Deserialize, Serialize};
 
-use super::relative;
+use super::{relative, shell_word};
 use crate::{Language, Runtime};
 
 /// Source of the dependency `counterpart` in a generated crate: the value of `--runtime`.
@@ -91,6 +91,23 @@ impl RuntimeSource {
         }
     }
 
+    /// The command that installs the CLI from this source when it runs in `folder`.
+    pub fn install_command(&self, folder: &Path) -> Result<String, String> {
+        let source = match self {
+            Self::Version(requirement) => {
+                format!("counterpart-cli --version {}", named_release(requirement))
+            }
+            Self::Git { url, revision: None } => format!("counterpart-cli --git {url}"),
+            Self::Git { url, revision: Some(revision) } => {
+                format!("counterpart-cli --git {url} --rev {revision}")
+            }
+            Self::Folder(path) => {
+                format!("--path {}", shell_word(&relative(&path.with_file_name("cli"), folder)?))
+            }
+        };
+        Ok(format!("cargo install --locked {source}"))
+    }
+
     /// The dependency of a crate in `folder` that is generated from a language.
     pub fn dependency(self, folder: &Path, language: Language) -> Result<Runtime, String> {
         match self {
@@ -103,6 +120,12 @@ impl RuntimeSource {
             }
         }
     }
+}
+
+/// The release that a requirement such as `^0.1.2` names, or this release for a wider one.
+pub(super) fn named_release(requirement: &VersionReq) -> String {
+    Version::parse(requirement.to_string().trim_start_matches(['^', '=']))
+        .map_or_else(|_| env!("CARGO_PKG_VERSION").to_owned(), |version| version.to_string())
 }
 
 /// The folder of `counterpart`, from which the generator finds `counterpart-grpc` or

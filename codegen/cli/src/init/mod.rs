@@ -22,7 +22,7 @@ use crate::arguments::{CrateOptions, Init};
 use crate::changes::Changes;
 use crate::project::{exists, shared_root};
 use crate::target::Target;
-use crate::{ExitStatus, pages, service};
+use crate::{ExitStatus, installation, pages, service};
 
 /// The number of operations from which `init` suggests a selection.
 const MANY_OPERATIONS: usize = 400;
@@ -76,6 +76,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     changes.apply()?;
 
     target.print_notes(&generation, arguments.format);
+    installation::warn_of_mixed_runtimes(&target.folder);
     if let Project::New(_) = place.project {
         service::format(Path::new("."));
         service::warn_of_local_runtime(options.runtime.as_ref());

@@ -27,11 +27,23 @@ const API: &str = "api";
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
     let Some(template) = arguments.template else { return create_service(arguments) };
+    if let Some(warning) = platform_warning(std::env::consts::FAMILY) {
+        anstream::eprintln!("warning: {warning}");
+    }
     let status = template.run(arguments)?;
     if status == ExitStatus::Success {
         service::warn_of_local_runtime(arguments.runtime.as_ref());
+        installation::warn_of_mixed_runtimes(&arguments.folder);
     }
     Ok(status)
+}
+
+/// The warning for an OS family on which the templates' dependencies don't compile.
+fn platform_warning(family: &str) -> Option<&'static str> {
+    (family != "unix").then_some(
+        "this template needs Unix, so the project won't compile on this system\n  \
+         help: build it in WSL or in a Linux container",
+    )
 }
 
 /// Fails if the folder has a package already.
@@ -92,10 +104,11 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     );
     generate::note_earlier_interface(arguments.format);
     service::warn_of_local_runtime(arguments.runtime.as_ref());
-    let generator = installation::known_source().unwrap_or_else(RuntimeSource::of_this_version);
+    let generator = installation::generator();
     if let Some(warning) = config::runtime_warning(&build, &folder.join(API), &generator) {
         anstream::eprintln!("warning: {warning}");
     }
+    installation::warn_of_mixed_runtimes(folder);
     report::print_losses(product);
     Ok(ExitStatus::Success)
 }
@@ -128,4 +141,15 @@ fn example(project: &Path) -> std::io::Result<Build> {
     check_free(&folder.join("openapi.yaml"), EXAMPLE.as_bytes())?;
     write(&folder, &[File { path: "openapi.yaml".to_owned(), text: EXAMPLE.to_owned() }])?;
     Ok(Build::new(folder.join("openapi.yaml")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::platform_warning;
+
+    #[test]
+    fn templates_come_with_a_warning_on_windows() {
+        assert!(platform_warning("windows").unwrap().contains("needs Unix"));
+        assert_eq!(platform_warning("unix"), None);
+    }
 }

@@ -95,6 +95,36 @@ fn only_modules_of_the_crate_itself_are_removed() {
     run(&folder, "generate -o api/inner --check").unwrap();
 }
 
+#[test]
+fn the_copy_of_a_renamed_definition_is_removed() {
+    let folder = folder("user-renamed");
+    put(&folder.join("crds/Greetings.yaml"), DEFINITION);
+    run(&folder, "generate crds -o api").unwrap();
+    let copies = folder.join("api/definitions");
+    put(&copies.join("mine.yaml"), "");
+
+    fs::rename(folder.join("crds/Greetings.yaml"), folder.join("crds/greetings.yaml")).unwrap();
+    let error = run(&folder, "generate -o api --check").unwrap_err();
+    assert!(error.contains("obsolete api/definitions/Greetings.yaml"), "{error}");
+
+    run(&folder, "generate -o api").unwrap();
+    let left: Vec<PathBuf> = contents(&copies).into_keys().collect();
+    assert_eq!(left, [copies.join("greetings.yaml"), copies.join("mine.yaml")]);
+}
+
+#[test]
+fn a_copy_that_serves_as_input_is_kept() {
+    let folder = folder("user-own-copy");
+    write_contracts(&folder, 10);
+    run(&folder, "generate crds -o api").unwrap();
+    run(&folder, "generate api/definitions -o api").unwrap();
+
+    put(&folder.join("api/counterpart.toml"), "document = 'definitions'");
+    put(&folder.join("other.yaml"), DEFINITION);
+    run(&folder, "generate other.yaml -o api").unwrap();
+    assert!(folder.join("api/definitions/greetings.yaml").exists());
+}
+
 #[cfg(unix)]
 #[test]
 fn a_link_is_not_replaced() {

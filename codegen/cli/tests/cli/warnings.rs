@@ -14,6 +14,8 @@ use crate::init::{package, read};
 use crate::workspace::run;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
+const URL: &str = "https://git.example/counterpart";
+const MIXED: &str = "uses several runtimes";
 
 const SHARED_RESPONSE: &str = "openapi: 3.1.0
 info: { title: Tickets, version: 1.0.0 }
@@ -121,7 +123,6 @@ fn a_version_is_only_named_silently_by_a_command_from_the_registry() {
 #[test]
 #[cfg(unix)]
 fn an_earlier_revision_of_the_runtime_is_reported() {
-    const URL: &str = "https://git.example/counterpart";
     const WARNING: &str = "is not that of the generator, but the revision `aaaa`";
     let command = Installed::new("revision");
     let root = package("warnings-revision");
@@ -132,7 +133,9 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     command.record(&format!("git+{URL}#bbbb"));
     for arguments in ["generate --workspace", "generate --workspace --check"] {
         let printed = command.run(&root, arguments);
-        assert!(printed.contains(WARNING) && printed.contains("rev = \"bbbb\""), "{printed}");
+        assert!(printed.contains(WARNING), "{printed}");
+        assert!(printed.contains(&format!("--output api --runtime '{URL}#bbbb'`")), "{printed}");
+        assert!(printed.contains(&format!("counterpart-cli --git {URL} --rev aaaa`")), "{printed}");
     }
     let lock = |commit: &str| {
         let package = format!(
@@ -154,6 +157,99 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     fs::remove_file(command.home.join(".crates.toml")).unwrap();
     let printed = command.run(&root, "generate --output api");
     assert!(printed.contains("as `runtime = \"URL#COMMIT\"`"), "{printed}");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_changed_pin_is_reported_with_the_way_back() {
+    let command = Installed::new("changed-pin");
+    let root = package("warnings-changed-pin");
+    command.record(&format!("git+{URL}#aaaa"));
+    command.run(&root, "init openapi.yaml");
+
+    command.record(&format!("git+{URL}#bbbb"));
+    let expected = format!(
+        "note: regenerating `api` moves its runtime from `{URL}#aaaa` to `{URL}#bbbb`
+  help: to stay on the previous runtime:
+    run `cargo install --locked counterpart-cli --git {URL} --rev aaaa`
+    run `counterpart generate --output api --runtime '{URL}#aaaa'`\n"
+    );
+    for arguments in ["generate --output api --dry-run", "generate --output api"] {
+        let printed = command.run(&root, arguments);
+        assert!(printed.contains(&expected), "{printed}");
+    }
+    assert!(!command.run(&root, "generate --output api").contains("moves its runtime"));
+
+    let options = format!("{}runtime = '{URL}#cccc'\n", read(&root, "api/counterpart.toml"));
+    write_if_changed(&root.join("api/counterpart.toml"), &options);
+    let from_library = generate_workspace(&root).unwrap().diagnostics();
+    for printed in [from_library, command.run(&root, "generate")] {
+        assert!(printed.contains(&format!("from `{URL}#bbbb` to `{URL}#cccc`")), "{printed}");
+        assert!(printed.contains(&format!("write `runtime = \"{URL}#bbbb\"`")), "{printed}");
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_second_runtime_is_reported_until_the_help_is_followed() {
+    let command = Installed::new("second-runtime");
+    let root = package("warnings-second-runtime");
+    command.record(&format!("git+{URL}#aaaa"));
+    command.run(&root, "init openapi.yaml");
+
+    command.record(&format!("git+{URL}#bbbb"));
+    let expected = format!(
+        "warning: this workspace uses several runtimes, whose types aren't interchangeable
+    `api/Cargo.toml` uses `{URL}#aaaa`
+    `second/Cargo.toml` uses `{URL}#bbbb`
+  help: to use `{URL}#aaaa` everywhere:
+    run `cargo install --locked counterpart-cli --git {URL} --rev aaaa`
+    run `counterpart generate --output second --runtime '{URL}#aaaa'`
+  help: to use `{URL}#bbbb` everywhere:
+    run `counterpart generate --output api --runtime '{URL}#bbbb'`\n"
+    );
+    for arguments in ["init openapi.yaml --name second", "generate", "generate --check"] {
+        let printed = command.run(&root, arguments);
+        assert_eq!(printed.matches(&expected).count(), 1, "{printed}");
+    }
+    assert!(generate_workspace(&root).unwrap().diagnostics().contains(MIXED));
+
+    command.run(&root, &format!("generate --output api --runtime {URL}#bbbb"));
+    assert!(!command.run(&root, "generate").contains("warning"));
+}
+
+#[test]
+fn sources_are_compared_as_cargo_compares_them() {
+    let root = package("warnings-sources");
+    run(&root, &format!("init openapi.yaml --runtime {URL}#aaaa"), 0);
+    let generate = |manifest: &str| {
+        write_if_changed(&root.join("tool/Cargo.toml"), &manifest.replace("URL", URL));
+        run(&root, "generate", 0)
+    };
+
+    for (manifest, is_mixed) in [
+        ("dependencies.counterpart = { git = 'URL.git', rev = 'aaaa' }", false),
+        ("dependencies.counterpart = { git = 'URL-mirror', rev = 'aaaa' }", true),
+        ("dependencies.counterpart = { git = 'URL', tag = 'aaaa' }", true),
+        ("dependencies.counterpart-grpc.path = '../runtime-grpc'", true),
+        ("dependencies.sdk = { package = 'counterpart-provider', git = 'URL' }", true),
+        ("dependencies.counterpart-build.git = 'URL'", false),
+        ("target.'cfg(unix)'.dependencies.counterpart = '0.1'", true),
+        ("dependencies.counterpart = '0.1'\n[workspace]", false),
+    ] {
+        assert_eq!(generate(manifest).contains(MIXED), is_mixed, "{manifest}");
+    }
+
+    let from_registry = "dev-dependencies.counterpart-traces = '0.1'";
+    let help = format!(
+        "`cargo add --dev counterpart-traces --git {URL} --rev aaaa --manifest-path tool/Cargo.toml`"
+    );
+    assert!(generate(from_registry).contains(&help));
+
+    let patch =
+        format!("[patch.crates-io]\ncounterpart-traces = {{ git = '{URL}', rev = 'aaaa' }}");
+    write_if_changed(&root.join("Cargo.toml"), &(read(&root, "Cargo.toml") + &patch));
+    assert!(!generate(from_registry).contains(MIXED));
 }
 
 #[test]

@@ -238,7 +238,8 @@ impl Config {
     pub fn to_text(&self) -> String {
         let choices = toml::to_string_pretty(self).expect("the fields are a valid table");
         format!(
-            "# Options of `counterpart generate`. Run it in this folder after each change of the document.\n{choices}"
+            "# Options for `counterpart generate`. Run it in this directory whenever the contract \
+             changes.\n{choices}"
         )
     }
 }

@@ -123,7 +123,7 @@ impl<'m> Tree<'m> {
                     format!("Versions of the group `{}`.", resource.copied.definition.group);
                 File {
                     path: format!("{group}.rs"),
-                    text: print::file_head(&title, header) + &versions,
+                    text: print::file_head(&title, header) + print::STYLE_ALLOWANCE + &versions,
                 }
             }));
         }

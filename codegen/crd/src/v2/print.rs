@@ -11,6 +11,10 @@ use crate::definition::Definition;
 use crate::layout::Resource;
 use crate::schema::Schema;
 
+/// Allows the lints that kinds such as `New` and `V1` trigger, for a whole group's module.
+pub(super) const STYLE_ALLOWANCE: &str =
+    "#![allow(clippy::style, reason = \"the contract decides the names\")]\n\n";
+
 pub(super) fn file_head(title: &str, header: &str) -> String {
     format!("//! {title}\n//!\n//! {header}\n\n#![cfg_attr(rustfmt, rustfmt_skip)]\n\n")
 }

@@ -1,6 +1,7 @@
 //! Tests that run the command `counterpart`.
 
 mod advice;
+mod awkward_contracts;
 mod before_init;
 mod check;
 mod command;

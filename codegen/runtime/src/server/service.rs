@@ -189,6 +189,9 @@ impl Service {
     /// The request's URI is replaced with axum's `OriginalUri`, so middleware that rewrites it must
     /// wrap the outermost router. If the document omits a common prefix such as `/api`, pass that
     /// to [`with_base_paths`](Self::with_base_paths).
+    ///
+    /// A service that is converted into an `axum::Router` already has routes for the full paths, so
+    /// `merge` that router instead of nesting it.
     #[must_use]
     pub fn match_original_uri(self) -> Self {
         self.change(|inner| inner.matches_original_uri = true)

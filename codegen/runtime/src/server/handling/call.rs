@@ -140,7 +140,8 @@ impl<W> Call<W> {
     }
 
     /// The target of the request. It has the service's own
-    /// [base path](crate::server::Service::with_base_paths), but not the prefix of a nested router.
+    /// [base path](crate::server::Service::with_base_paths), but not the prefix of a nested router,
+    /// unless the service [matches the original URI](crate::server::Service::match_original_uri).
     ///
     /// For the path with that prefix, read axum's `OriginalUri` from `extensions()`. The host is in
     /// the header field `Host`, or with HTTP/2 in `uri().authority()`.

@@ -7,9 +7,10 @@
 use super::captures::Captures;
 use super::route::Routes;
 use crate::message::encoded_template::needs_encoding;
+use crate::message::percent::{Plus, decode};
 use crate::server::context::sent_path;
 use crate::server::surface::Operation;
-use axum::extract::{MatchedPath, OriginalUri};
+use axum::extract::{MatchedPath, NestedPath, OriginalUri};
 use http::request::Parts;
 
 /// How a request reached the service, which decides the operations that it may run.
@@ -63,27 +64,36 @@ impl Entrance {
         }
     }
 
-    /// Returns true if a handwritten route has a `{parameter}` where the operation has a literal
-    /// segment with several spellings. A guarded route for `/caf%C3%A9` doesn't match `/caf%c3%a9`,
+    /// Returns true if a handwritten route has a `{parameter}` where the operation has literal
+    /// text with several spellings. A guarded route for `/caf%C3%A9` doesn't match `/caf%c3%a9`,
     /// which would otherwise reach the same operation through `/{id}`.
     #[cold]
     fn took_literal_as_parameter(self, found: &Match<'_>, parts: &Parts) -> bool {
-        let Some(route) = parts.extensions.get::<MatchedPath>() else { return false };
+        let matched = parts.extensions.get().map(MatchedPath::as_str);
+        let nested = parts.extensions.get().map(NestedPath::as_str);
+        let Some(route) = matched.or(nested) else { return false };
         let depth = |path: &str| path.matches('/').count();
         let sent_depth = depth(sent_path(parts));
 
         // Generated routes cover every spelling. If their router is itself the target of a
         // handwritten route, axum reports both routes, the handwritten one first.
-        if self == Self::GeneratedRoute && depth(route.as_str()) <= sent_depth {
+        if self == Self::GeneratedRoute && depth(route) <= sent_depth {
             return false;
         }
 
         let prefix_depth = sent_depth.saturating_sub(depth(found.path));
-        let route_segments =
-            route.as_str().split('/').take_while(|segment| !segment.contains("{*"));
+        let route_segments = route.split('/').take_while(|segment| !segment.contains("{*"));
         let template = found.operation.request.path.split('?').next().unwrap_or_default();
-        route_segments.skip(prefix_depth).zip(template.split('/')).any(|(routed, declared)| {
-            routed.contains('{') && !declared.contains('{') && declared.chars().any(needs_encoding)
-        })
+        let mut segments = route_segments.skip(prefix_depth).zip(template.split('/'));
+        segments.any(|(routed, declared)| captures_encoded_text(routed, declared))
     }
+}
+
+/// Returns true if the parameter in a route's segment covers encoded text at the start of the
+/// declared segment. axum can't route by text after a parameter, so no guard depends on that.
+fn captures_encoded_text(routed: &str, declared: &str) -> bool {
+    let Some((routed_text, _)) = routed.split_once('{') else { return false };
+    let declared_text = declared.split('{').next().unwrap_or_default();
+    let routed_text = decode(routed_text, Plus::Itself).unwrap_or_default();
+    declared_text.strip_prefix(&*routed_text).is_some_and(|rest| rest.chars().any(needs_encoding))
 }

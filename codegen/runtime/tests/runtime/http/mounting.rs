@@ -18,6 +18,7 @@ use std::convert::Infallible;
 request! { pub struct User: GET "/users/{id}" {} }
 request! { pub struct Export: GET "/users/export" {} }
 request! { pub struct Cafe: GET "/users/café" {} }
+request! { pub struct Branch: GET "/users/café-{number}" {} }
 request! { pub struct Dish: GET "/menü/{name}" {} }
 request! { pub struct AdminUser: GET "/admin/users/{id}" {} }
 
@@ -32,6 +33,7 @@ static SURFACE: Surface = Surface {
         Operation { id: "user", ..Operation::of::<User, PingResponse>() },
         Operation { id: "export", ..Operation::of::<Export, PingResponse>() },
         Operation { id: "cafe", ..Operation::of::<Cafe, PingResponse>() },
+        Operation { id: "branch", ..Operation::of::<Branch, PingResponse>() },
         Operation { id: "dish", ..Operation::of::<Dish, PingResponse>() },
         Operation { id: "admin_user", ..Operation::of::<AdminUser, PingResponse>() },
     ],
@@ -127,11 +129,26 @@ fn an_encoded_literal_does_not_skip_the_guard_of_a_sibling_route() {
 }
 
 #[test]
+fn a_sibling_that_is_not_generated_keeps_its_guard() {
+    let sibling = Router::new().route("/users/import", get(async || "not migrated"));
+    let app = guarded(sibling).route("/users/{id}", get_service(service()));
+    check("get_service", app, "", &[("/users/import", "403"), ("/users/%69mport", "user")]);
+}
+
+#[test]
 fn a_handwritten_parameter_does_not_reach_a_non_ascii_literal() {
-    let cases = [("/users/caf%C3%A9", "404"), ("/users/caf%c3%a9", "404"), ("/users/café", "404")];
+    let cases = [
+        ("/users/caf%C3%A9", "404"),
+        ("/users/caf%c3%a9", "404"),
+        ("/users/café", "404"),
+        ("/users/caf%c3%a9-1", "404"),
+    ];
     for (name, prefix, router) in parameter_mounts() {
         check(name, router, prefix, &cases);
     }
+
+    let nested = Router::new().nest_service("/{section}", service().match_original_uri());
+    check("parameter in a prefix", nested, "", &[("/men%c3%bc/a", "404"), ("/users/7", "user")]);
 }
 
 #[test]
@@ -145,6 +162,8 @@ fn other_mounts_reach_a_non_ascii_literal_in_both_hex_cases() {
 
     let literal = Router::new().route("/men%C3%BC/{name}", get_service(service()));
     check("literal route", literal, "", &[("/men%C3%BC/men%C3%BC", "dish")]);
+    let partial = Router::new().route("/users/caf%C3%A9-{n}", get_service(service()));
+    check("partial route", partial, "", &[("/users/caf%C3%A9-1", "branch")]);
 }
 
 #[test]

@@ -61,7 +61,11 @@ pub(super) async fn apply(
     let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
-    let stale = control.stale_resources(&outcomes).await?;
+    let stale = control.stale_resources(&outcomes).await.unwrap_or_else(|error| {
+        // The changes are made, so their outcomes still have to be reported.
+        inform(&format!("warning: cannot check for stale resources: {error}"));
+        Vec::new()
+    });
     if !stale.is_empty() {
         report["stale"] = json!(stale);
     }
@@ -69,7 +73,7 @@ pub(super) async fn apply(
     for resource in &stale {
         inform(&format!(
             "warning: `{resource}` is stale, because this run changed an output that it uses; \
-             apply again to update it"
+             plan and apply again to update it"
         ));
     }
     fail_if(

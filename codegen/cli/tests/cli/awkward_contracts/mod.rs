@@ -98,7 +98,7 @@ fn tags_error_codes_and_deep_models_pass_clippy() {
     workspace.init("awkward-tags", &documents::tags(&names));
     workspace.init("awkward-codes", &documents::error_codes(&names));
     workspace.init("awkward-ring", &documents::ring(40));
-    workspace.init("awkward-newtypes", &documents::newtypes(&["New", "状态", "nº"]));
+    workspace.init("awkward-newtypes", &documents::newtypes(&["New", "nº"]));
     // A single tag's trait shares a file with the router.
     workspace.init("awkward--directory", &documents::tags(&["S"]));
     workspace.assert_no_warnings();

@@ -18,13 +18,12 @@ macro_rules! newtype {
         $(where [$($rule:tt)*])? $(, $secret:ident)?; $(deref $target:ty;)?) => {
         $(#[$meta])*
         #[derive(Clone, PartialEq)]
-        // Not a tuple struct, whose name no variable may shadow. In a script without case, a
-        // property can have the same name as its type.
-        pub struct $name { inner: $type }
+        // This must stay a tuple struct, because users' derives depend on its shape.
+        pub struct $name($type);
         $(impl ::std::ops::Deref for $name {
             type Target = $target;
             #[inline]
-            fn deref(&self) -> &$target { &self.inner }
+            fn deref(&self) -> &$target { &self.0 }
         })?
         impl $name {
             /// Creates the value if it satisfies the constraints of the contract.
@@ -32,9 +31,9 @@ macro_rules! newtype {
                 $crate::__private::checked($(&<$view as $crate::own::View<_>>::view)?(&Into::<$type>::into(value)))
             }
             /// The value.
-            pub fn get(&self) -> &$type { &self.inner }
+            pub fn get(&self) -> &$type { &self.0 }
             /// The value.
-            pub fn into_inner(self) -> $type { self.inner }
+            pub fn into_inner(self) -> $type { self.0 }
         }
         impl TryFrom<$type> for $name {
             type Error = $crate::Invalid;
@@ -45,12 +44,12 @@ macro_rules! newtype {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 let read = value.$read($($($arg),*)?);
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
-                read.map(|inner| Self { inner })
+                read.map(Self)
             }
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
-                $crate::__write_inner!(w $(&<$view as $crate::own::View<_>>::view)?(&self.inner) $(, $secret)?)
+                $crate::__write_inner!(w $(&<$view as $crate::own::View<_>>::view)?(&self.0) $(, $secret)?)
             }
         }
         impl ::std::fmt::Debug for $name {
@@ -84,10 +83,10 @@ macro_rules! text_type {
         }
         impl $name {
             /// The text.
-            pub fn as_str(&self) -> &str { &self.inner }
+            pub fn as_str(&self) -> &str { &self.0 }
         }
         impl AsRef<str> for $name {
-            fn as_ref(&self) -> &str { &self.inner }
+            fn as_ref(&self) -> &str { &self.0 }
         }
         impl ::std::str::FromStr for $name {
             type Err = $crate::Invalid;
@@ -116,11 +115,11 @@ macro_rules! string_conversions {
         impl ::std::ops::Deref for $name {
             type Target = str;
             #[inline]
-            fn deref(&self) -> &str { &self.inner }
+            fn deref(&self) -> &str { &self.0 }
         }
         impl From<$name> for String {
             #[inline]
-            fn from(text: $name) -> Self { text.inner }
+            fn from(text: $name) -> Self { text.0 }
         }
     )*};
 }
@@ -157,7 +156,7 @@ macro_rules! __display {
         impl ::std::fmt::Display for $name {
             #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
-                f.write_str(&self.inner)
+                f.write_str(&self.0)
             }
         }
     };

@@ -168,7 +168,7 @@ pub(crate) const ROWS: &[Row] = &[
         ],
         server: &[
             Code("E0277", "FillChestError", "fn fill_chest"),
-            NoMention("`Failure<E>` implements"),
+            NoMention("`Failure<E_>` implements"),
         ],
         client: &[Code("E0599", "ChestFull", "fn refused")],
     },

@@ -47,6 +47,16 @@ pub(crate) fn is_dropped_copy(folder: &Path, path: &Path, files: &[File]) -> boo
         && generated_text(&folder.join("src/lib.rs")).is_some_and(|text| text.contains(&literal))
         && files.iter().any(|file| file.path == "src/lib.rs" && !file.text.contains(&literal))
         && !is_generated_from_copies(folder)
+        && !has_spared_copy(files)
+}
+
+/// Returns true if the new `src/lib.rs` includes a CRD copy that is an input of this run, and that
+/// [`spare_inputs`](crate::write::spare_inputs) therefore took out of `files`.
+fn has_spared_copy(files: &[File]) -> bool {
+    let Some(root) = files.iter().find(|file| file.path == "src/lib.rs") else { return false };
+    let literals = root.text.split("\"../").skip(1).filter_map(|rest| rest.split('"').next());
+    let mut copies = literals.filter(|path| path.starts_with("definitions/"));
+    copies.any(|path| files.iter().all(|file| file.path != path))
 }
 
 /// Returns true if the crate's saved inputs are its own CRD copies, which may be the only ones.

@@ -270,6 +270,7 @@ fn lower(
     }
     let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
     if let Some(Lowered { contract, .. }) = &lowered
+        && !unrolled::is_for_build_script(build)
         && unrolled::breaks_client(contract, &diagnostics, &options, build.sides)
     {
         options.finite_cycles = true;

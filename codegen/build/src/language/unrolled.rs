@@ -7,11 +7,20 @@
 use std::collections::HashSet;
 
 use counterpart_diagnostic::{Diagnostics, LossKind, Span};
-use counterpart_emit::Sides;
+use counterpart_emit::{Layout, Sides};
 use counterpart_model::interface::Difference;
 use counterpart_model::references::{in_error, in_media, in_problem, in_shape, in_type};
 use counterpart_model::{Contract, ErrorKind, OneWay, Shape, TypeId};
 use counterpart_openapi::Options;
+
+use crate::build::Build;
+
+/// Returns true if the code goes into the user's own crate. That crate may have raised its
+/// `recursion_limit`, so it keeps the unrolled types.
+pub(super) fn is_for_build_script(build: &Build) -> bool {
+    // `check` and `publish` also use the module layout, but report on a generated crate.
+    build.layout == Layout::Modules && !build.is_judged
+}
 
 /// Returns true if a client's requests or errors contain an unrolled schema.
 pub(super) fn breaks_client(

@@ -4,7 +4,7 @@
 
 use std::path::Path;
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Sides};
 
 const PARENT: &str = "code: { type: string }, parent: REFINED";
 const CHILDREN: &str = "children: { type: array, items: REFINED }";
@@ -27,7 +27,10 @@ components: {{ schemas: {{ Category: {{ type: object, properties: {{ {properties
         .replace("SELF", "$ref: '#/components/schemas/Category'");
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("refinement-{name}.yaml"));
     std::fs::write(&path, text).unwrap();
-    Build::new(path).interface(Interface::V4).sides(Sides::Client)
+
+    let runtime = Runtime::Version("0.1".to_owned());
+    let package = Package { name: "shop".to_owned(), runtime, membership: Membership::Plain };
+    Build::new(path).layout(Layout::Crate(package)).interface(Interface::V4).sides(Sides::Client)
 }
 
 /// Returns the names of the types, and the diagnostics' messages.
@@ -63,6 +66,7 @@ fn a_broken_reference_is_still_reported_with_finite_types() {
 fn other_crates_keep_their_types_and_name_the_cycle() {
     for (build, count) in [
         (client("server", REQUEST, PARENT).sides(Sides::Server), 100),
+        (client("script", REQUEST, PARENT).layout(Layout::Modules), 100),
         (client("v3", REQUEST, PARENT).interface(Interface::V3), 100),
         (client("response", RESPONSE, PARENT), 100),
         (client("json", REQUEST, &format!("{PARENT}, {CHILDREN}")), 1),

@@ -478,7 +478,7 @@ crate::code::codes! {
     ///
     /// Make `parent` a component to get one recursive type; the overlay in the help does that. You
     /// get the recursive type automatically if a `v4` client uses the schema in a request or an
-    /// error.
+    /// error, unless a build script generates it.
     BOUND = "CP1152" "too many or too deeply nested schemas";
     /// A `oneOf` or `anyOf` without schemas accepts no value.
     ///

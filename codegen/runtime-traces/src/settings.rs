@@ -12,8 +12,8 @@ use crate::authority::Authority;
 /// The default of `OTEL_EXPORTER_OTLP_TIMEOUT`.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The substitute for an unlimited timeout, which the library can't express: one year.
-const NO_TIMEOUT: Duration = Duration::from_secs(365 * 24 * 60 * 60);
+/// The substitute for an unlimited timeout, which the library can't express: about 25 days.
+const NO_TIMEOUT: Duration = Duration::from_millis(i32::MAX as u64);
 
 /// An error in the settings of the export. It omits URLs, because they can contain credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]

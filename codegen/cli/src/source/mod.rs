@@ -243,8 +243,8 @@ impl Source {
     /// The message for a contract that cannot be loaded. Detecting the language reads the whole
     /// file again, so it only happens after a failure.
     pub(crate) fn refusal(&self, errors: &str) -> String {
-        let language = match self.download {
-            Some(_) => Ok(Language::OpenApi),
+        let language = match &self.download {
+            Some(download) => Ok(detect_language(download).unwrap_or(Language::OpenApi)),
             None => self.files.build().language(),
         };
         self.shown(&match language {
@@ -350,6 +350,13 @@ impl Source {
         let build = Contract { extern_schemas: Vec::new(), ..files.clone() }.build();
         if self.download.is_some() { build.confined_to(copy.folder.path()) } else { build }
     }
+}
+
+/// A download's language. Returns `None` if it can't be saved, since detection needs a file.
+fn detect_language(download: &Download) -> Option<Language> {
+    let folder = new_folder().ok()?;
+    let file = download.save(folder.path()).ok()?;
+    Build::new(file).language().ok()
 }
 
 /// As with `protoc`, the path of a proto can be relative to an include folder.

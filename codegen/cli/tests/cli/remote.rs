@@ -305,3 +305,15 @@ fn mock_and_conform_need_no_temporary_directory() {
     let mut mock = Program::start(command(&["mock", "--listen", "0"]).stdout(Stdio::piped()));
     assert!(get(&mock.read_address().unwrap(), "/pets").starts_with("HTTP/1.1 204"));
 }
+
+#[test]
+fn mock_and_conform_recognize_a_crd_at_a_url() {
+    let definition = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition";
+    let site = Site::start(&[["/crd.yaml", "200 OK", definition]]);
+    let url = &site.url;
+
+    for command in ["mock --listen 0", &format!("conform {url}")] {
+        let output = run(folder(), &format!("{command} {url}/crd.yaml"), 2);
+        assert!(output.contains("does not support CustomResourceDefinitions"), "{output}");
+    }
+}

@@ -110,12 +110,8 @@ impl Owners {
         let is_here = |owner: &Owner| owner.folder == Path::new("");
         let omits_client_overlays =
             may_omit && location.inputs.overlay.is_empty() && !all.iter().any(is_here);
-        let loses_overlays = |owner: &Owner| {
-            omits_client_overlays && !owner.has_server() && !owner.overlays().is_empty()
-        };
 
         // The criteria are in order of priority.
-        let has_server = all.iter().any(Owner::has_server);
         all.sort_by_key(|owner| {
             std::cmp::Reverse([
                 current.is_some_and(|current| current.folder == owner.folder),
@@ -124,9 +120,15 @@ impl Owners {
                 owner.options.is_present(),
                 is_here(owner),
                 document.is_some_and(|document| owner.has_generated(document)),
-                has_server && !loses_overlays(owner),
             ])
         });
+
+        // Overlays that a server also uses do describe that server.
+        let loses_overlays = |owner: &Owner| {
+            let overlays = owner.overlays();
+            let is_served = all.iter().any(|one| one.has_server() && one.overlays() == overlays);
+            omits_client_overlays && !overlays.is_empty() && !is_served
+        };
 
         // Both versions of a document are read in the same way, even if its interface has changed.
         let role = match Role::of(location, current.or(all.first())) {

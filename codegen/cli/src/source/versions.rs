@@ -55,6 +55,13 @@ fn agree_on_overlays(own: &mut Source, other: &mut Source, raw_command: &str) {
         Role::Upstream => "the other version's crate has no server",
         Role::Project | Role::Document | Role::Finished => return,
     };
+    // The usual advice, to run the command in the client's directory, wouldn't help here.
+    if (own.role, other.role) == (Role::Upstream, Role::Foreign)
+        && let Some(saved) = own.saved_overlays.first_mut()
+    {
+        saved.omission = Some(format!("{difference} (to apply them, pass `--overlay`)"));
+    }
+
     let is_named = own.role != Role::Project;
     let is_served = other.download().is_some() && own.has_server();
     let Some(saved) = own.applied_overlays() else { return };

@@ -60,6 +60,28 @@ fn a_clients_overlay_does_not_hide_a_removed_operation() {
 }
 
 #[test]
+fn the_note_only_suggests_what_brings_the_overlays_back() {
+    let root = project(CLIENT, &[REMOVE]);
+    write(&root, &[("other.yaml", DOCUMENT)]);
+
+    let output = run(&root, "diff other.yaml openapi.yaml", 0);
+    assert!(output.contains("(to apply them, pass `--overlay`)"), "{output}");
+}
+
+#[test]
+fn omitting_overlays_does_not_change_whose_accepted_codes_apply() {
+    let root = project(&format!("{CLIENT}\naccept = ['CP1512']"), &[REMOVE]);
+    let document = DOCUMENT.replace("/stats:", "/stats/{undeclared}:");
+    let server = "document = '../../openapi.yaml'\ninterface = 'v4'";
+    write(&root, &[("openapi.yaml", &document), ("server/api/counterpart.toml", server)]);
+    commit(&root);
+
+    let output = run(&root, "check openapi.yaml --fail-on-warnings", 0);
+    assert!(output.contains("4 of 4 operations"), "{output}");
+    run(&root.join("server/api"), "check ../../openapi.yaml --fail-on-warnings", 1);
+}
+
+#[test]
 fn a_revision_has_the_files_whose_references_an_overlay_removes() {
     let root = project(CLIENT, &[REMOVE]);
     let document = DOCUMENT.replace("/reindex:", "/reindex: { $ref: item.yaml } #");

@@ -199,12 +199,11 @@ fn a_client_that_only_git_finds_keeps_its_overlays_to_its_own_directory() {
     check("", "openapi.yaml --overlay clients/rust/fix.yaml", 50);
     check("clients/rust", "../../openapi.yaml", 50);
 
-    write(
-        &root,
-        &[("server/api/counterpart.toml", options), ("server/api/fix.yaml", &overlay(10))],
-    );
+    // The overlay applies everywhere once a server uses it too.
+    let shared = options.replace("fix.yaml", "../../clients/rust/fix.yaml");
+    write(&root, &[("server/api/counterpart.toml", &shared)]);
     commit(&root);
-    check("", "openapi.yaml", 10);
+    check("", "openapi.yaml", 50);
 }
 
 #[test]

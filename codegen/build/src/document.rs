@@ -222,7 +222,6 @@ fn lower_for_tools<'w>(
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.differences.remove(&Difference::Webhooks);
     options.differences.extend(Options::WITHOUT_CODE);
-    options.finite_cycles = true;
     counterpart_openapi::lower_with_options(
         resolver,
         &Settings { name: build.contract_name(), version: None },

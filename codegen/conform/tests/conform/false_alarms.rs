@@ -258,8 +258,8 @@ fn an_update_may_rename_its_resource() {
                 ("post", ["users"], Some(new)) if users.insert(new.to_owned()) => {
                     Reply::json(201, &sent)
                 }
-                (used, ["users", old], Some(new))
-                    if used == method && (new == *old || !users.contains(new)) =>
+                (verb, ["users", old], Some(new))
+                    if verb == method && (new == *old || !users.contains(new)) =>
                 {
                     users.remove(*old);
                     users.insert(new.to_owned());

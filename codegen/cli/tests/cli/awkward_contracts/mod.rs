@@ -42,10 +42,10 @@ fn awkward_names(workspace: &Workspace) -> Vec<String> {
     let identifiers = words.filter(|word| word.starts_with(char::is_alphabetic));
 
     // Two spellings of one name would only get numbers.
-    let mut seen = BTreeSet::new();
+    let mut distinct = BTreeSet::new();
     let names = NAMES.split(", ").chain(identifiers).map(str::to_owned);
     let names = names.chain(('A'..='Z').map(String::from));
-    names.filter(|name| seen.insert(name.replace('_', "").to_lowercase())).collect()
+    names.filter(|name| distinct.insert(name.replace('_', "").to_lowercase())).collect()
 }
 
 /// Projects that clippy checks together, so that they share their dependencies.
@@ -167,7 +167,7 @@ fn modules_have_unique_ascii_names() {
 fn handlers_are_found_under_any_file_name() {
     let root = empty("handler-file-names");
     let write = |tags: &[&str]| {
-        write_if_changed(&root.join("openapi.json"), &documents::tags(tags).to_string())
+        write_if_changed(&root.join("openapi.json"), &documents::tags(tags).to_string());
     };
     write(&["Usuários", "Pedidos"]);
     run(&root, "init openapi.json", 0);

@@ -43,6 +43,38 @@ fn a_build_takes_nothing_from_the_project_before_it() {
     }
 }
 
+#[test]
+fn a_private_runtime_builds_once_it_is_vendored() {
+    let guide = fs::read_to_string(root().join("docs/guide/deployment.md")).unwrap();
+    let advice = guide.split('`').find(|code| code.contains("cargo vendor")).unwrap();
+    let folder = new_folder("vendored");
+    let shell = |script: &str| output(isolated("sh", &folder).args(["-ec", script]));
+    let manifest = format!(
+        "package = {{ name = 'my-service', edition = '2024' }}\n\
+         dependencies.runtime.git = 'file://{}/private'\n\
+         [workspace]",
+        folder.display()
+    );
+    write(&folder, "source/Cargo.toml", &manifest);
+    write(&folder, "source/src/main.rs", r#"fn main() { print!("{}", runtime::NAME) }"#);
+    write(&folder, "private/Cargo.toml", "package.name = 'runtime'\n[workspace]");
+    write(&folder, "private/src/lib.rs", r#"pub const NAME: &str = "private";"#);
+    shell(
+        "cd ../private; unset HOME; git init; git add .; \
+         git -c user.name=test -c user.email=test@localhost commit --message runtime",
+    );
+
+    shell(advice);
+    // An image build has neither access to the repository nor the user's Cargo cache.
+    fs::remove_dir_all(folder.join("private")).unwrap();
+    fs::remove_dir_all(folder.join("cargo")).unwrap();
+    let dockerfile = root().join("codegen/cli/templates/service/Dockerfile");
+    let (_, script) = build_step(&fs::read_to_string(dockerfile).unwrap());
+    shell(&script.replace("/usr/local/bin/", "../"));
+
+    assert_eq!(shell("../my-service"), "private");
+}
+
 /// The options and the script of the first `RUN`.
 fn build_step(file: &str) -> (String, String) {
     let joined = file.replace("\\\n", " ");

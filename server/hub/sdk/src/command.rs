@@ -90,6 +90,12 @@ struct InitFlags {
     /// changes nothing.
     #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
     allow_data_loss: bool,
+    /// Keep exporting kinds that this release doesn't define, and warn instead of failing
+    ///
+    /// This lets a release start after a rollback from one that added a kind. `--allow-data-loss`
+    /// takes precedence, and removes these kinds.
+    #[arg(long, env = "KEDGE_KEEP_REMOVED_KINDS", value_parser = BoolishValueParser::new())]
+    keep_removed_kinds: bool,
 }
 
 #[derive(Args)]
@@ -185,6 +191,7 @@ impl InitFlags {
         provider.plane()?;
         let options = BootstrapOptions::default().wait(Duration::from_secs(self.wait));
         let options = if self.allow_data_loss { options.allow_data_loss() } else { options };
+        let options = if self.keep_removed_kinds { options.keep_removed_kinds() } else { options };
         provider
             .bootstrap_with(&options, |kind, name| println!("{kind} {name} is up to date"))
             .await

@@ -116,6 +116,8 @@ async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
     renamed.catalog_entry = renamed
         .catalog_entry
         .replace(r#""apiExport":{"name":"widgets"}"#, r#""apiExport":{"name":"w"}"#);
+    let mut other_plural = with_versions(&["v1", "v2"]);
+    other_plural.schemas[1] = other_plural.schemas[1].replace("gadgets", "gizmos");
     let without_gadgets = manifest(&own, &[definition("Widget", &["v1", "v2"])]);
     let schemas = format!("{KCP}/v1alpha1/apiresourceschemas");
     let state =
@@ -124,14 +126,22 @@ async fn an_upgrade_keeps_the_objects_of_tenants_or_is_refused() {
     for (next, expected) in [
         (with_versions(&["v2"]), "drops the stored version `v1` of `widgets.example.com`"),
         (with_versions(&["v1"]), "drops the stored version `v2`"),
-        (without_gadgets.clone(), "drops the kind `gadgets.example.com`"),
+        (manifest(&own, &[definition("Widget", &["v1"])]), "drops the stored version `v2`"),
+        (other_plural, "reuses one of its names for `gizmos.example.com`"),
         (namespaced, "changes `scope`"),
         (renamed, "drops the export `widgets`"),
     ] {
-        let error = init(&access, next).await.unwrap_err().to_string();
-        assert!(error.contains(expected) && error.contains("--allow-data-loss"), "{error}");
-        assert_eq!(state().await, before);
+        let provider = Provider::open(next, &access.kubeconfig).await.unwrap();
+        for options in [patient(), patient().keep_removed_kinds()] {
+            let error = provider.bootstrap_with(&options, |_, _| ()).await.unwrap_err().to_string();
+            assert!(error.contains(expected) && error.contains("--allow-data-loss"), "{error}");
+            assert_eq!(state().await, before);
+        }
     }
+
+    let error = init(&access, without_gadgets.clone()).await.unwrap_err().to_string();
+    assert!(error.contains("drops the kind `gadgets.example.com`"), "{error}");
+    assert_eq!(state().await, before);
     let provider = Provider::open(without_gadgets, &access.kubeconfig).await.unwrap();
     provider.bootstrap_with(&patient().allow_data_loss(), |_, _| ()).await.unwrap();
     assert_eq!(export(&access).await["spec"]["resources"].as_array().unwrap().len(), 1);

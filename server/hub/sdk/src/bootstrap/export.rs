@@ -5,19 +5,25 @@
 //! entry.
 
 use crate::{Error, Provider};
-use counterpart_hub_protocol::kinds::{APIExport, APIResourceSchema, ClaimOrigin, qualified_name};
+use counterpart_hub_protocol::kinds::{
+    APIExport, APIResourceSchema, ClaimOrigin, ExportedResource, qualified_name,
+};
 use hub_crds::catalog_entry::{
     CatalogEntrySpecApiExport as Declared, CatalogEntrySpecApiExportPermissionClaim as Claim,
 };
 use serde_json::json;
 
 impl Provider {
+    /// Exports the schemas and the `kept` resources. Applying those again leaves `init` as their
+    /// owner, so a later run can still remove them.
     pub(super) async fn apply_export(
         &self,
         declared: &Declared,
         schemas: &[APIResourceSchema],
+        kept: Vec<ExportedResource>,
     ) -> Result<APIExport, Error> {
-        let resources: Vec<_> = schemas.iter().map(APIResourceSchema::exported).collect();
+        let resources: Vec<_> =
+            schemas.iter().map(APIResourceSchema::exported).chain(kept).collect();
         let export_with = |origins: &[ClaimOrigin]| {
             let claims = declared
                 .permission_claims

@@ -45,6 +45,7 @@ const CACHE_DELAY: Duration = Duration::from_secs(30);
 pub struct BootstrapOptions {
     wait: Duration,
     allows_data_loss: bool,
+    keeps_removed_kinds: bool,
 }
 
 impl BootstrapOptions {
@@ -60,6 +61,15 @@ impl BootstrapOptions {
     #[must_use]
     pub fn allow_data_loss(self) -> Self {
         Self { allows_data_loss: true, ..self }
+    }
+
+    /// Keeps exporting kinds that the manifest doesn't define, and warns instead of failing. This
+    /// lets a release start after a rollback from one that added a kind.
+    ///
+    /// [`allow_data_loss`](Self::allow_data_loss) takes precedence, and removes these kinds.
+    #[must_use]
+    pub fn keep_removed_kinds(self) -> Self {
+        Self { keeps_removed_kinds: true, ..self }
     }
 }
 
@@ -152,14 +162,15 @@ impl Provider {
         progress: &mut Progress<impl FnMut(&str, &str)>,
     ) -> Result<(), Error> {
         self.check_workspace().await?;
-        progress.warn(self.examine_upgrade(schemas).await?.permit(options)?);
+        let upgrade = self.examine_upgrade(schemas).await?.permit(options)?;
+        progress.warn(upgrade.warnings);
         let mut entry = self.0.entry.clone();
         if let Some(declared) = &mut entry.spec.api_export {
             for schema in schemas {
                 self.create_schema(schema).await?;
                 progress.done("APIResourceSchema", &schema.name_any());
             }
-            let export = self.apply_export(declared, schemas).await?;
+            let export = self.apply_export(declared, schemas, upgrade.kept).await?;
             progress.done("APIExport", &declared.name);
             progress.warn(export::settle_claims(declared, &export));
             self.create_slice(&export).await?;

@@ -20,7 +20,16 @@ use serde_json::{Value, json};
 pub(super) struct Consequences {
     /// Changes after which tenants or the provider cannot read whole objects.
     losses: Vec<String>,
+    /// Kinds that the manifest doesn't define, but that could stay in the export.
+    removed: Vec<ExportedResource>,
     warnings: Vec<String>,
+}
+
+/// An upgrade that the options allow.
+pub(super) struct Upgrade {
+    /// Kinds that stay in the export although the manifest doesn't define them.
+    pub(super) kept: Vec<ExportedResource>,
+    pub(super) warnings: Vec<String>,
 }
 
 impl Provider {
@@ -52,7 +61,12 @@ impl Provider {
             match (present, schemas.iter().find(|schema| kind_name(schema) == kind)) {
                 (Some(present), Some(next)) => consequences.compare(present, next, &history),
                 (_, None) if was_applied_by_init(&export, resource) => {
-                    consequences.losses.push(format!("it drops the kind `{kind}`"));
+                    match present.and_then(|present| find_name_conflict(present, schemas)) {
+                        Some(other) => consequences.losses.push(format!(
+                            "it drops the kind `{kind}` and reuses one of its names for `{other}`"
+                        )),
+                        None => consequences.removed.push(resource.clone()),
+                    }
                 }
                 _ => {}
             }
@@ -62,10 +76,28 @@ impl Provider {
 }
 
 impl Consequences {
-    /// Returns the warnings, unless there is a loss that the options do not allow.
-    pub(super) fn permit(mut self, options: &BootstrapOptions) -> Result<Vec<String>, Error> {
+    /// Decides what happens to removed kinds. Fails if there is a loss that the options do not allow.
+    pub(super) fn permit(mut self, options: &BootstrapOptions) -> Result<Upgrade, Error> {
+        let mut kept = Vec::new();
+        for resource in self.removed {
+            let kind = qualified_name(&resource.group, &resource.name);
+            if options.allows_data_loss {
+                self.losses.push(format!("it drops the kind `{kind}`"));
+            } else if options.keeps_removed_kinds {
+                self.warnings.push(format!(
+                    "keeping the kind `{kind}` and its objects, although this release doesn't \
+                     define it; to remove it, pass `--allow-data-loss`"
+                ));
+                kept.push(resource);
+            } else {
+                self.losses.push(format!(
+                    "it drops the kind `{kind}` (keep it with `--keep-removed-kinds`)"
+                ));
+            }
+        }
+
         if self.losses.is_empty() {
-            return Ok(self.warnings);
+            return Ok(Upgrade { kept, warnings: self.warnings });
         }
         let loss = format!("tenants may lose objects, because {}", self.losses.join(", and "));
         if !options.allows_data_loss {
@@ -74,7 +106,7 @@ impl Consequences {
             return Err(Error::invalid("the manifest is refused", format_args!("{loss}; {help}")));
         }
         self.warnings.push(format!("the manifest is applied, although {loss}"));
-        Ok(self.warnings)
+        Ok(Upgrade { kept, warnings: self.warnings })
     }
 
     /// `history` has all schemas of the workspace. `init` deletes none, so they tell which versions
@@ -115,6 +147,24 @@ impl Consequences {
             }
         }
     }
+}
+
+/// Finds a kind in the same group that uses one of a removed kind's names, as happens after a
+/// rename. A workspace can't serve both, so the removed kind can't be kept.
+fn find_name_conflict(
+    removed: &APIResourceSchema,
+    schemas: &[APIResourceSchema],
+) -> Option<String> {
+    let taken: Vec<_> = names(removed).collect();
+    let mut group = schemas.iter().filter(|schema| schema.spec["group"] == removed.spec["group"]);
+    group.find(|schema| names(schema).any(|name| taken.contains(&name))).map(kind_name)
+}
+
+fn names(schema: &APIResourceSchema) -> impl Iterator<Item = &str> {
+    let names = &schema.spec["names"];
+    let long = ["kind", "listKind", "plural", "singular"].map(|field| &names[field]);
+    let short = names["shortNames"].as_array().into_iter().flatten();
+    long.into_iter().chain(short).filter_map(Value::as_str)
 }
 
 fn storage_version(schema: &APIResourceSchema) -> Option<&Value> {

@@ -2,6 +2,7 @@
 
 mod program;
 mod recovery;
+mod rollback;
 
 use counterpart_hub_tests::{ENTRIES, ProviderAccess, Relay, Trouble, World, eventually, token};
 use counterpart_provider::{BootstrapOptions, Manifest, Provider};

@@ -16,7 +16,7 @@ use tokio_rustls::rustls::{ServerConfig, crypto};
 const VARIABLES: &str = "KEDGE_PROVIDER_KUBECONFIG KEDGE_CATALOGENTRY_FILE KEDGE_PROVIDER_NAME \
                          KEDGE_SCHEMAS_DIR KEDGE_PROVIDER_URL KEDGE_BIND_GROUPS KEDGE_INIT_WAIT \
                          KEDGE_ALLOW_DATA_LOSS KEDGE_HUB_URL KEDGE_HUB_TOKEN KEDGE_HUB_CA_FILE \
-                         KEDGE_HUB_INSECURE";
+                         KEDGE_HUB_INSECURE KEDGE_KEEP_REMOVED_KINDS";
 
 /// The program with all variables empty, as a chart renders values that are not set.
 pub(super) fn quickstart() -> Command {
@@ -33,7 +33,7 @@ pub(super) async fn get(url: &str, token: &str) -> (u16, String) {
     (response.status().as_u16(), response.text().await.unwrap())
 }
 
-async fn run(mut command: Command) -> Output {
+pub(super) async fn run(mut command: Command) -> Output {
     tokio::task::spawn_blocking(move || command.output().unwrap()).await.unwrap()
 }
 

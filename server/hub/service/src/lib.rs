@@ -35,6 +35,7 @@ mod claims;
 pub mod command;
 mod enablement;
 mod handlers;
+mod health;
 mod leader;
 mod legacy;
 mod mcp;

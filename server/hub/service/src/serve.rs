@@ -3,6 +3,7 @@
 use crate::catalogue::{Catalogue, publish, watch_entries, watch_providers};
 use crate::claims::complete_claims;
 use crate::handlers::Handlers;
+use crate::health::HealthChecker;
 use crate::leader::Candidate;
 use crate::monitor::{Monitor, Watches};
 use crate::platform::{connect, install};
@@ -13,7 +14,7 @@ use crate::tenants::{UserNameRule, allows_reserved_names};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer};
-use futures::future::join3;
+use futures::future::join4;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
@@ -72,6 +73,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let catalogue = Catalogue::new(settings.provider_hosts.clone(), &options);
     let handlers =
         Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
+    let health = handlers.health.clone();
     let service = handlers.into_service(verifier.clone(), &settings, &options);
     let passed_watches = watch::Sender::new(());
     let pass_through =
@@ -97,6 +99,7 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
         catalogue,
         candidate.clone(),
         provisioner,
+        health,
         monitor.watches.clone(),
     ));
     background.spawn(monitor.check_control_plane());
@@ -151,6 +154,7 @@ async fn control(
     catalogue: Catalogue,
     candidate: Candidate,
     provisioner: Provisioner,
+    health: HealthChecker,
     watches: Watches,
 ) {
     install_patiently(&plane).await;
@@ -158,7 +162,7 @@ async fn control(
     let work_of_leader = || {
         let statuses = publish(plane.clone(), catalogue.clone());
         let claims = complete_claims(plane.clone(), catalogue.clone());
-        join3(provisioner.clone().run(), statuses, claims)
+        join4(provisioner.clone().run(), statuses, claims, health.retry_failed_checks())
     };
     tokio::join!(
         watch_providers(plane.clone(), catalogue.clone(), watches.clone()),

@@ -4,7 +4,10 @@ use counterpart_hub_protocol::PUBLIC_PATHS;
 use counterpart_hub_tests::{
     Backend, ENTRIES, ProviderAccess, Trouble, World, catalogue_entry, eventually, token,
 };
+use http::StatusCode;
 use serde_json::json;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -149,6 +152,31 @@ async fn a_backend_that_fails_its_health_check_is_not_ready() {
         })
         .await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_backend_that_becomes_reachable_is_ready_without_another_heartbeat() {
+    let checks = Arc::new(AtomicUsize::new(0));
+    let counter = Arc::clone(&checks);
+    // A Service without endpoints either rejects requests or drops them.
+    let respond = async move || match counter.fetch_add(1, Ordering::Relaxed) {
+        0 | 1 => StatusCode::SERVICE_UNAVAILABLE,
+        2 => std::future::pending().await,
+        _ => StatusCode::OK,
+    };
+    let backend = Backend::serve(axum::Router::new().fallback(respond)).await;
+    let world = World::start().await;
+    let provider = world.add_provider("late", catalogue_entry("late", &backend.url)).await;
+    let status =
+        async || provider.account.get(&format!("{ENTRIES}/late")).await.unwrap()["status"].take();
+
+    assert_eq!(world.heartbeat("late", &provider.token, "{}").await.status, 200);
+    let heartbeat = status().await["lastHeartbeat"].take();
+
+    eventually("a retry passes", async || status().await["backendHealthy"] == true).await;
+    assert!(checks.load(Ordering::Relaxed) > 3, "a failed retry counted as healthy");
+    assert_eq!(status().await["lastHeartbeat"], heartbeat);
+    eventually("the provider is ready", async || world.listed("late").await["ready"] == true).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -13,6 +13,7 @@ mod workspaces;
 
 use crate::catalogue::{Catalogue, Loading};
 use crate::enablement::{Bindings, RecentBindings, bindings_of};
+use crate::health::HealthChecker;
 use crate::mcp::Gateway;
 use crate::provider_tokens::ProviderTokens;
 use crate::provision::{authority_data, public_authority};
@@ -48,6 +49,7 @@ pub(crate) struct Handlers {
     provider_tokens: ProviderTokens,
     keys: SigningKeys,
     forwarder: Forwarder,
+    pub(crate) health: HealthChecker,
     mcp: Gateway,
     sign_in: SignInFlow,
     public_address: PublicAddress,
@@ -74,6 +76,11 @@ impl Handlers {
             directory: Directory::new(tenants.clone()),
             recent_bindings: RecentBindings::new(plane.clone()),
             provider_tokens: ProviderTokens::new(plane.clone(), gate),
+            health: HealthChecker {
+                plane: plane.clone(),
+                catalogue: catalogue.clone(),
+                forwarder: forwarder.clone(),
+            },
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
             sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),

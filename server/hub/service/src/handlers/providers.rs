@@ -71,7 +71,7 @@ impl Handlers {
         listing: &Listing,
         heartbeat: &Heartbeat,
     ) -> Result<(), kube::Error> {
-        let healthy = self.check_health(listing).await;
+        let healthy = self.health.check(listing).await;
         let now = DateTime::now();
         if let Some(status) = &listing.entry.status {
             let last = status.last_heartbeat.as_ref().map_or(i64::MIN, DateTime::unix_seconds);
@@ -93,14 +93,6 @@ impl Handlers {
         let entries = self.plane.objects::<CatalogEntry>(&listing.cluster);
         let patch = Patch::Merge(json!({ "status": status }));
         entries.patch_status(&listing.name, &PatchParams::default(), &patch).await.map(drop)
-    }
-
-    /// Returns the value of `backendHealthy`, which a provider without a backend does not have.
-    async fn check_health(&self, listing: &Listing) -> Option<bool> {
-        let url = self
-            .catalogue
-            .backend_url(listing, listing.entry.spec.backend.as_ref()?.health_path())?;
-        Some(self.forwarder.is_healthy(url).await)
     }
 
     /// The response body for a provider; `None` if its name is not valid in the contract.

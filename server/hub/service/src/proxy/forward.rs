@@ -13,6 +13,7 @@ use axum::extract::ConnectInfo;
 use counterpart_process::Failure;
 use http::{HeaderMap, Request, Response, Uri};
 use hyper_rustls::HttpsConnectorBuilder;
+use hyper_util::client::legacy::Error as ClientError;
 use rustls::ClientConfig;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -77,17 +78,11 @@ impl Forwarder {
         &self.waiting
     }
 
-    pub(crate) async fn is_healthy(&self, url: Uri) -> bool {
-        let response = tokio::time::timeout(HEALTH_TIMEOUT, self.transport.client.get(url)).await;
-        if let Ok(Err(error)) = &response {
-            // The condition of the entry cannot tell a refused connection from an unknown
-            // authority.
-            tracing::warn!(
-                error = error as &dyn std::error::Error,
-                "the health check of a provider failed"
-            );
-        }
-        matches!(response, Ok(Ok(response)) if response.status().is_success())
+    /// Whether the URL responds with a success status in time. Fails if the connection does.
+    pub(crate) async fn is_healthy(&self, url: Uri) -> Result<bool, ClientError> {
+        let request = tokio::time::timeout(HEALTH_TIMEOUT, self.transport.client.get(url));
+        let Ok(response) = request.await else { return Ok(false) };
+        Ok(response?.status().is_success())
     }
 
     /// Bodies and connections with another protocol are cut when the permit ends.

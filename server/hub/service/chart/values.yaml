@@ -5,6 +5,9 @@ image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# The name of the chart's objects, which defaults to the release name. Subcharts of one parent need different names.
+fullnameOverride: ""
+
 # All replicas serve requests, and one of them also runs the controllers.
 replicas: 2
 
@@ -108,6 +111,7 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 # Further items for the container and the pod, as Kubernetes defines them.
+# A variable in `extraEnv` replaces the chart's variable of the same name. Keep the container's port at 8080.
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []

@@ -5,6 +5,9 @@ image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# The name of the chart's objects, which defaults to the release name. Subcharts of one parent need different names.
+fullnameOverride: ""
+
 # More than one needs PostgreSQL and SpiceDB.
 replicas: 1
 
@@ -21,6 +24,7 @@ database:
   volumeClaim: ""
 
 # Without `url`, the embedded checker decides access.
+# Before you add `url` to a release that runs on PostgreSQL, upgrade it with `replicas=0` to release the database lock.
 spicedb:
   url: ""
   # A Secret with the preshared key.
@@ -89,6 +93,7 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 # Further items for the container and the pod, as Kubernetes defines them.
+# A variable in `extraEnv` replaces the chart's variable of the same name. Keep the container's port at 8080.
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []

@@ -1,8 +1,11 @@
 //! The charts of the hub and of the provider template, and the programs in the pods that they
 //! describe.
 
+mod composition;
 mod front;
+mod kubernetes;
 mod node;
+mod rollbacks;
 
 use self::front::Front;
 use self::node::{Node, Pod};
@@ -65,6 +68,8 @@ fn mistakes_in_values_are_named() {
         ),
         (hub(&json!({ "providers": { "throughHub": true } })), "set publicUrl"),
         (hub(&json!({ "providers": { "namspace": "kedge" } })), "namspace"),
+        (hub(&json!({ "fullnameOverride": "My.Hub" })), "fullnameOverride"),
+        (provider(&json!({ "extraEnv": [{ "PORT": "80" }] })), "extraEnv"),
         (provider(&json!({ "image": "" })), "set image"),
         (provider(&json!({ "hub": { "ulr": "http://hub" } })), "ulr"),
     ] {
@@ -143,6 +148,11 @@ fn the_chart_of_a_provider_names_its_service_and_known_variables() {
     let known =
         &documented("quickstart", "init", "KEDGE_") | &documented("quickstart", "serve", "KEDGE_");
     assert_eq!(&variables(&release) - &known, ["PORT".to_owned()].into());
+
+    let init = &release.pod()["initContainers"][0];
+    let keep = json!({ "name": "KEDGE_KEEP_REMOVED_KINDS", "value": "true" });
+    assert!(items(&init["env"]).contains(&keep));
+    assert_eq!(init["args"], json!(["init"]), "older images would reject a flag");
 
     let manifest = std::fs::read_to_string(root().join(TEMPLATE).join("manifest.yaml")).unwrap();
     let manifest = manifest

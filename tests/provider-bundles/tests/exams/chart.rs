@@ -92,8 +92,12 @@ fn the_chart_has_a_value_for_each_setting() {
 
     let strategy =
         |release: &Release| release.find("Deployment").unwrap()["spec"]["strategy"].clone();
-    assert!(strategy(&release).is_null() && release.find("PodDisruptionBudget").is_some());
-    assert_eq!(strategy(&helm.render(&installation(&json!({}))).unwrap())["type"], "Recreate");
+    // Helm can only switch back to `Recreate` if it owns every field of `rollingUpdate`.
+    let limits = json!({ "maxSurge": "25%", "maxUnavailable": "25%" });
+    assert_eq!(strategy(&release), json!({ "type": "RollingUpdate", "rollingUpdate": limits }));
+    assert!(release.find("PodDisruptionBudget").is_some());
+    let embedded = helm.render(&installation(&json!({}))).unwrap();
+    assert_eq!(strategy(&embedded), json!({ "type": "Recreate" }));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -60,6 +60,10 @@ impl Helm {
 }
 
 impl Release {
+    pub fn objects(&self) -> &[Value] {
+        &self.0
+    }
+
     pub fn find(&self, kind: &str) -> Option<&Value> {
         self.0.iter().find(|object| object["kind"] == kind)
     }

@@ -3,6 +3,9 @@ image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# The name of the chart's objects, which defaults to the release name. Subcharts of one parent need different names.
+fullnameOverride: ""
+
 # Each replica runs the controllers, so keep one unless they can work concurrently.
 replicas: 1
 
@@ -50,6 +53,7 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 # Further items for both containers and the pod, as Kubernetes defines them.
+# A variable in `extraEnv` replaces the chart's variable of the same name. Keep the container's port at 8081.
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []

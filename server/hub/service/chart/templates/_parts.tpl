@@ -1,10 +1,15 @@
+{{/* The name of every object in the chart. */}}
+{{- define "hub.fullname" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
+{{- end }}
+
 {{- define "hub.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "hub.metadata" -}}
-name: {{ .Release.Name | quote }}
+name: {{ include "hub.fullname" . | quote }}
 namespace: {{ .Release.Namespace | quote }}
 labels:
   {{- include "hub.selector" . | nindent 2 }}

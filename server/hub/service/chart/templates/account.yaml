@@ -8,7 +8,7 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "hub.fullname" . | quote }}
   namespace: {{ .Values.providers.namespace | quote }}
 rules:
   - apiGroups: [""]
@@ -18,9 +18,9 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "hub.fullname" . | quote }}
   namespace: {{ .Values.providers.namespace | quote }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ .Release.Name | quote }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "hub.fullname" . | quote }} }
 subjects:
-  - { kind: ServiceAccount, name: {{ .Release.Name | quote }}, namespace: {{ .Release.Namespace | quote }} }
+  - { kind: ServiceAccount, name: {{ include "hub.fullname" . | quote }}, namespace: {{ .Release.Namespace | quote }} }
 {{- end }}

@@ -1,6 +1,8 @@
 {{- $kcp := required "set kubeconfig.secretName to a Secret with the kubeconfig of an administrator of kcp" .Values.kubeconfig.secretName }}
 {{- $secrets := dict "kcp" $kcp "client" .Values.issuer.clientSecret.secretName "pods" .Values.providers.cluster.secretName }}
 {{- $variables := include "hub.variables" . | fromYaml }}
+{{- $overridden := list }}
+{{- range .Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
 {{- with $variables.Error }}{{ fail . }}{{ end -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -22,7 +24,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-      serviceAccountName: {{ .Release.Name | quote }}
+      serviceAccountName: {{ include "hub.fullname" . | quote }}
       automountServiceAccountToken: {{ include "hub.usesAccount" . | default "false" }}
       # Kubernetes would add variables such as COUNTERPART_HUB_PORT, which look like settings.
       enableServiceLinks: false
@@ -47,7 +49,7 @@ spec:
           args: ["serve"]
           env:
             {{- range $name, $value := $variables }}
-            {{- if $value }}
+            {{- if and $value (not (has $name $overridden)) }}
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
@@ -90,7 +92,7 @@ spec:
             {{- end }}
       volumes:
         - name: files
-          configMap: { name: {{ .Release.Name | quote }} }
+          configMap: { name: {{ include "hub.fullname" . | quote }} }
         {{- range $name, $secret := $secrets }}
         {{- if $secret }}
         - name: {{ $name }}

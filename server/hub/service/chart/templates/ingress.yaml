@@ -20,5 +20,5 @@ spec:
           - path: /
             pathType: Prefix
             backend:
-              service: { name: {{ .Release.Name | quote }}, port: { name: http } }
+              service: { name: {{ include "hub.fullname" . | quote }}, port: { name: http } }
 {{- end }}

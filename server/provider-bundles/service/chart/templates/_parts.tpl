@@ -1,10 +1,15 @@
+{{/* The name of every object in the chart. */}}
+{{- define "bundles.fullname" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
+{{- end }}
+
 {{- define "bundles.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "bundles.metadata" -}}
-name: {{ .Release.Name | quote }}
+name: {{ include "bundles.fullname" . | quote }}
 namespace: {{ .Release.Namespace | quote }}
 labels:
   {{- include "bundles.selector" . | nindent 2 }}

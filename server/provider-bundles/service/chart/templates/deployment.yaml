@@ -1,6 +1,8 @@
 {{- include "bundles.check" . }}
 {{- $secrets := dict "spicedb" .Values.spicedb.token.secretName "cursors" .Values.cursorKeys.secretName }}
 {{- $variables := include "bundles.variables" . | fromYaml }}
+{{- $overridden := list }}
+{{- range .Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
 {{- with $variables.Error }}{{ fail . }}{{ end -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -8,7 +10,12 @@ metadata:
   {{- include "bundles.metadata" . | nindent 2 }}
 spec:
   replicas: {{ .Values.replicas }}
-  {{- if not (include "bundles.allowsReplicas" .) }}
+  {{- if include "bundles.allowsReplicas" . }}
+  # Kubernetes' defaults, spelled out because Helm only removes fields that it set, and `Recreate` forbids `rollingUpdate`.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: { maxSurge: 25%, maxUnavailable: 25% }
+  {{- else }}
   # A second server would be refused while the first one runs.
   strategy: { type: Recreate }
   {{- end }}
@@ -49,13 +56,13 @@ spec:
           imagePullPolicy: {{ .Values.imagePullPolicy }}
           args: ["serve"]
           env:
-            {{- with .Values.database.secretName }}
+            {{- if and .Values.database.secretName (not (has "COUNTERPART_DATABASE_URL" $overridden)) }}
             - name: COUNTERPART_DATABASE_URL
               valueFrom:
-                secretKeyRef: { name: {{ quote . }}, key: {{ quote $.Values.database.key }} }
+                secretKeyRef: { name: {{ quote .Values.database.secretName }}, key: {{ quote .Values.database.key }} }
             {{- end }}
             {{- range $name, $value := $variables }}
-            {{- if $value }}
+            {{- if and $value (not (has $name $overridden)) }}
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
@@ -106,7 +113,7 @@ spec:
             {{- end }}
       volumes:
         - name: files
-          configMap: { name: {{ .Release.Name | quote }} }
+          configMap: { name: {{ include "bundles.fullname" . | quote }} }
         {{- with .Values.database.volumeClaim }}
         - name: data
           persistentVolumeClaim: { claimName: {{ quote . }} }

@@ -1,23 +1,30 @@
-{{- define "provider.selector" -}}
+{{/* Subcharts share one namespace for templates, so these names start with the chart's name. */}}
+
+{{/* The name of every object in the chart. */}}
+{{- define "quickstart.provider.fullname" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
+{{- end }}
+
+{{- define "quickstart.provider.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{- define "provider.metadata" -}}
-name: {{ .Release.Name | quote }}
+{{- define "quickstart.provider.metadata" -}}
+name: {{ include "quickstart.provider.fullname" . | quote }}
 namespace: {{ .Release.Namespace | quote }}
 labels:
-  {{- include "provider.selector" . | nindent 2 }}
+  {{- include "quickstart.provider.selector" . | nindent 2 }}
   app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
 {{/* manifest.yaml with the address of the Service. The paths of its addresses stay. */}}
-{{- define "provider.entry" -}}
+{{- define "quickstart.provider.entry" -}}
 {{- $entry := .Files.Get "manifest.yaml" | fromYaml }}
 {{- if not (and (dig "metadata" "name" "" $entry) $entry.spec) }}
 {{- fail (print "manifest.yaml in the chart must be a CatalogEntry, or a link to one. " ($entry.Error | default "")) }}
 {{- end }}
-{{- $service := printf "http://%s.%s.svc.%s:%d" .Release.Name .Release.Namespace .Values.clusterDomain (int .Values.service.port) }}
+{{- $service := printf "http://%s.%s.svc.%s:%d" (include "quickstart.provider.fullname" .) .Release.Namespace .Values.clusterDomain (int .Values.service.port) }}
 {{- $address := .Values.url | default $service | trimSuffix "/" }}
 {{- range $part := list $entry.spec.ui $entry.spec.backend | compact }}
 {{- $_ := set $part "url" (print $address (urlParse ($part.url | default "")).path) }}
@@ -25,12 +32,12 @@ labels:
 {{- toYaml $entry }}
 {{- end }}
 
-{{- define "provider.name" -}}
-{{ (include "provider.entry" . | fromYaml).metadata.name }}
+{{- define "quickstart.provider.name" -}}
+{{ (include "quickstart.provider.entry" . | fromYaml).metadata.name }}
 {{- end }}
 
 {{/* What both containers have in common. It ends with `env`, to which each adds its own variables. */}}
-{{- define "provider.container" -}}
+{{- define "quickstart.provider.container" -}}
 image: {{ required "set image to the image that you have built from the Containerfile" .Values.image | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
 securityContext:
@@ -46,10 +53,52 @@ volumeMounts:
   {{- toYaml . | nindent 2 }}
   {{- end }}
 env:
-  - { name: KEDGE_PROVIDER_NAME, value: {{ include "provider.name" . | quote }} }
-  - { name: KEDGE_PROVIDER_KUBECONFIG, value: /var/run/secrets/kedge/kedge-provider-kubeconfig }
-  - { name: KEDGE_CATALOGENTRY_FILE, value: /etc/kedge/chart/manifest.yaml }
+  {{- include "quickstart.provider.env" (list . "quickstart.provider.commonVariables") | nindent 2 }}
   {{- with .Values.extraEnv }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
+{{- end }}
+
+{{/* Renders a list of variables without those that `extraEnv` overrides. Takes the context and the list's template. */}}
+{{- define "quickstart.provider.env" -}}
+{{- $context := first . }}
+{{- $overridden := list }}
+{{- range $context.Values.extraEnv }}{{ $overridden = append $overridden .name }}{{ end }}
+{{- $variables := list }}
+{{- range include (last .) $context | fromYamlArray }}
+{{- if not (has .name $overridden) }}{{ $variables = append $variables . }}{{ end }}
+{{- end }}
+{{- with $variables }}{{ toYaml . }}{{ end }}
+{{- end }}
+
+{{- define "quickstart.provider.commonVariables" -}}
+- { name: KEDGE_PROVIDER_NAME, value: {{ include "quickstart.provider.name" . | quote }} }
+- { name: KEDGE_PROVIDER_KUBECONFIG, value: /var/run/secrets/kedge/kedge-provider-kubeconfig }
+- { name: KEDGE_CATALOGENTRY_FILE, value: /etc/kedge/chart/manifest.yaml }
+{{- end }}
+
+{{- define "quickstart.provider.initVariables" -}}
+- { name: KEDGE_SCHEMAS_DIR, value: /etc/kedge/schemas }
+# Lets this release start after a rollback from one that added a kind. Older images would reject a flag.
+- { name: KEDGE_KEEP_REMOVED_KINDS, value: "true" }
+{{- with .Values.bindGroups }}
+- { name: KEDGE_BIND_GROUPS, value: {{ join "," . | quote }} }
+{{- end }}
+{{- end }}
+
+{{- define "quickstart.provider.serveVariables" -}}
+- { name: KEDGE_LISTEN_ADDRESS, value: "0.0.0.0" }
+- { name: PORT, value: "8081" }
+- { name: KEDGE_HUB_URL, value: {{ .Values.hub.url | quote }} }
+{{- if .Values.hub.authority }}
+- { name: KEDGE_HUB_CA_FILE, value: /etc/kedge/chart/hub-ca.pem }
+{{- end }}
+{{- if .Values.hub.insecure }}
+- { name: KEDGE_HUB_INSECURE, value: "true" }
+{{- end }}
+{{- if .Values.hub.token.secretName }}
+- name: KEDGE_HUB_TOKEN
+  valueFrom:
+    secretKeyRef: { name: {{ .Values.hub.token.secretName | quote }}, key: {{ .Values.hub.token.key | quote }} }
+{{- end }}
 {{- end }}

@@ -2,8 +2,8 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "provider.metadata" . | nindent 2 }}
+  {{- include "quickstart.provider.metadata" . | nindent 2 }}
 data:
   manifest.yaml: |
-    {{- include "provider.entry" . | nindent 4 }}
+    {{- include "quickstart.provider.entry" . | nindent 4 }}
   hub-ca.pem: {{ .Values.hub.authority | quote }}

@@ -1,16 +1,16 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  {{- include "provider.metadata" . | nindent 2 }}
+  {{- include "quickstart.provider.metadata" . | nindent 2 }}
 spec:
   replicas: {{ .Values.replicas }}
   selector:
     matchLabels:
-      {{- include "provider.selector" . | nindent 6 }}
+      {{- include "quickstart.provider.selector" . | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- include "provider.selector" . | nindent 8 }}
+        {{- include "quickstart.provider.selector" . | nindent 8 }}
       annotations:
         # A changed entry needs a new pod, which runs `init` again.
         checksum/files: {{ include (print .Template.BasePath "/configmap.yaml") . | sha256sum | quote }}
@@ -21,6 +21,8 @@ spec:
       automountServiceAccountToken: false
       # Kubernetes would add variables such as KEDGE_HUB_PORT, which look like settings.
       enableServiceLinks: false
+      # The pause below, and 30 seconds for running requests.
+      terminationGracePeriodSeconds: 45
       securityContext: {{ toJson .Values.podSecurityContext }}
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       nodeSelector: {{ toJson .Values.nodeSelector }}
@@ -29,29 +31,13 @@ spec:
       initContainers:
         - name: init
           args: ["init"]
-          {{- include "provider.container" . | nindent 10 }}
-            - { name: KEDGE_SCHEMAS_DIR, value: /etc/kedge/schemas }
-            {{- with .Values.bindGroups }}
-            - { name: KEDGE_BIND_GROUPS, value: {{ join "," . | quote }} }
-            {{- end }}
+          {{- include "quickstart.provider.container" . | nindent 10 }}
+            {{- include "quickstart.provider.env" (list . "quickstart.provider.initVariables") | nindent 12 }}
       containers:
         - name: provider
           args: ["serve"]
-          {{- include "provider.container" . | nindent 10 }}
-            - { name: KEDGE_LISTEN_ADDRESS, value: "0.0.0.0" }
-            - { name: PORT, value: "8081" }
-            - { name: KEDGE_HUB_URL, value: {{ .Values.hub.url | quote }} }
-            {{- if .Values.hub.authority }}
-            - { name: KEDGE_HUB_CA_FILE, value: /etc/kedge/chart/hub-ca.pem }
-            {{- end }}
-            {{- if .Values.hub.insecure }}
-            - { name: KEDGE_HUB_INSECURE, value: "true" }
-            {{- end }}
-            {{- if .Values.hub.token.secretName }}
-            - name: KEDGE_HUB_TOKEN
-              valueFrom:
-                secretKeyRef: { name: {{ .Values.hub.token.secretName | quote }}, key: {{ .Values.hub.token.key | quote }} }
-            {{- end }}
+          {{- include "quickstart.provider.container" . | nindent 10 }}
+            {{- include "quickstart.provider.env" (list . "quickstart.provider.serveVariables") | nindent 12 }}
           ports:
             - { name: http, containerPort: 8081 }
           livenessProbe:
@@ -63,15 +49,19 @@ spec:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 2
             timeoutSeconds: 5
+          # Requests keep arriving until every proxy has learned that the pod is terminating.
+          lifecycle:
+            preStop:
+              exec: { command: ["sleep", "5"] }
       volumes:
         # It is not optional, so the pod starts only after the hub has provisioned the provider.
         - name: kubeconfig
           secret:
-            secretName: {{ .Values.kubeconfig.secretName | default (print (include "provider.name" .) "-kubeconfig") | quote }}
+            secretName: {{ .Values.kubeconfig.secretName | default (print (include "quickstart.provider.name" .) "-kubeconfig") | quote }}
             items:
               - { key: {{ .Values.kubeconfig.key | quote }}, path: kedge-provider-kubeconfig }
         - name: files
-          configMap: { name: {{ .Release.Name | quote }} }
+          configMap: { name: {{ include "quickstart.provider.fullname" . | quote }} }
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

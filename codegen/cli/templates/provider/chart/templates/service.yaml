@@ -1,10 +1,10 @@
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "provider.metadata" . | nindent 2 }}
+  {{- include "quickstart.provider.metadata" . | nindent 2 }}
 spec:
   type: {{ .Values.service.type }}
   selector:
-    {{- include "provider.selector" . | nindent 4 }}
+    {{- include "quickstart.provider.selector" . | nindent 4 }}
   ports:
     - { name: http, port: {{ .Values.service.port }}, targetPort: http }

@@ -321,6 +321,13 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "conda-forge's package `meilisearch`, version 1.5.1",
     },
     Component {
+        name: "Kubernetes",
+        variable: "COUNTERPART_KUBERNETES",
+        program: None,
+        needs: "the `bin` directory of an environment with conda-forge's \
+                `kubernetes-server=1.34`, `kubernetes-client=1.34` and `etcd=3.4`",
+    },
+    Component {
         name: "Kinto",
         variable: "COUNTERPART_KINTO",
         program: None,

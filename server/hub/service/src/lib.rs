@@ -9,6 +9,7 @@
 //! | `provision` | gives each provider a workspace and a kubeconfig |
 //! | `catalogue` | knows all providers, and whether they are ready |
 //! | `claims` | completes the permission claims on kinds of other providers |
+//! | `health` | checks providers' backends, and retries failed checks |
 //! | `enablement`, `tenants` | add the API of a provider to a tenant's workspace |
 //! | `proxy` | passes requests on to providers and to the control plane |
 //! | `mcp` | offers the tools of all providers of a workspace as one MCP server |

@@ -5,7 +5,7 @@
 //! around them.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::config::{Config, with_stored_name};
 use crate::reserved_names::module_name;
@@ -46,23 +46,13 @@ pub(crate) fn is_dropped_copy(folder: &Path, path: &Path, files: &[File]) -> boo
     path.starts_with(folder.join("definitions"))
         && generated_text(&folder.join("src/lib.rs")).is_some_and(|text| text.contains(&literal))
         && files.iter().any(|file| file.path == "src/lib.rs" && !file.text.contains(&literal))
-        && !is_generated_from_copies(folder)
-        && !has_spared_copy(files)
 }
 
-/// Returns true if the new `src/lib.rs` includes a CRD copy that is an input of this run, and that
-/// [`spare_inputs`](crate::write::spare_inputs) therefore took out of `files`.
-fn has_spared_copy(files: &[File]) -> bool {
-    let Some(root) = files.iter().find(|file| file.path == "src/lib.rs") else { return false };
-    let literals = root.text.split("\"../").skip(1).filter_map(|rest| rest.split('"').next());
-    let mut copies = literals.filter(|path| path.starts_with("definitions/"));
-    copies.any(|path| files.iter().all(|file| file.path != path))
-}
-
-/// Returns true if the crate's saved inputs are its own CRD copies, which may be the only ones.
-fn is_generated_from_copies(folder: &Path) -> bool {
+/// Returns true if one of this run's `inputs`, or a saved one, is among the crate's CRD copies.
+pub(crate) fn is_generated_from_copies(folder: &Path, inputs: &[PathBuf]) -> bool {
     let saved = Config::read(folder).ok().flatten().unwrap_or_default();
-    let mut inputs = saved.document.0.iter().flat_map(|input| folder.join(input).canonicalize());
+    let saved = saved.document.0.iter().map(|input| folder.join(input));
+    let mut inputs = saved.chain(inputs.iter().cloned()).flat_map(fs::canonicalize);
     let copies = folder.join("definitions").canonicalize();
     copies.is_ok_and(|copies| inputs.any(|input| input.starts_with(&copies)))
 }

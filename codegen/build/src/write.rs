@@ -9,7 +9,8 @@ pub use counterpart_emit::File;
 
 use crate::config::with_stored_name;
 use crate::ownership::{
-    is_displaced, is_dropped_copy, is_generated_module, is_replaceable, is_taken_over,
+    is_displaced, is_dropped_copy, is_generated_from_copies, is_generated_module, is_replaceable,
+    is_taken_over,
 };
 
 /// Part of the comment at the top of each generated file, by which files of earlier runs are
@@ -144,12 +145,25 @@ pub fn check_replaceable(folder: &Path, files: &[File]) -> io::Result<()> {
 ///
 /// An input that is not such a copy stays in the list, so that [`write()`] refuses: later runs
 /// would take it for one.
+///
+/// Such a crate's other CRD copies may be the only ones left. They're added to the list unchanged,
+/// so that [`write()`] doesn't remove them.
 pub fn spare_inputs(folder: &Path, files: &mut Vec<File>, inputs: &[PathBuf]) {
-    let inputs: BTreeSet<PathBuf> = inputs.iter().flat_map(fs::canonicalize).collect();
+    let resolved: BTreeSet<PathBuf> = inputs.iter().flat_map(fs::canonicalize).collect();
     let is_input = |file: &File| {
-        folder.join(&file.path).canonicalize().is_ok_and(|path| inputs.contains(&path))
+        folder.join(&file.path).canonicalize().is_ok_and(|path| resolved.contains(&path))
     };
     files.retain(|file| !(is_input(file) && is_replaceable(folder, file)));
+
+    if is_generated_from_copies(folder, inputs) {
+        for path in files_below(folder).unwrap_or_default() {
+            if is_dropped_copy(folder, &path, files)
+                && let Ok(text) = fs::read_to_string(&path)
+            {
+                files.push(File { path: path_below(&path, folder), text });
+            }
+        }
+    }
 }
 
 /// Result of [`write()`].

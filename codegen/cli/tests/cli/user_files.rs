@@ -127,6 +127,26 @@ fn a_copy_that_serves_as_input_is_kept() {
 
 #[cfg(unix)]
 #[test]
+fn generating_from_one_copy_keeps_the_others() {
+    let folder = folder("user-one-copy");
+    put(&folder.join("crds/greetings.yaml"), DEFINITION);
+    put(&folder.join("crds/greeters.yaml"), &DEFINITION.replace("reeting", "reeter"));
+    std::os::unix::fs::symlink("api/definitions/greetings.yaml", folder.join("link.yaml")).unwrap();
+
+    for input in ["api/definitions/greetings.yaml", "link.yaml"] {
+        run(&folder, "generate crds -o api").unwrap();
+        let copies = contents(&folder.join("api/definitions"));
+        assert_eq!(copies.len(), 2);
+
+        run(&folder, &format!("generate {input} -o api")).unwrap();
+        for (path, text) in copies {
+            assert_eq!(fs::read_to_string(path).ok(), Some(text), "{input}");
+        }
+    }
+}
+
+#[cfg(unix)]
+#[test]
 fn a_link_is_not_replaced() {
     let folder = folder("user-link");
     std::os::unix::fs::symlink("unmounted/Cargo.toml", folder.join("Cargo.toml")).unwrap();

@@ -90,7 +90,8 @@ pub(crate) fn source_of_this_library(folder: &Path) -> RuntimeSource {
 
 /// The instruction that moves the generated crate in `folder` to a runtime source.
 pub(super) fn regeneration_step(folder: &Path, source: &RuntimeSource) -> String {
-    let command = generate_command(folder);
+    let command =
+        format!("counterpart generate --output {}", shell_word(&folder.to_string_lossy()));
     let relative_to = |folder| source.clone().relative_to(folder).unwrap_or(source.clone());
     let wanted = relative_to(folder);
 
@@ -122,16 +123,23 @@ pub(super) fn is_source_of_generator(source: &RuntimeSource, generator: &Runtime
     }
 }
 
+/// Returns true if `Cargo.lock` shows that Cargo has found the package `name` in a registry.
+pub(super) fn is_locked_to_registry(folder: &Path, name: &str) -> bool {
+    // Only registry packages have a checksum.
+    locked_packages(folder).into_iter().flatten().any(|package| {
+        package.get("name") == Some(&name.into()) && package.get("checksum").is_some()
+    })
+}
+
 /// Both ways to make the runtime and the generator match: move one, or move the other.
 fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) -> String {
     let step = match generator {
         // A copy of the command knows only its version, which crates.io may not have.
-        RuntimeSource::Version(_) => format!(
-            "name the source of version {OWN_VERSION} in `{}`, as `runtime = \"URL#COMMIT\"` or \
-             `runtime = \"FOLDER\"`, and run `{}`",
-            folder.join(FILE).display(),
-            generate_command(folder)
-        ),
+        RuntimeSource::Version(_) => {
+            let placeholder = RuntimeSource::Git { url: "URL#COMMIT".to_owned(), revision: None };
+            let step = regeneration_step(folder, &placeholder);
+            format!("{step}, filling in the git URL and commit of version {OWN_VERSION}")
+        }
         _ => regeneration_step(folder, generator),
     };
     let mut help = format!("to move the crate to the generator's runtime, {step}");
@@ -139,10 +147,6 @@ fn remedies(folder: &Path, pinned: &RuntimeSource, generator: &RuntimeSource) ->
         help += &format!("\n  help: to keep its runtime, run `{install}`, and regenerate");
     }
     help
-}
-
-fn generate_command(folder: &Path) -> String {
-    format!("counterpart generate --output {}", shell_word(&folder.to_string_lossy()))
 }
 
 /// `revision` can be a tag or an abbreviation, which only `Cargo.lock` resolves.
@@ -189,6 +193,13 @@ pub(super) fn table(file: &Path) -> Option<toml::Table> {
     std::fs::read_to_string(file).ok()?.parse().ok()
 }
 
+/// The packages in the nearest `Cargo.lock`.
+fn locked_packages(folder: &Path) -> Option<Vec<toml::Value>> {
+    let folder = std::path::absolute(folder).ok()?;
+    let lock = folder.ancestors().find_map(|above| table(&above.join("Cargo.lock")))?;
+    lock.get("package")?.as_array().cloned()
+}
+
 /// A package in `Cargo.lock`.
 struct Locked {
     version: Version,
@@ -199,9 +210,7 @@ struct Locked {
 impl Locked {
     /// The oldest package with one of these names, in the nearest lock file.
     fn find(folder: &Path, names: &[&str]) -> Option<Self> {
-        let folder = std::path::absolute(folder).ok()?;
-        let lock = folder.ancestors().find_map(|above| table(&above.join("Cargo.lock")))?;
-        let packages = lock.get("package")?.as_array()?.iter().filter_map(|package| {
+        let packages = locked_packages(folder)?.into_iter().filter_map(|package| {
             let text = |key: &str| package.get(key)?.as_str();
             text("name").filter(|name| names.contains(name))?;
             let repository = text("source").and_then(|source| source.strip_prefix("git+"));

@@ -7,13 +7,21 @@ use std::path::{Path, PathBuf};
 
 use toml::{Table, Value};
 
-use super::pairing::{is_source_of_generator, regeneration_step, table};
+use super::pairing::{is_locked_to_registry, is_source_of_generator, regeneration_step, table};
 use super::path::resolve;
 use super::saved_crate::RUNTIMES;
-use super::{FILE, RuntimeSource, Workspace, relative, shell_word};
+use super::{Config, FILE, RuntimeSource, Workspace, relative, shell_word};
 use crate::write::File;
 
 const MANIFEST: &str = "Cargo.toml";
+
+/// The SDKs, with their directories in the repository. Each links the runtime from its own source.
+const SDKS: [(&str, &str); 4] = [
+    ("counterpart-plugin-sdk", "server/plugin/sdk"),
+    ("counterpart-provider", "server/hub/sdk"),
+    ("counterpart-provisioner-kit", "server/provisioner/kit"),
+    ("counterpart-provisioner-starter", "server/provisioner/starter"),
+];
 
 /// A change that regenerating makes to a crate's runtime source.
 #[derive(Debug)]
@@ -33,14 +41,18 @@ impl PinChange {
 
     /// Names both sources, and the commands that restore the old one.
     pub fn message(&self, generator: &RuntimeSource) -> String {
-        format!(
-            "regenerating `{}` moves its runtime from `{}` to `{}`\n  \
-             help: to stay on the previous runtime:{}",
-            self.old.folder.display(),
-            String::from(self.old.source.clone()),
-            String::from(self.new.clone()),
-            steps([&self.old].into_iter(), &self.old.source, generator)
-        )
+        let Self { old, new } = self;
+        let mut message = format!(
+            "regenerating `{}` moves its runtime from `{}` to `{}`",
+            old.folder.display(),
+            String::from(old.source.clone()),
+            String::from(new.clone())
+        );
+        if old.can_be_suggested() {
+            message += "\n  help: to stay on the previous runtime:";
+            message += &steps([old].into_iter(), &old.source, generator);
+        }
+        message
     }
 }
 
@@ -52,7 +64,7 @@ pub fn mixed_runtimes_warning(
     pending: &[PinChange],
 ) -> Option<String> {
     let mut pins = workspace_pins(folder)?;
-    for pin in &mut pins {
+    for pin in pins.iter_mut().filter(|pin| pin.origin == Origin::Generator) {
         if let Some(change) = pending.iter().find(|change| change.old.folder == pin.folder) {
             pin.source = change.new.clone();
         }
@@ -64,62 +76,79 @@ pub fn mixed_runtimes_warning(
 
     let mut warning =
         "this workspace uses several runtimes, whose types aren't interchangeable".to_owned();
-    let mut candidates = Vec::new();
     for pin in &pins {
         let source = String::from(pin.source.clone());
-        warning += &format!("\n    `{}` uses `{source}`", pin.manifest());
-        if pin.author == Author::Generator && !candidates.iter().any(|known| pin.uses(known)) {
-            candidates.push(pin.source.clone());
-        }
+        warning += &format!("\n    `{}` uses `{source}`", pin.file());
     }
-    for source in candidates {
+    for source in suggested_sources(&pins) {
         let steps = steps(pins.iter().filter(|pin| !pin.uses(&source)), &source, generator);
         warning += &format!("\n  help: to use `{}` everywhere:{steps}", String::from(source));
     }
     Some(warning)
 }
 
+/// The distinct sources of the generated crates, or else the source of a handwritten dependency.
+fn suggested_sources(pins: &[Pin]) -> Vec<RuntimeSource> {
+    let mut candidates = pins.iter().filter(|pin| pin.can_be_suggested());
+    let mut sources = Vec::new();
+    for pin in candidates.clone() {
+        if pin.origin == Origin::Generator && !sources.iter().any(|known| pin.uses(known)) {
+            sources.push(pin.source.clone());
+        }
+    }
+    if sources.is_empty() {
+        sources.extend(candidates.next().map(|pin| pin.source.clone()));
+    }
+    sources
+}
+
 /// A dependency that brings in the runtime. Paths are relative to the current directory.
 #[derive(Debug)]
 struct Pin {
     folder: PathBuf,
+    /// The dependency's name, which differs from `package` if it's renamed.
+    key: String,
     package: String,
     source: RuntimeSource,
-    author: Author,
+    origin: Origin,
 }
 
-/// Who wrote a dependency, which determines how to change it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Author {
+/// Where a dependency is declared, which determines how to change it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Origin {
     Generator,
-    /// `command` is the form of `cargo add` that edits the dependency, if there is one.
-    User {
-        command: Option<&'static str>,
-    },
+    /// A package's dependency table, with the `cargo add` command that edits it.
+    Package(String),
+    /// `[workspace.dependencies]`, which `cargo add` can't edit.
+    Workspace,
+    /// `[dependencies]` in `counterpart.toml`.
+    Config,
 }
 
 impl Pin {
-    fn parse(folder: &Path, key: &str, entry: &Value, author: Author) -> Option<Self> {
+    fn parse(folder: &Path, key: &str, entry: &Value, origin: Origin) -> Option<Self> {
         let text = |key: &str| entry.get(key)?.as_str();
         let package = text("package").unwrap_or(key);
+        let (package_suffix, runtime_suffix) = path_suffixes(package)?;
 
         let source = if let Some(url) = text("git") {
-            // The SDKs depend on the runtime in their own commit. The generator doesn't link it.
-            if package.split('-').next() != Some("counterpart") || package == "counterpart-build" {
-                return None;
-            }
             let query = |key| Some(format!("{url}?{key}={}", text(key)?));
             let url = query("tag").or_else(|| query("branch")).unwrap_or_else(|| url.to_owned());
             RuntimeSource::Git { url, revision: text("rev").map(str::to_owned) }
         } else if let Some(path) = text("path") {
-            let runtime = path.trim_end_matches('/').strip_suffix(folder_suffix(package)?)?;
+            let runtime = path.trim_end_matches('/').strip_suffix(package_suffix)?.to_owned()
+                + runtime_suffix;
             RuntimeSource::Folder(shortened(&resolve(&folder.join(runtime)).ok()?))
         } else {
-            folder_suffix(package)?;
             RuntimeSource::Version(entry.as_str().or(text("version"))?.parse().ok()?)
         };
-        let author = if package == key { author } else { Author::User { command: None } };
-        Some(Self { folder: shortened(folder), package: package.to_owned(), source, author })
+        Some(Self {
+            folder: shortened(folder),
+            key: key.to_owned(),
+            package: package.to_owned(),
+            source,
+            origin,
+        })
     }
 
     /// Returns true if Cargo resolves this dependency and `source` to the same runtime.
@@ -127,31 +156,74 @@ impl Pin {
         cargo_source(&self.source) == cargo_source(source)
     }
 
-    fn manifest(&self) -> String {
-        shortened(&self.folder.join(MANIFEST)).display().to_string()
+    /// Returns true if a message may tell the user to move crates to this dependency's source.
+    fn can_be_suggested(&self) -> bool {
+        match &self.source {
+            // A CLI that doesn't know its source writes its version, published or not.
+            RuntimeSource::Version(_) => is_locked_to_registry(&self.folder, &self.package),
+            // `--runtime` can't express Cargo's `branch` and `tag` keys.
+            RuntimeSource::Git { url, .. } => !url.contains('?'),
+            RuntimeSource::Folder(_) => true,
+        }
+    }
+
+    fn file(&self) -> String {
+        let name = if self.origin == Origin::Config { FILE } else { MANIFEST };
+        shortened(&self.folder.join(name)).display().to_string()
     }
 
     /// The instruction that moves this dependency to `source`.
     fn step(&self, source: &RuntimeSource) -> String {
-        let Self { folder, package, author, .. } = self;
-        let Author::User { command } = author else { return regeneration_step(folder, source) };
+        let regenerate = regeneration_step(&self.folder, source);
+        match &self.origin {
+            Origin::Generator => regenerate,
+            Origin::Package(command) => self.cargo_add_step(command, source),
+            Origin::Workspace => self.edit_step(source),
+            Origin::Config => format!("{}, then {regenerate}", self.edit_step(source)),
+        }
+    }
 
-        let arguments = match source {
-            RuntimeSource::Version(version) => Some(shell_word(&format!("{package}@{version}"))),
-            RuntimeSource::Git { url, revision: None } => Some(format!("{package} --git {url}")),
+    fn cargo_add_step(&self, command: &str, source: &RuntimeSource) -> String {
+        let mut command = format!("{command} {}", self.package);
+        for (key, value) in self.source_keys(source, Path::new(".")) {
+            let value = shell_word(&value);
+            match key {
+                "version" => command += &format!("@{value}"),
+                _ => command += &format!(" --{key} {value}"),
+            }
+        }
+        if self.key != self.package {
+            command += &format!(" --rename {}", self.key);
+        }
+        format!("run `{command} --manifest-path {}`", shell_word(&self.file()))
+    }
+
+    fn edit_step(&self, source: &RuntimeSource) -> String {
+        let keys = self.source_keys(source, &self.folder).into_iter();
+        let keys: Vec<_> =
+            keys.map(|(key, text)| format!("{key} = {}", Value::from(text))).collect();
+        format!(
+            "replace the source of `{}` in `{}` with `{}`",
+            self.key,
+            self.file(),
+            keys.join(", ")
+        )
+    }
+
+    /// The manifest keys that take this package from `source`, with a path relative to `base`.
+    fn source_keys(&self, source: &RuntimeSource, base: &Path) -> Vec<(&str, String)> {
+        match source.clone().relative_to(base).unwrap_or(source.clone()) {
+            RuntimeSource::Version(version) => vec![("version", version.to_string())],
+            RuntimeSource::Git { url, revision: None } => vec![("git", url)],
             RuntimeSource::Git { url, revision: Some(revision) } => {
-                Some(format!("{package} --git {url} --rev {revision}"))
+                vec![("git", url), ("rev", revision)]
             }
-            RuntimeSource::Folder(runtime) => folder_suffix(package).map(|suffix| {
-                format!("--path {}", shell_word(&format!("{}{suffix}", runtime.display())))
-            }),
-        };
-        match command.zip(arguments) {
-            Some((command, arguments)) => {
-                let manifest = shell_word(&self.manifest());
-                format!("run `{command} {arguments} --manifest-path {manifest}`")
+            RuntimeSource::Folder(runtime) => {
+                let (package_suffix, runtime_suffix) =
+                    path_suffixes(&self.package).unwrap_or_default();
+                let prefix = runtime.to_string_lossy().trim_end_matches(runtime_suffix).to_owned();
+                vec![("path", prefix + package_suffix)]
             }
-            None => format!("give `{package}` that source in `{}`", self.manifest()),
         }
     }
 }
@@ -186,15 +258,15 @@ fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
         if outside.iter().any(|other| folder.starts_with(other)) {
             continue;
         }
-        if folder.join(FILE).is_file() {
+        if let Some(config) = table(&folder.join(FILE)) {
+            pins.extend(pins_in(folder, config.get("dependencies"), &Origin::Config));
             pins.extend(generated_pin(folder, &manifest));
         } else {
-            pins.extend(handwritten_pins(folder, &manifest));
+            pins.extend(handwritten_pins(folder, &manifest.into()));
         }
     }
 
-    let patches = root.get("patch").and_then(Value::as_table);
-    for (url, packages) in patches.into_iter().flatten() {
+    for (url, packages) in entries(root.get("patch")) {
         pins.retain(|pin| {
             packages.get(&pin.package).is_none()
                 || cargo_source(&pin.source).0 != canonical_url(url)
@@ -203,35 +275,48 @@ fn workspace_pins(folder: &Path) -> Option<Vec<Pin>> {
     Some(pins)
 }
 
+/// The runtime dependency that the generator chose, as opposed to those in `counterpart.toml`.
 fn generated_pin(folder: &Path, manifest: &Table) -> Option<Pin> {
-    let dependencies = manifest.get("dependencies")?;
-    RUNTIMES
-        .iter()
-        .find_map(|(name, _)| Pin::parse(folder, name, dependencies.get(*name)?, Author::Generator))
+    let config = Config::read(folder).ok().flatten().unwrap_or_default();
+    let pins = pins_in(folder, manifest.get("dependencies"), &Origin::Generator);
+    pins.into_iter().find(|pin| !config.dependencies.contains_key(&pin.key))
 }
 
-fn handwritten_pins(folder: &Path, manifest: &Table) -> Vec<Pin> {
-    let platforms = manifest.get("target").and_then(Value::as_table);
-    let others = platforms.into_iter().flat_map(Table::values).chain(manifest.get("workspace"));
-    let others = others.map(|table| (table.get("dependencies"), None));
-    let tables = [
-        (manifest.get("dependencies"), Some("cargo add")),
-        (manifest.get("dev-dependencies"), Some("cargo add --dev")),
-    ];
+fn handwritten_pins(folder: &Path, manifest: &Value) -> Vec<Pin> {
+    let mut sections = vec![(manifest, "cargo add".to_owned())];
+    for (target, section) in entries(manifest.get("target")) {
+        sections.push((section, format!("cargo add --target {}", shell_word(target))));
+    }
 
-    let mut pins = Vec::new();
-    for (table, command) in tables.into_iter().chain(others) {
-        for (key, entry) in table.and_then(Value::as_table).into_iter().flatten() {
-            pins.extend(Pin::parse(folder, key, entry, Author::User { command }));
+    let shared = manifest.get("workspace").and_then(|workspace| workspace.get("dependencies"));
+    let mut pins = pins_in(folder, shared, &Origin::Workspace);
+    for (section, command) in sections {
+        for (name, flag) in [("dependencies", ""), ("dev-dependencies", " --dev")] {
+            let origin = Origin::Package(format!("{command}{flag}"));
+            pins.extend(pins_in(folder, section.get(name), &origin));
         }
     }
     pins
 }
 
-/// What a runtime package's directory name adds to that of `counterpart`.
-fn folder_suffix(package: &str) -> Option<&'static str> {
+fn pins_in(folder: &Path, dependencies: Option<&Value>, origin: &Origin) -> Vec<Pin> {
+    entries(dependencies)
+        .filter_map(|(key, entry)| Pin::parse(folder, key, entry, origin.clone()))
+        .collect()
+}
+
+fn entries(table: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
+    table.and_then(Value::as_table).into_iter().flatten()
+}
+
+/// How the paths of `package` and of `counterpart` end after their common prefix, or `None` if
+/// `package` is neither a runtime nor an SDK.
+fn path_suffixes(package: &str) -> Option<(&'static str, &'static str)> {
+    if let Some((_, directory)) = SDKS.into_iter().find(|(name, _)| *name == package) {
+        return Some((directory, "codegen/runtime"));
+    }
     let mut runtimes = RUNTIMES.into_iter().chain([("counterpart-traces", "-traces")]);
-    runtimes.find(|(name, _)| *name == package).map(|(_, suffix)| suffix)
+    runtimes.find(|(name, _)| *name == package).map(|(_, suffix)| (suffix, ""))
 }
 
 /// The location and revision by which Cargo tells sources apart.

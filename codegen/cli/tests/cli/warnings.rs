@@ -156,7 +156,7 @@ fn an_earlier_revision_of_the_runtime_is_reported() {
     // A command that does not know its source must not recommend crates.io.
     fs::remove_file(command.home.join(".crates.toml")).unwrap();
     let printed = command.run(&root, "generate --output api");
-    assert!(printed.contains("as `runtime = \"URL#COMMIT\"`"), "{printed}");
+    assert!(printed.contains("write `runtime = \"URL#COMMIT\"`"), "{printed}");
 }
 
 #[test]
@@ -234,6 +234,8 @@ fn sources_are_compared_as_cargo_compares_them() {
         ("dependencies.counterpart-grpc.path = '../runtime-grpc'", true),
         ("dependencies.sdk = { package = 'counterpart-provider', git = 'URL' }", true),
         ("dependencies.counterpart-build.git = 'URL'", false),
+        ("dependencies.counterpart-mine.git = 'URL-mine'", false),
+        ("dependencies.counterpart-provider.path = '../server/hub/sdk'", true),
         ("target.'cfg(unix)'.dependencies.counterpart = '0.1'", true),
         ("dependencies.counterpart = '0.1'\n[workspace]", false),
     ] {
@@ -250,6 +252,63 @@ fn sources_are_compared_as_cargo_compares_them() {
         format!("[patch.crates-io]\ncounterpart-traces = {{ git = '{URL}', rev = 'aaaa' }}");
     write_if_changed(&root.join("Cargo.toml"), &(read(&root, "Cargo.toml") + &patch));
     assert!(!generate(from_registry).contains(MIXED));
+}
+
+#[test]
+fn a_handwritten_dependency_gets_a_command_or_the_text_to_write() {
+    let root = package("warnings-handwritten");
+    run(&root, &format!("init openapi.yaml --runtime {URL}#aaaa"), 0);
+    let flags = format!("--git {URL} --rev aaaa");
+    let keys = format!("`git = \"{URL}\", rev = \"aaaa\"`");
+
+    for (file, addition, help) in [
+        (
+            "Cargo.toml",
+            "[dependencies.runtime]\npackage = 'counterpart'\nversion = '0.1'",
+            format!("`cargo add counterpart {flags} --rename runtime "),
+        ),
+        (
+            "Cargo.toml",
+            "[target.'cfg(unix)'.dev-dependencies]\ncounterpart = '0.1'",
+            format!("`cargo add --target 'cfg(unix)' --dev counterpart {flags} "),
+        ),
+        (
+            "Cargo.toml",
+            "[workspace.dependencies.counterpart]\nversion = '0.1'",
+            format!("`counterpart` in `Cargo.toml` with {keys}\n"),
+        ),
+        (
+            "api/counterpart.toml",
+            "[dependencies]\ncounterpart-grpc = '0.1'",
+            format!("`counterpart-grpc` in `api/counterpart.toml` with {keys}, then run "),
+        ),
+    ] {
+        let original = read(&root, file);
+        write_if_changed(&root.join(file), &format!("{original}\n{addition}"));
+        let printed = run(&root, "generate", 0);
+        assert!(printed.contains(&help) && !printed.contains("moves its runtime"), "{printed}");
+        write_if_changed(&root.join(file), &original);
+    }
+}
+
+#[test]
+fn a_version_is_only_suggested_once_cargo_has_found_it() {
+    let root = package("warnings-unpublished");
+    run(&root, "init openapi.yaml --runtime 0.1", 0);
+    let manifest = format!("dependencies.counterpart.git = '{URL}'");
+    write_if_changed(&root.join("tool/Cargo.toml"), &manifest);
+
+    for (checksum, is_published) in [("", false), ("checksum = '00'", true)] {
+        let lock = format!("[[package]]\nname = 'counterpart'\nversion = '{VERSION}'\n{checksum}");
+        write_if_changed(&root.join("Cargo.lock"), &lock);
+
+        let printed = run(&root, "generate", 0);
+        assert_eq!(printed.contains("cargo add counterpart@'^0.1'"), is_published, "{printed}");
+        assert_eq!(printed.contains(&format!("to use `{URL}`")), !is_published, "{printed}");
+
+        let printed = run(&root, &format!("generate --output api --runtime {URL}"), 0);
+        assert_eq!(printed.contains("to stay on the previous"), is_published, "{printed}");
+    }
 }
 
 #[test]

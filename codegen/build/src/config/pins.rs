@@ -80,6 +80,9 @@ pub fn mixed_runtimes_warning(
         let source = String::from(pin.source.clone());
         warning += &format!("\n    `{}` uses `{source}`", pin.file());
     }
+
+    // `cargo add` resolves the whole workspace, which can fail until the other pins have moved.
+    pins.sort_by_key(|pin| matches!(pin.origin, Origin::Package(_)));
     for source in suggested_sources(&pins) {
         let steps = steps(pins.iter().filter(|pin| !pin.uses(&source)), &source, generator);
         warning += &format!("\n  help: to use `{}` everywhere:{steps}", String::from(source));
@@ -119,8 +122,8 @@ enum Origin {
     Generator,
     /// A package's dependency table, with the `cargo add` command that edits it.
     Package(String),
-    /// `[workspace.dependencies]`, which `cargo add` can't edit.
-    Workspace,
+    /// A manifest entry that `cargo add` can't edit, such as one in `[workspace.dependencies]`.
+    Manifest,
     /// `[dependencies]` in `counterpart.toml`.
     Config,
 }
@@ -178,7 +181,7 @@ impl Pin {
         match &self.origin {
             Origin::Generator => regenerate,
             Origin::Package(command) => self.cargo_add_step(command, source),
-            Origin::Workspace => self.edit_step(source),
+            Origin::Manifest => self.edit_step(source),
             Origin::Config => format!("{}, then {regenerate}", self.edit_step(source)),
         }
     }
@@ -203,7 +206,7 @@ impl Pin {
         let keys: Vec<_> =
             keys.map(|(key, text)| format!("{key} = {}", Value::from(text))).collect();
         format!(
-            "replace the source of `{}` in `{}` with `{}`",
+            "replace the source of each `{}` entry in `{}` with `{}`",
             self.key,
             self.file(),
             keys.join(", ")
@@ -289,13 +292,23 @@ fn handwritten_pins(folder: &Path, manifest: &Value) -> Vec<Pin> {
     }
 
     let shared = manifest.get("workspace").and_then(|workspace| workspace.get("dependencies"));
-    let mut pins = pins_in(folder, shared, &Origin::Workspace);
+    let mut pins = pins_in(folder, shared, &Origin::Manifest);
     for (section, command) in sections {
         for (name, flag) in [("dependencies", ""), ("dev-dependencies", " --dev")] {
             let origin = Origin::Package(format!("{command}{flag}"));
             pins.extend(pins_in(folder, section.get(name), &origin));
         }
     }
+
+    // Cargo rejects a manifest with two sources for one name, so both entries must change at once.
+    pins.sort_by_key(|pin| pin.key.clone());
+    pins.dedup_by(|later, first| {
+        let is_repeated = later.key == first.key && later.source == first.source;
+        if is_repeated {
+            first.origin = Origin::Manifest;
+        }
+        is_repeated
+    });
     pins
 }
 

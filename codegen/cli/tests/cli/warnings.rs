@@ -275,12 +275,23 @@ fn a_handwritten_dependency_gets_a_command_or_the_text_to_write() {
         (
             "Cargo.toml",
             "[workspace.dependencies.counterpart]\nversion = '0.1'",
-            format!("`counterpart` in `Cargo.toml` with {keys}\n"),
+            format!("`counterpart` entry in `Cargo.toml` with {keys}\n"),
+        ),
+        (
+            "Cargo.toml",
+            "[dependencies.counterpart]\nversion = '0.1'\n[dev-dependencies]\ncounterpart = '0.1'",
+            format!("each `counterpart` entry in `Cargo.toml` with {keys}\n"),
+        ),
+        (
+            "Cargo.toml",
+            "[dev-dependencies]\ncounterpart = '0.1'\n\
+             [workspace.dependencies]\ncounterpart-grpc = '0.1'",
+            format!("{keys}\n    run `cargo add --dev counterpart "),
         ),
         (
             "api/counterpart.toml",
             "[dependencies]\ncounterpart-grpc = '0.1'",
-            format!("`counterpart-grpc` in `api/counterpart.toml` with {keys}, then run "),
+            format!("`counterpart-grpc` entry in `api/counterpart.toml` with {keys}, then run "),
         ),
     ] {
         let original = read(&root, file);

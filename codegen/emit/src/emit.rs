@@ -1,7 +1,7 @@
 //! The files of a contract.
 
-use counterpart_model::Contract;
 use counterpart_model::interface::Difference;
+use counterpart_model::{Contract, Node, Type};
 
 use crate::arrange::{arrange_for, loose_objects};
 use crate::features::Features;
@@ -28,6 +28,11 @@ const UNUSED_ALLOWANCE: &str = "#[allow(dead_code, unreachable_pub, unused_impor
 /// maximum of `3.14159`. Users can't fix those in generated code. Lints that find bugs stay on.
 const CLIPPY_ALLOWANCE: &str = "allow(clippy::approx_constant, clippy::complexity, clippy::perf, \
                                 clippy::style, reason = \"the contract decides\")";
+
+/// Replaces [`CLIPPY_ALLOWANCE`] inside the user's crate, where allowing a group is an error (E0453)
+/// if they `forbid` any lint in it.
+const INCLUDED_CLIPPY_ALLOWANCE: &str =
+    "#[cfg_attr(clippy, allow(warnings, reason = \"the contract decides\"))]";
 
 /// All generated files of a contract, sorted by path.
 pub fn emit_with_settings(
@@ -203,6 +208,7 @@ fn root_file(
     files.sort_by(|one, other| one.path.cmp(&other.path));
     let allows_deprecated = deprecation::needs_allowance(contract, modules.interface);
     let allows_unused = !is_crate && modules.interface.has(Difference::UnusedCode);
+    let allows_constants = !is_crate && may_approximate_constant(contract);
     for file in files.iter().copied() {
         let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/'))
         else {
@@ -217,8 +223,13 @@ fn root_file(
             );
         }
         // These crates also contain handwritten code, which clippy should still check.
-        if (!is_crate || modules.is_sdk) && module != "extra" {
+        if !is_crate {
+            sheet.line(INCLUDED_CLIPPY_ALLOWANCE);
+        } else if modules.is_sdk && module != "extra" {
             sheet.line(format!("#[{CLIPPY_ALLOWANCE}]"));
+        }
+        if allows_constants {
+            sheet.line("#[allow(clippy::approx_constant, reason = \"the contract decides\")]");
         }
         if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);
@@ -245,6 +256,21 @@ fn root_file(
     servers(contract, allows_unused.then_some(UNUSED_ALLOWANCE), &mut sheet);
     let path = if is_crate { "lib.rs" } else { "mod.rs" };
     File { path: path.to_owned(), text: sheet.finish() }
+}
+
+/// Returns true if a minimum or maximum could trigger `approx_constant`, which is an error rather
+/// than a warning.
+fn may_approximate_constant(contract: &Contract) -> bool {
+    // Clippy's constants range from log10(2) to tau, and it ignores a single decimal place.
+    let is_suspect = |bound: f64| (0.3..6.3).contains(&bound) && literal::float(bound).len() > 3;
+    let mut found = false;
+    contract.visit(&mut |node| {
+        if let Node::Type(Type::Number(number)) = node {
+            let mut bounds = number.minimum.iter().chain(&number.maximum);
+            found |= bounds.any(|bound| is_suspect(bound.value.abs()));
+        }
+    });
+    found
 }
 
 /// The features that a module needs.

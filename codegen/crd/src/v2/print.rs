@@ -12,8 +12,9 @@ use crate::layout::Resource;
 use crate::schema::Schema;
 
 /// Allows the lints that kinds such as `New` and `V1` trigger, for a whole group's module.
+/// Naming them would conflict with a `forbid` in a crate that includes the module.
 pub(super) const STYLE_ALLOWANCE: &str =
-    "#![allow(clippy::style, reason = \"the contract decides the names\")]\n\n";
+    "#![cfg_attr(clippy, allow(warnings, reason = \"the contract decides the names\"))]\n\n";
 
 pub(super) fn file_head(title: &str, header: &str) -> String {
     format!("//! {title}\n//!\n//! {header}\n\n#![cfg_attr(rustfmt, rustfmt_skip)]\n\n")

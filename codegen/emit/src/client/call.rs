@@ -62,6 +62,10 @@ fn print_method(
     if parameters.len() - 1 > MOST_ARGUMENTS {
         sheet.line("#[allow(clippy::too_many_arguments, reason = \"all are required\")]");
     }
+    // In a script without case, a parameter can have the same name as a variant of its enum.
+    if inputs.iter().any(|input| input.is_required && !input.field.is_ascii()) {
+        sheet.line("#[allow(bindings_with_variant_name, reason = \"the contract decides\")]");
+    }
     // Only the operations that a program calls get machine code then.
     sheet.line("#[inline]");
     let name = method_name(operation, scope.contract);

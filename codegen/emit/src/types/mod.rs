@@ -108,29 +108,71 @@ fn file_text(module: &Scope<'_>, around: Around<'_>, definitions: &[&Definition]
     scope.sides = around.sides;
     scope.is_sdk = around.is_sdk;
     let mut sheet = Sheet::default();
-    let mut implementations = Implementations::default();
-    for definition in definitions {
-        if let Some(import) = &definition.choices.import {
-            crate::own::shared::print_import(import, &definition.name.rust, &mut sheet);
-            continue;
-        }
-        scope.name_patterns_after(&definition.name.rust);
-        let Some(mut declaration) = declare(definition, around.enums, &mut scope) else {
-            newtype::print_alias(definition, &mut scope, &mut sheet);
-            continue;
-        };
-        implementations.add(definition, &mut declaration, &scope);
-        scope.import_macro(declaration.keyword);
-        declaration.print(&mut sheet);
+    let (clashing, others) = partition_clashing_newtypes(definitions);
+    print_definitions(&others, around, &mut scope, &mut sheet);
+    if !clashing.is_empty() {
+        sheet.blank();
+        sheet.line("pub use self::newtypes::*;");
+        sheet.open("mod newtypes {");
+        sheet.line("use super::*;");
+        print_definitions(&clashing, around, &mut scope, &mut sheet);
+        sheet.close("}");
     }
-    implementations.print(&mut sheet);
-    implementations.print_serde(around.serde, &mut sheet);
+
     let own: BTreeSet<&str> =
         definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
     if scope.names().any(|name| !own.contains(name)) {
         scope.glob("super");
     }
     scope.file_text(&file_docs(module.contract, around), sheet)
+}
+
+/// Separates the newtypes that have the same name as a field from the other definitions.
+///
+/// This happens in scripts without case: `状态: 状态`. Macros and derives name variables after
+/// fields, and a variable can't shadow a tuple struct's constructor (E0530). The constructor is
+/// private, so declaring the newtype in a submodule takes it out of scope.
+fn partition_clashing_newtypes<'d>(
+    definitions: &[&'d Definition],
+) -> (Vec<&'d Definition>, Vec<&'d Definition>) {
+    let mut fields = BTreeSet::new();
+    for definition in definitions {
+        if let Shape::Object(object) = &definition.shape {
+            fields.extend(object.members.iter().map(|member| &member.name.rust));
+        }
+    }
+
+    definitions.iter().partition(|definition| {
+        matches!(definition.shape, Shape::Newtype(_) | Shape::Alias(_))
+            && !is_alias(definition)
+            && definition.choices.import.is_none()
+            && fields.contains(&definition.name.rust)
+    })
+}
+
+fn print_definitions(
+    definitions: &[&Definition],
+    around: Around<'_>,
+    scope: &mut Scope<'_>,
+    sheet: &mut Sheet,
+) {
+    let mut implementations = Implementations::default();
+    for definition in definitions {
+        if let Some(import) = &definition.choices.import {
+            crate::own::shared::print_import(import, &definition.name.rust, sheet);
+            continue;
+        }
+        scope.name_patterns_after(&definition.name.rust);
+        let Some(mut declaration) = declare(definition, around.enums, scope) else {
+            newtype::print_alias(definition, scope, sheet);
+            continue;
+        };
+        implementations.add(definition, &mut declaration, scope);
+        scope.import_macro(declaration.keyword);
+        declaration.print(sheet);
+    }
+    implementations.print(sheet);
+    implementations.print_serde(around.serde, sheet);
 }
 
 /// Returns true if a definition becomes a type alias. One with assertions needs a type of its own,

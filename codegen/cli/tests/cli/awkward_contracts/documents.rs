@@ -15,15 +15,15 @@ pub(super) fn error_codes(names: &[&str]) -> Value {
     document([with_response("409", problem_response(names, &[]))])
 }
 
-/// Constrained numbers, each required as a property with the same name.
-///
-/// Skips scripts without case, which don't compile yet: the property's variable would shadow the
-/// tuple struct (E0530).
+/// Constrained numbers, each required as a property with the same name. The names are also the
+/// values of a parameter named `状态`.
 pub(super) fn newtypes(names: &[&str]) -> Value {
-    let is_caseless = |c: char| c.is_alphabetic() && !c.is_lowercase() && !c.is_uppercase();
-    let mut names = names.to_vec();
-    names.retain(|name| !name.starts_with(is_caseless));
-    schemas(&names, &json!({ "type": "number", "maximum": std::f64::consts::PI }))
+    let mut document =
+        schemas(names, &json!({ "type": "number", "maximum": std::f64::consts::PI }));
+    let values = json!({ "type": "string", "enum": names });
+    document["paths"]["/op0"]["post"]["parameters"] =
+        json!([{ "name": "状态", "in": "query", "required": true, "schema": values }]);
+    document
 }
 
 /// Schemas that each have an array of the next one.

@@ -9,7 +9,7 @@ mod documents;
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use counterpart_build::{Build, Interface};
 use counterpart_test_support::cargo::nested_cargo;
@@ -86,6 +86,17 @@ impl Workspace {
     }
 }
 
+/// Adds a target that includes the output of a build script, and forbids lints that it doesn't
+/// trigger.
+fn include_modules(project: &Path) {
+    let tests = project.join("api/tests");
+    Build::new(project.join("openapi.json")).interface(Interface::V4).compile_into(&tests).unwrap();
+    let source = r#"#![forbid(clippy::disallowed_methods, clippy::perf)]
+        #![allow(uncommon_codepoints)]
+        mod api { include!("openapi/mod.rs"); }"#;
+    write_if_changed(&tests.join("included.rs"), source);
+}
+
 #[test]
 fn tags_error_codes_and_deep_models_pass_clippy() {
     if !slow_tests() {
@@ -98,7 +109,8 @@ fn tags_error_codes_and_deep_models_pass_clippy() {
     workspace.init("awkward-tags", &documents::tags(&names));
     workspace.init("awkward-codes", &documents::error_codes(&names));
     workspace.init("awkward-ring", &documents::ring(40));
-    workspace.init("awkward-newtypes", &documents::newtypes(&["New", "nº"]));
+    let newtypes = workspace.init("awkward-newtypes", &documents::newtypes(&["New", "状态", "nº"]));
+    include_modules(&newtypes);
     // A single tag's trait shares a file with the router.
     workspace.init("awkward--directory", &documents::tags(&["S"]));
     workspace.assert_no_warnings();

@@ -39,5 +39,11 @@ pub(crate) fn codes(build: &Build) -> Result<Vec<&'static Code>, UsageError> {
             ))
         })
     };
-    build.accepted.iter().map(find).collect()
+    let mut accepted = build.accepted.iter().map(find).collect::<Result<Vec<_>, _>>()?;
+
+    // Up to 0.1.6, `/users/:id` was reported as an unused parameter.
+    if accepted.contains(&codes::operation::PATH_UNUSED) {
+        accepted.push(codes::operation::PATH_COLON);
+    }
+    Ok(accepted)
 }

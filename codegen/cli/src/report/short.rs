@@ -86,7 +86,7 @@ pub(crate) fn print(generation: &Generation, settings: &Path) {
     }
 
     let diagnostics = &product.diagnostics;
-    let mut losses = render::losses(diagnostics, Style::Coloured);
+    let mut losses = render::loss_report(diagnostics, Some(&product.sources), Style::Coloured);
     let mut causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
     if causes.any(|cause| cause.actions().next().is_some()) {
         losses += &format!(

@@ -53,6 +53,7 @@ fn a_client_gets_its_losses_and_a_count_of_the_rest() {
     let root = project("losses-short", LOSSY);
     let expected = "missing operations: `addFile`
   CP1542: schema of `multipart/form-data` has no parts
+  at openapi.yaml:7:33
   help: describe the parts as `properties` of an object
 types without a valid value: `Move`
   CP1131: `Move` requires `shelve`, but neither declares nor allows it
@@ -326,6 +327,31 @@ fn missing_operations_are_listed_once_in_short_lines() {
     let lines: Vec<&str> = printed.lines().filter(|line| line.contains("`GET /a")).collect();
     assert_eq!(lines.concat().matches("`GET /a").count(), 40, "{printed}");
     assert!(lines.iter().all(|line| line.len() <= 100), "{printed}");
+}
+
+#[test]
+fn an_empty_array_for_an_object_has_a_location_and_a_fix() {
+    let document =
+        format!("paths: {{ /a: {{ post: {{ security: [[]], operationId: '', {DONE} }} }} }}");
+    let printed = run(&project("losses-empty-array", &document), INIT, 0);
+    let expected = "missing operations: `POST /a`
+  CP1501: expected an object in `security`, found an array
+  at openapi.yaml:3:35
+  help: write `{}` for an empty object";
+    assert!(printed.contains(expected), "{printed}");
+}
+
+#[test]
+fn accepting_unused_path_parameters_also_accepts_colons() {
+    let id = "{ name: id, in: path, required: true, schema: { type: string } }";
+    let document = format!("paths: {{ '/a/:id': {{ post: {{ parameters: [{id}], {DONE} }} }} }}");
+    let root = project("losses-accepted-colon", &document);
+    run(&root, INIT, 0);
+    run(&root, "check --fail-on-warnings", 1);
+
+    let options = read(&root, "api/counterpart.toml") + "accept = ['CP1513']";
+    fs::write(root.join("api/counterpart.toml"), options).unwrap();
+    run(&root, "check --fail-on-warnings", 0);
 }
 
 #[test]

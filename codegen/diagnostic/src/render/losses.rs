@@ -8,7 +8,7 @@
 //! ```
 
 use super::{Role, Style, actions, escape};
-use crate::{Diagnostic, Diagnostics, Loss, LossKind};
+use crate::{Diagnostic, Diagnostics, Loss, LossKind, Position, Sources};
 use std::collections::{BTreeMap, HashSet};
 
 /// The maximum number of names in an entry. Missing operations are always listed in full.
@@ -18,8 +18,10 @@ const SHOWN: usize = 3;
 const WIDTH: usize = 100;
 
 /// An entry for each reason why operations are missing, and then one for each other kind of loss.
+///
+/// With `sources`, an entry that has no overlay action gives the location of its first cause.
 #[must_use]
-pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
+pub fn loss_report(diagnostics: &Diagnostics, sources: Option<&Sources>, style: Style) -> String {
     let mut entries: BTreeMap<_, Vec<&Loss>> = BTreeMap::new();
     for loss in diagnostics.lost_parts() {
         let cause = loss.cause.as_ref();
@@ -27,10 +29,17 @@ pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
         let key = (loss.kind, cause.map(|cause| cause.code.id), reason);
         entries.entry(key).or_default().push(loss);
     }
-    entries.iter().map(|((kind, ..), losses)| entry(*kind, losses, style)).collect()
+    entries.iter().map(|((kind, ..), losses)| entry(*kind, losses, sources, style)).collect()
 }
 
-/// The diagnostics that [`losses`] does not stand for.
+/// Superseded by [`loss_report`].
+#[doc(hidden)]
+#[must_use]
+pub fn losses(diagnostics: &Diagnostics, style: Style) -> String {
+    loss_report(diagnostics, None, style)
+}
+
+/// The diagnostics that [`loss_report`] does not stand for.
 #[must_use]
 pub fn without_losses(diagnostics: &Diagnostics) -> Vec<&Diagnostic> {
     let causes = diagnostics.lost_parts().filter_map(|loss| loss.cause.as_ref());
@@ -49,7 +58,7 @@ pub fn missing_operations(diagnostics: &Diagnostics) -> Option<String> {
     (!names.is_empty()).then(|| format!("{}: {}", LossKind::Operation.heading(), names.join(", ")))
 }
 
-fn entry(kind: LossKind, losses: &[&Loss], style: Style) -> String {
+fn entry(kind: LossKind, losses: &[&Loss], sources: Option<&Sources>, style: Style) -> String {
     let most = if kind == LossKind::Operation { usize::MAX } else { SHOWN };
     let mut names = distinct(losses.iter().map(|loss| format!("`{}`", escape(&loss.name))));
     if names.len() > most {
@@ -65,6 +74,13 @@ fn entry(kind: LossKind, losses: &[&Loss], style: Style) -> String {
     out += &format!("  {}: {}\n", first.code, escape(&first.message));
 
     let repairs = actions::combined(repairable());
+    if repairs.is_empty()
+        && let Some((sources, label)) = sources.zip(first.labels.first())
+    {
+        let source = sources.get(label.span.source);
+        let Position { line, column } = source.position(label.span.start);
+        out += &format!("  at {}:{line}:{column}\n", escape(source.name()));
+    }
     if let Some(advice) = first.advice() {
         let end = if repairs.is_empty() { "" } else { "; in an overlay:" };
         out += &format!("  help: {}{end}\n", escape(advice));

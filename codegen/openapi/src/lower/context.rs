@@ -20,8 +20,11 @@ const EXAMPLE: &[&str] =
 
 /// A message such as "`parameters` expects an array".
 pub(super) fn expectation(node: Node<'_>, wanted: &str) -> String {
-    node.key()
-        .map_or_else(|| format!("expected {wanted}"), |name| format!("`{name}` expects {wanted}"))
+    match (node.key(), node.parent().and_then(Node::key)) {
+        (Some(name), _) => format!("`{name}` expects {wanted}"),
+        (None, Some(list)) => format!("expected {wanted} in `{list}`"),
+        (None, None) => format!("expected {wanted}"),
+    }
 }
 
 /// Returned after a diagnostic was added, to skip the operation or another part of the document.
@@ -159,10 +162,13 @@ impl<'a> Lowering<'a> {
     fn expect(&mut self, node: Node<'a>, holds: bool, wanted: &str) -> bool {
         if !holds {
             let message = format!("{}, found {}", expectation(node, wanted), node.described());
-            self.diagnostics.push(
-                Diagnostic::warning(codes::operation::WRONG_TYPE, message)
-                    .at(node.span(), "ignored"),
-            );
+            let mut warning = Diagnostic::warning(codes::operation::WRONG_TYPE, message)
+                .at(node.span(), "ignored");
+            // PHP serializes an empty map as `[]`.
+            if wanted == "an object" && node.is_array() && node.is_empty() {
+                warning = warning.help("write `{}` for an empty object");
+            }
+            self.diagnostics.push(warning);
         }
         holds
     }

@@ -114,8 +114,8 @@ pub(super) fn add_unread_operations<'a>(lowering: &mut Lowering<'a>, read: &[Sit
 /// The `operationId`, or else the method and the path.
 pub(super) fn operation_name(operation: Node<'_>, method: &str, path: &str) -> String {
     match operation.get("operationId").and_then(Node::scalar_text) {
-        Some(id) => id.to_owned(),
-        None => format!("{} {path}", method.to_uppercase()),
+        Some(id) if !id.is_empty() => id.to_owned(),
+        _ => format!("{} {path}", method.to_uppercase()),
     }
 }
 

@@ -55,9 +55,11 @@ pub(super) fn check_operation_id(lowering: &mut Lowering<'_>, site: &Site<'_>) {
 
     let operation = overlay::target(lowering.resolver.workspace(), site.operation);
     let removal = operation.map(|path| overlay::remove_at(&format!("{path}.operationId")));
+    let advice = "remove it to name the method after its path, then update the code that uses it \
+                  or rerun `init` in an empty directory";
     let warning = Diagnostic::warning(codes::lint::HASHED_OPERATION_ID, "`operationId` is a hash")
         .at(id.span(), "becomes the method name")
-        .help_with_actions("remove it to name the method after its path", removal.as_slice());
+        .help_with_actions(advice, removal.as_slice());
     let name = format!("{} {}", site.method.as_str(), site.path);
     lowering.diagnostics.push_loss(LossKind::Name, name, warning);
 }

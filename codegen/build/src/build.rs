@@ -75,6 +75,8 @@ pub struct Build {
     /// Keeps the properties that a tolerant client has, without being tolerant otherwise.
     pub(crate) reconciles_properties: bool,
     pub(crate) idempotent: Vec<String>,
+    /// Set if the includes come from a `counterpart.toml`.
+    pub(crate) vendor_directory: Option<counterpart_proto::VendorDirectory>,
     /// Codes of diagnostics that are not reported.
     pub(crate) accepted: Vec<String>,
     pub(crate) interface: Interface,
@@ -150,6 +152,7 @@ impl Build {
             is_tolerant: false,
             reconciles_properties: false,
             idempotent: Vec::new(),
+            vendor_directory: None,
             accepted: Vec::new(),
             interface: Interface::default(),
             client: Client::Counterpart,
@@ -394,6 +397,12 @@ impl Build {
         crate::package::complete_manifest(self, &mut generation);
         generation.product.diagnostics.accept(&accepted);
         Ok(generation)
+    }
+
+    /// Returns the arguments passed to [`include`](Self::include).
+    #[doc(hidden)]
+    pub fn includes(&self) -> &[PathBuf] {
+        &self.includes
     }
 
     /// Finds the options that [`generate`](Self::generate) refuses, except those that only emitting

@@ -89,6 +89,7 @@ In a directory with no project, it scaffolds a service that's ready to run:
   api/              the generated crate
   contract/         a copy of the contract, unless it's in the same git repository or workspace
   overlays/         copies of its overlays, with the same exception
+  imports/          copies of imported protos, with the same exception
   src/handlers*     a handler stub for each operation or method
   src/              the server, with health checks and graceful shutdown
   examples/, tests/ an example HTTP client, and in-process tests

@@ -51,7 +51,7 @@ pub(crate) fn compile(
 ) -> Option<Compiled> {
     let files = documents.with_imports(roots);
     let places = Places::new(&files, sources);
-    readable::check(roots, &files, documents.buf_file.as_deref(), &places, diagnostics);
+    readable::check(roots, &files, documents, &places, diagnostics);
     if diagnostics.has_errors() {
         return None;
     }

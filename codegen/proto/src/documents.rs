@@ -27,6 +27,20 @@ pub struct Documents {
     pub(crate) cel: CelRules,
     /// The `buf.yaml` above an input, which can explain a missing import.
     pub(crate) buf_file: Option<PathBuf>,
+    pub(crate) vendor_directory: Option<VendorDirectory>,
+}
+
+/// Where a crate with saved options keeps third-party protos, as shown in help messages.
+///
+/// Suggesting `-I` would be wrong for such a crate: it replaces the saved includes, for one run.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct VendorDirectory {
+    pub path: String,
+    /// The path of the crate's `counterpart.toml`.
+    pub options_file: String,
+    /// The TOML value to give `include`, unless it already lists the directory.
+    pub new_include: Option<String>,
 }
 
 /// What becomes of protovalidate's rules in CEL.
@@ -131,6 +145,12 @@ impl Documents {
         Self { cel, ..self }
     }
 
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_vendor_directory(self, vendor_directory: Option<VendorDirectory>) -> Self {
+        Self { vendor_directory, ..self }
+    }
+
     pub(crate) fn parsed(files: Files) -> Self {
         Self::new(Place::Parsed(files))
     }
@@ -139,6 +159,7 @@ impl Documents {
         Self {
             place,
             buf_file: None,
+            vendor_directory: None,
             declarations: Vec::new(),
             extern_packages: Vec::new(),
             prost: ProstSettings::default(),

@@ -69,6 +69,11 @@ fn ends_early(said: &dyn miette::Diagnostic) -> bool {
 
 /// The message of the error and of its causes.
 fn sentence(said: &dyn miette::Diagnostic) -> String {
+    // The compiler mislabels this as "invalid group name", so only its help identifies it.
+    if said.help().is_some_and(|help| help.to_string().starts_with("imports may not contain")) {
+        return "invalid import path".to_owned();
+    }
+
     let mut text = said.to_string();
     let mut cause = said.source();
     while let Some(error) = cause {

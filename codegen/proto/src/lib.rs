@@ -40,7 +40,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_model::rpc::Contract;
 
 pub use diff::{RULES, judge};
-pub use documents::{CelRules, Documents};
+pub use documents::{CelRules, Documents, VendorDirectory};
 pub use input::{Include, Input, InputFile, Role, Search, has_protos, is_proto_file};
 pub use model::{Model, Purpose};
 

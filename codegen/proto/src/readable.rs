@@ -4,12 +4,11 @@
 //! The compiler stops at the first of them. Checking them here reports all in one run.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use protox::file::File;
 
-use crate::documents::{Content, Document, Files};
+use crate::documents::{Content, Document, Documents, Files, VendorDirectory};
 use crate::library::{self, Library};
 use crate::place::Places;
 use crate::{editions, failure};
@@ -25,7 +24,7 @@ const LONGEST_CHAIN: usize = 1000;
 pub(crate) fn check(
     roots: &[String],
     files: &Files,
-    buf_file: Option<&Path>,
+    documents: &Documents,
     places: &Places,
     diagnostics: &mut Diagnostics,
 ) {
@@ -40,7 +39,7 @@ pub(crate) fn check(
     for (name, document) in files {
         check_file(name, document, places, diagnostics);
     }
-    check_imports(files, buf_file, places, diagnostics);
+    check_imports(files, documents, places, diagnostics);
     let mut seen = BTreeSet::new();
     if let Some(file) =
         roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen))
@@ -123,7 +122,7 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
 /// Reports each missing file once, where it is imported first.
 fn check_imports(
     files: &Files,
-    buf_file: Option<&Path>,
+    documents: &Documents,
     places: &Places,
     diagnostics: &mut Diagnostics,
 ) {
@@ -138,25 +137,44 @@ fn check_imports(
             {
                 continue;
             }
-            let general = format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
-            let origin = Library::of(name)
-                .map(|library| format!("if you do not have it, {}", library.advice()));
-            let about_buf = buf_file.map(|file| {
-                format!(
-                    "`{}` is not read, so each of its other modules needs `-I`, and for its \
-                     `deps`, pass the result of `buf export` or `buf build`",
-                    file.display()
-                )
-            });
-            let advice: Vec<String> =
-                [general].into_iter().chain(origin).chain(about_buf).collect();
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
-                    .help(advice.join("; ")),
+                    .help(missing_import_help(name, documents)),
             );
         }
     }
+}
+
+fn missing_import_help(name: &str, documents: &Documents) -> String {
+    let library = Library::of(name);
+    let mut advice = Vec::new();
+    if let Some(VendorDirectory { path, options_file, new_include }) = &documents.vendor_directory {
+        let setting = new_include
+            .as_ref()
+            .map(|value| format!(", and set `include = {value}` in `{options_file}`"));
+        advice.push(format!("copy the file to `{path}/{name}`{}", setting.unwrap_or_default()));
+        advice.extend(library.map(|library| library.vendoring_advice(name, path)));
+        advice.push(format!(
+            "if it's already in your repository, add its import root to `include` in \
+             `{options_file}` instead"
+        ));
+    } else {
+        advice.push(format!("add `-I FOLDER`, where `FOLDER/{name}` is the file"));
+        advice
+            .extend(library.map(|library| format!("if you do not have it, {}", library.advice())));
+    }
+
+    let is_saved = documents.vendor_directory.is_some();
+    if let Some(file) = &documents.buf_file {
+        let option = if is_saved { "an `include` entry" } else { "`-I`" };
+        advice.push(format!(
+            "`{}` is not read, so each of its other modules needs {option}, and for its `deps`, \
+             pass the result of `buf export` or `buf build`",
+            file.display()
+        ));
+    }
+    advice.join(if is_saved { "\n" } else { "; " })
 }
 
 fn features_without_edition(place: Span) -> Diagnostic {

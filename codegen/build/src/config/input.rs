@@ -3,10 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::codes;
+use counterpart_document::load::normalize;
 use counterpart_model::interface::Difference;
+use counterpart_proto::VendorDirectory;
 
 use super::path::with_stored_names;
-use super::{ClientInterface, Config, InterfaceName, Owner, Side, own_types};
+use super::{
+    ClientInterface, Config, FILE, IMPORTS, InterfaceName, Owner, Side, is_boundary, own_types,
+};
 use crate::{Build, Enums};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
@@ -26,6 +30,7 @@ pub struct Contract {
     pub overlays: Vec<PathBuf>,
     /// Files of schemas, with the Rust paths of their crates.
     pub extern_schemas: Vec<(PathBuf, String)>,
+    pub vendor_directory: Option<VendorDirectory>,
 }
 
 impl Contract {
@@ -54,6 +59,7 @@ impl Contract {
             includes,
             overlays,
             extern_schemas,
+            vendor_directory: vendor_directory(saved, folder),
         })
     }
 
@@ -76,12 +82,29 @@ impl Contract {
     pub fn build(&self) -> Build {
         let build = self.others.iter().fold(Build::new(&self.first), Build::input);
         let build = self.overlays.iter().fold(build, Build::overlay);
-        let build = self
+        let mut build = self
             .extern_schemas
             .iter()
             .fold(build, |build, (file, module)| build.extern_schemas(file, module));
+        build.vendor_directory.clone_from(&self.vendor_directory);
         self.includes.iter().fold(build, Build::include)
     }
+}
+
+/// Chooses where a crate's missing imports should go. Returns `None` for a new crate.
+fn vendor_directory(saved: &Config, folder: &Path) -> Option<VendorDirectory> {
+    // A crate that contains its own contract may have no project around it.
+    let is_in_project = saved.document.0.first()?.starts_with("..") && !is_boundary(folder);
+    let default = if is_in_project { format!("../{IMPORTS}") } else { IMPORTS.to_owned() };
+    let existing = saved.include.0.iter().find(|path| path.trim_start_matches("../") == IMPORTS);
+
+    let shown = |path: &str| normalize(&folder.join(path)).display().to_string();
+    let includes = saved.include.0.iter().chain([&default]).cloned().collect::<Vec<_>>();
+    Some(VendorDirectory {
+        path: shown(existing.unwrap_or(&default)),
+        options_file: shown(FILE),
+        new_include: existing.is_none().then(|| toml::Value::from(includes).to_string()),
+    })
 }
 
 /// Gives the build of `check` or `publish` the options of the contract's crate, if it has one.

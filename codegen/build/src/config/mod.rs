@@ -44,6 +44,9 @@ use crate::{Build, Include, Interface, KubernetesVersion, PageRule, Prost, Sides
 
 pub const FILE: &str = "counterpart.toml";
 
+/// The directory for a project's copies of third-party protos.
+pub const IMPORTS: &str = "imports";
+
 /// Content of the file. Paths are relative to it. A field is public if the command has a flag for
 /// it.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
@@ -219,7 +222,12 @@ impl Config {
         (self.tolerant || self.sdk) && self.sides() == Sides::Client
     }
 
-    fn interface(&self) -> Interface {
+    /// Returns true if `accept` lists this code.
+    pub fn accepts(&self, code: &counterpart_diagnostic::Code) -> bool {
+        self.accept.0.iter().any(|id| id.eq_ignore_ascii_case(code.id))
+    }
+
+    pub fn interface(&self) -> Interface {
         let default = if self.sdk { Interface::V3 } else { Interface::default() };
         self.interface.map_or(default, Interface::from)
     }

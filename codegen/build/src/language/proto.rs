@@ -37,6 +37,7 @@ impl Protos {
             return None;
         }
         let mut input = search(&Search::new(build.inputs.clone(), build.includes.clone()), product);
+        input.documents = input.documents.with_vendor_directory(build.vendor_directory.clone());
         generation.packages = input.packages();
         generation.folders = std::mem::take(&mut input.folders);
         generation.publisher = Some(match &build.project {

@@ -1,10 +1,11 @@
 //! `counterpart init`: gives a project a crate for a contract, with the present interface.
 //!
 //! `place` decides what is created where, and `needs` what a first program depends on. `manifest`
-//! adds that to a project, and `created` makes a new one. All of them only collect [`Changes`],
-//! which are applied at the end.
+//! adds that to a project, and `created` makes a new one. `imports` copies imported protos into
+//! either. All of them only collect [`Changes`], which are applied at the end.
 
 mod created;
+mod imports;
 mod manifest;
 mod needs;
 mod place;
@@ -52,9 +53,16 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     };
 
     let mut changes = Changes::default();
-    if is_copied {
+    let import_notes = if is_copied {
         created::copy_contract(&mut target, &generation, &mut changes)?;
-    }
+        Vec::new()
+    } else {
+        let project = match &place.project {
+            Project::Existing(folder) => folder,
+            Project::New(_) | Project::CrateAlone => Path::new("."),
+        };
+        imports::vendor(&mut target, &generation, project, &mut changes)?
+    };
     if is_new && is_any_outside(&options.input.overlay) {
         created::copy_overlays(&mut target, &options.input.overlay, &mut changes)?;
     }
@@ -75,6 +83,7 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     }
     changes.apply()?;
 
+    import_notes.iter().for_each(|note| anstream::eprintln!("{note}"));
     target.print_notes(&generation, arguments.format);
     installation::warn_of_mixed_runtimes(&target.folder);
     if let Project::New(_) = place.project {

@@ -67,6 +67,17 @@ impl Library {
             "get it with `git clone https://github.com/{repository}`, and add `-I {folder}{root}`"
         )
     }
+
+    /// How to copy a file into `destination`, along with its siblings, which it may import.
+    pub(crate) fn vendoring_advice(&self, name: &str, destination: &str) -> String {
+        let Self { repository, root, .. } = self;
+        let clone = repository.rsplit('/').next().unwrap_or(repository);
+        let (directory, _) = name.rsplit_once('/').unwrap_or_default();
+        format!(
+            "to get it, run `git clone https://github.com/{repository}` outside your repository, \
+             and copy `{clone}{root}/{directory}/*.proto` to `{destination}/{directory}`"
+        )
+    }
 }
 
 /// Whether a file belongs to another project even if it is among the user's files, like a vendored

@@ -88,6 +88,8 @@ pub(crate) fn generate_crate(
     } else if target.config.is_present() && !arguments.check {
         handlers::note_missing(target, &generation);
     }
+    // This comes after `add_missing`, so that it sees the handlers that were just added.
+    handlers::warn_of_unserved(target, &generation, arguments.format);
 
     report::print_failure(generation.product());
     let fails = generation.product().is_faulty() || (arguments.check && !is_current);

@@ -305,6 +305,6 @@ fn names<'g>(gaps: impl Iterator<Item = &'g Gap<'g>>) -> String {
     }
 }
 
-fn shown(path: &Path) -> String {
+pub(super) fn shown(path: &Path) -> String {
     relative(path, Path::new(".")).unwrap_or_else(|_| path.display().to_string())
 }

@@ -12,6 +12,7 @@
 //! | `sources` | finds the user's implementations |
 //! | `missing` | compares them with the traits |
 //! | `insert` | adds code to a file of the user |
+//! | `unserved` | warns about gRPC handlers that no server uses |
 
 mod declared;
 mod files;
@@ -21,8 +22,10 @@ mod router;
 mod scope;
 mod sources;
 mod stub;
+mod unserved;
 
 pub(crate) use self::files::{new_files, new_grpc_files};
 pub(crate) use self::missing::{Mode, add_missing, note_missing};
 pub(crate) use self::router::router;
 pub(crate) use self::sources::dependent_folders;
+pub(crate) use self::unserved::warn_of_unserved;

@@ -24,9 +24,15 @@ impl Import {
         let mut found = Vec::new();
         for item in items {
             if let Item::Use(item) = item {
-                collect(&item.tree, "", &mut found);
+                found.extend(Self::all_of(item));
             }
         }
+        found
+    }
+
+    pub(super) fn all_of(item: &syn::ItemUse) -> Vec<Self> {
+        let mut found = Vec::new();
+        collect(&item.tree, "", &mut found);
         found
     }
 
@@ -132,6 +138,12 @@ fn declared_names(items: &[Item]) -> BTreeSet<String> {
         _ => None,
     });
     names.map(ToString::to_string).collect()
+}
+
+/// Returns a path without its generic arguments or a leading `::`.
+pub(super) fn path_text(path: &syn::Path) -> String {
+    let names: Vec<String> = path.segments.iter().map(|name| name.ident.to_string()).collect();
+    names.join("::")
 }
 
 /// Two parts of a path, either of which can be empty.

@@ -8,7 +8,7 @@ use quote::ToTokens;
 use syn::{ImplItem, Item, ItemImpl};
 
 use super::declared::{Api, Trait};
-use super::scope::{Scope, joined};
+use super::scope::{Scope, joined, path_text};
 use crate::project::{dependencies, library_name};
 
 /// The folders of a package that can have handlers, or doubles of them.
@@ -18,20 +18,27 @@ pub(super) struct Package {
     pub(super) folder: PathBuf,
     /// The name of the generated crate in its code.
     pub(super) api: String,
+    /// The key and value of that dependency in its manifest.
+    pub(super) dependency: (String, toml::Value),
     /// Its Rust files, with their texts.
     pub(super) files: Vec<(PathBuf, String)>,
 }
 
 /// The packages of the workspace that depend on the crate in this folder.
 pub(super) fn dependents(generated: &Path) -> Vec<Package> {
-    let Ok(generated) = generated.canonicalize() else { return Vec::new() };
+    workspace_with_dependents(generated).map(|(_, packages)| packages).unwrap_or_default()
+}
+
+/// Returns the [`dependents`] and their workspace, or `None` if there are none.
+pub(super) fn workspace_with_dependents(generated: &Path) -> Option<(Workspace, Vec<Package>)> {
+    let generated = generated.canonicalize().ok()?;
     // The crate can be next to a package that has no workspace.
     let starts = [Path::new("."), &generated];
-    let workspaces = starts.into_iter().filter_map(|start| Workspace::around(start).ok());
-    workspaces
-        .map(|workspace| dependents_in(&workspace, &generated))
-        .find(|found| !found.is_empty())
-        .unwrap_or_default()
+    let mut workspaces = starts.into_iter().filter_map(|start| Workspace::around(start).ok());
+    workspaces.find_map(|workspace| {
+        let packages = dependents_in(&workspace, &generated);
+        (!packages.is_empty()).then_some((workspace, packages))
+    })
 }
 
 /// The directories of the [`dependents`].
@@ -63,7 +70,7 @@ fn dependents_in(workspace: &Workspace, generated: &Path) -> Vec<Package> {
     let mut seen = BTreeSet::new();
 
     let packages = manifests.iter().filter_map(|(folder, manifest)| {
-        let (key, _) = dependencies(manifest)
+        let (key, entry) = dependencies(manifest)
             .find(|(key, entry)| leads_there(folder, key, entry).is_some())?;
         let is_code = |below: &&PathBuf| {
             CODE.iter().any(|name| below.starts_with(folder.join(name)))
@@ -75,13 +82,14 @@ fn dependents_in(workspace: &Workspace, generated: &Path) -> Vec<Package> {
         Some(Package {
             folder: folder.to_path_buf(),
             api: library_name(key),
+            dependency: (key.clone(), entry.clone()),
             files: files.collect(),
         })
     });
     packages.collect()
 }
 
-fn rust_files(folder: &Path) -> Vec<(PathBuf, String)> {
+pub(super) fn rust_files(folder: &Path) -> Vec<(PathBuf, String)> {
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
     let paths: BTreeSet<PathBuf> = entries.map(|entry| entry.path()).collect();
     let paths = paths.into_iter().filter(|path| path.extension().is_some_and(|end| end == "rs"));
@@ -125,14 +133,13 @@ impl Implementation {
 
     fn new(item: &ItemImpl, module: &[Item], depth: usize) -> Option<Self> {
         let (path, _) = item.trait_.as_ref()?;
-        let names: Vec<String> = path.segments.iter().map(|name| name.ident.to_string()).collect();
         let methods = item.items.iter().filter_map(|item| match item {
             ImplItem::Fn(method) => Some(method.sig.ident.to_string()),
             _ => None,
         });
         let is_plain = depth == 0 && item.generics.params.is_empty();
         Some(Self {
-            path: names.join("::"),
+            path: path_text(path),
             owner: is_plain.then(|| item.self_ty.to_token_stream().to_string()),
             methods: methods.collect(),
             has_macro: item.items.iter().any(|item| matches!(item, ImplItem::Macro(_))),

@@ -19,7 +19,7 @@ crate::code::codes! {
     ///
     /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script.
     /// For `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add
-    /// `-I protos`.
+    /// `-I protos`. For an existing crate, add the directory to `include` in `counterpart.toml`.
     ///
     /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`,
     /// and `counterpart/v1/options.proto` are always available.
@@ -451,6 +451,26 @@ crate::code::codes! {
     ///
     /// Give one of them another path, or a verb: `/orders/{code}:find`.
     HTTP_CONFLICT = "CP5071" "rules of `google.api.http` match the same requests";
+
+    /// Your workspace implements a service's trait, but never calls its constructor, so calls fail
+    /// with `UNIMPLEMENTED`. Register the service, with its own authenticator unless it's public:
+    ///
+    /// ```text
+    /// .add_service(api::stock::service(app.clone()))
+    /// ```
+    ///
+    /// If it's served from another workspace, add this code to `accept`.
+    UNSERVED_SERVICE = "CP5080" "service isn't added to a server";
+    /// A service that you implement has `google.api.http` routes, but the generated crate's `rest`
+    /// feature is off. Enable it, and replace `grpc::server()` with
+    /// `grpc::rest::server(api::REST_BINDINGS)`.
+    ///
+    /// If a gateway serves the routes, add this code to `accept`.
+    UNSERVED_ROUTES = "CP5081" "REST routes aren't served";
+    /// In a project scaffolded by 0.1.6 or earlier, health checks and reflection only cover the
+    /// services listed in `SERVICES`, in `src/lib.rs`. Update that list when you add or rename a
+    /// service, or change its package.
+    UNLISTED_SERVICE = "CP5082" "service is missing from health checks and reflection";
 
     /// A name consists only of underscores, from which no Rust name can be made, or the code of
     /// prost would not compile with it: a map of enums that is named like a keyword of Rust, or an

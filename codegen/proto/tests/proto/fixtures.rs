@@ -89,6 +89,8 @@ fn every_code_has_a_fixture() {
     // The codes that depend on further files have their fixtures in `tests/toolkit/diagnostics`.
     let of_content =
         codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5044").contains(&code.id));
+    // The CLI reports and tests the codes about the user's Rust code.
+    let of_content = of_content.filter(|code| !("CP5080"..="CP5082").contains(&code.id));
     let without = of_content.filter(|code| !fired.contains(code.id));
     // The version is part of the settings, so no file can lack it. CEL needs a feature.
     let elsewhere = [codes::proto::NO_VERSION.id, codes::proto::RULE_EXPRESSION.id];
@@ -123,6 +125,17 @@ fn labels_in_the_messages_of_a_strict_service_are_refused() {
     for field in ["bool retryable", "uint64 sequence"] {
         let (loaded, _, printed) = load_text(&whole.replace(field, &format!("optional {field}")));
         assert!(loaded.is_none() && printed.contains(field), "{field}: {printed}");
+    }
+}
+
+#[test]
+fn an_invalid_import_path_is_not_called_a_group_name() {
+    for (text, message) in [
+        ("import '../money.proto';", "invalid import path"),
+        ("message A { optional group b = 1 {} }", "invalid group name"),
+    ] {
+        let (_, _, printed) = load_text(text);
+        assert!(printed.starts_with(&format!("CP5001: {message}\n")), "{printed}");
     }
 }
 

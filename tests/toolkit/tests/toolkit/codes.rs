@@ -45,7 +45,9 @@ fn fixtures() -> Vec<Fixture> {
 #[test]
 fn every_code_has_a_page_and_a_fixture() {
     let fired: BTreeSet<String> = fixtures().into_iter().map(|fixture| fixture.code).collect();
-    let known: BTreeSet<String> = codes::all().map(|code| code.id.to_owned()).collect();
+    // The CLI reports and tests the codes about the user's Rust code.
+    let known = codes::all().filter(|code| !("CP5080"..="CP5082").contains(&code.id));
+    let known: BTreeSet<String> = known.map(|code| code.id.to_owned()).collect();
     assert_eq!(fired, known, "fixtures on the left, codes on the right");
     let bare: Vec<&str> = codes::all()
         .filter(|code| code.page.concat().trim().is_empty())

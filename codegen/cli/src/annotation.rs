@@ -43,7 +43,9 @@ impl Annotation {
         let mut lines = vec![diagnostic.message.clone()];
         lines.extend(label.map(|label| label.text.clone()).filter(|text| !text.is_empty()));
         lines.extend(diagnostic.notes.iter().map(|note| format!("note: {note}")));
-        lines.extend(diagnostic.help.iter().map(|help| format!("help: {help}")));
+        if let Some(help) = &diagnostic.help {
+            lines.extend(format!("help: {help}").lines().map(str::to_owned));
+        }
 
         let mut annotation = Self::new(level, &title, lines);
         if let Some(label) = label {

@@ -64,6 +64,7 @@ fn a_second_service_is_reported_until_it_is_added() {
             assert!(printed.contains(part), "{flags}: {printed}");
         }
     }
+    assert!(run(&root, "generate --format github", 0).contains(&format!("%0A    {line}%0A")));
     assert_eq!(read(&root, "src/lib.rs"), server);
     run(&root, "check --fail-on-warnings", 0);
 

@@ -68,6 +68,7 @@ pub struct Build {
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
     pub(crate) is_sdk: bool,
+    pub(crate) recursive_types: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -147,6 +148,7 @@ impl Build {
             layout: Layout::Modules,
             package: BTreeMap::new(),
             is_sdk: false,
+            recursive_types: false,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,

@@ -23,6 +23,7 @@ pub struct Generation {
     pub(crate) product: Product,
     pub(crate) outline: Outline,
     pub(crate) root_attributes: RootAttributes,
+    pub(crate) uses_recursive_types: bool,
     pub(crate) language: Language,
     pub(crate) summary: Option<String>,
     pub(crate) version: Option<Version>,
@@ -67,6 +68,7 @@ impl Generation {
             product: Product::default(),
             outline: Outline::default(),
             root_attributes: RootAttributes::default(),
+            uses_recursive_types: false,
             language,
             summary: None,
             version: None,
@@ -113,6 +115,12 @@ impl Generation {
     #[doc(hidden)]
     pub fn root_attributes(&self) -> RootAttributes {
         self.root_attributes
+    }
+
+    /// Returns true if a self-refining schema got a recursive type instead of being unrolled.
+    #[doc(hidden)]
+    pub fn uses_recursive_types(&self) -> bool {
+        self.uses_recursive_types
     }
 
     /// A note with the `recursion_limit` line that users of the generated code should add.

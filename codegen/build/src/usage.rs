@@ -64,7 +64,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
              `[prost.message-attribute]`, or in `[prost.type-attribute]` to include enums"
         )));
     }
-    let options: [(&str, bool, &[Language]); 15] = [
+    let options: [(&str, bool, &[Language]); 16] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -79,6 +79,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
         ("words", !build.naming.words.is_empty(), &[OpenApi]),
         ("keep-repeated-ids", build.naming.keep_repeated_ids.is_some(), &[OpenApi]),
+        ("recursive-types", build.recursive_types, &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) =

@@ -75,6 +75,8 @@ pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) words: Paths,
     pub(crate) keep_repeated_ids: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub recursive_types: bool,
     /// Codes of diagnostics.
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) accept: Paths,
@@ -235,6 +237,7 @@ impl Config {
     /// Applies the keys that choose names.
     pub fn with_names(&self, build: Build) -> Build {
         let build = self.words.0.iter().fold(build, Build::word);
+        let build = if self.recursive_types { build.recursive_types() } else { build };
         self.keep_repeated_ids.iter().fold(build, Build::keep_repeated_ids)
     }
 

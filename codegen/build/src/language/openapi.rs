@@ -31,6 +31,7 @@ pub(super) struct OpenApi {
     /// is needed.
     expanded: Option<String>,
     dialect: Dialect,
+    uses_recursive_types: bool,
     /// The number of operations in the code. progenitor can skip some that the model has.
     generated: usize,
     /// The words of the summary that follow this number, unless the crate has only types.
@@ -224,6 +225,8 @@ fn load(
     generation.unknown_selections =
         loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
     generation.dialect = loaded.as_ref().map(|loaded| loaded.dialect);
+    generation.uses_recursive_types =
+        loaded.as_ref().is_some_and(|loaded| loaded.uses_recursive_types);
     generation.version_place = loaded.as_ref().map(|loaded| loaded.model.contract.origin.span);
     generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
     loaded
@@ -270,7 +273,7 @@ fn lower(
     }
     let (mut lowered, mut diagnostics) = lower_with_options(resolver, &settings, &options);
     if let Some(Lowered { contract, .. }) = &lowered
-        && !unrolled::is_for_build_script(build)
+        && (build.recursive_types || !unrolled::has_workaround(build))
         && unrolled::breaks_client(contract, &diagnostics, &options, build.sides)
     {
         options.finite_cycles = true;
@@ -310,6 +313,7 @@ fn lower(
         } else {
             Dialect::OpenApi(resolver.version())
         },
+        uses_recursive_types: options.finite_cycles,
         unselected,
         selected_webhooks,
         unknown_selections,

@@ -1,8 +1,9 @@
 //! Decides whether a crate can keep the unrolled form of a self-refining schema (CP1152).
 //!
 //! A `v4` client requires its requests and errors to be `Send`, and rustc can't prove that for a
-//! hundred nested types within its default limit. Such a crate gets finite types. Any other crate
-//! compiles with the unrolled ones, so programs may depend on them.
+//! hundred nested types within its default limit. A crate that can't be built without that client
+//! gets finite types. Programs may depend on the unrolled types of any other crate, so it keeps
+//! them and gets a higher limit, unless it sets `recursive-types`. `init` sets that for new crates.
 
 use std::collections::HashSet;
 
@@ -15,11 +16,24 @@ use counterpart_openapi::Options;
 
 use crate::build::Build;
 
-/// Returns true if the code goes into the user's own crate. That crate may have raised its
-/// `recursion_limit`, so it keeps the unrolled types.
-pub(super) fn is_for_build_script(build: &Build) -> bool {
+impl Build {
+    /// Generates a recursive type instead of 100 nested ones for a schema that refines a reference
+    /// to itself (CP1152), if a `v4` client uses it in a request or an error.
+    #[must_use]
+    pub fn recursive_types(mut self) -> Self {
+        self.recursive_types = true;
+        self
+    }
+}
+
+/// Returns true if a program can use the unrolled types even though they break the client.
+///
+/// It can disable the `client` feature of a crate with both sides, or some of an SDK's tags. With a
+/// build script, it can raise its own `recursion_limit`.
+pub(super) fn has_workaround(build: &Build) -> bool {
     // `check` and `publish` also use the module layout, but report on a generated crate.
-    build.layout == Layout::Modules && !build.is_judged
+    let is_build_script = build.layout == Layout::Modules && !build.is_judged;
+    build.sides == Sides::Both || build.is_sdk || is_build_script
 }
 
 /// Returns true if a client's requests or errors contain an unrolled schema.
@@ -65,12 +79,12 @@ enum Usage {
 }
 
 fn request_and_error_types(contract: &Contract, sides: Sides) -> Vec<(TypeId, Usage)> {
-    let operations = contract.operations.iter().filter(|_| sides != Sides::Server);
     // A server's webhook sender is a client too.
-    let webhooks = contract.webhooks.operations.iter().filter(|_| sides != Sides::Client);
+    let operations =
+        if sides == Sides::Server { &contract.webhooks.operations } else { &contract.operations };
 
     let mut types = Vec::new();
-    for mut operation in operations.chain(webhooks).cloned() {
+    for mut operation in operations.iter().cloned() {
         let visit = &mut |id: &mut TypeId| types.push((*id, Usage::Request));
         operation.parameters.iter_mut().for_each(|parameter| in_type(&mut parameter.ty, visit));
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), visit);

@@ -66,6 +66,8 @@ fn a_broken_reference_is_still_reported_with_finite_types() {
 fn other_crates_keep_their_types_and_name_the_cycle() {
     for (build, count) in [
         (client("server", REQUEST, PARENT).sides(Sides::Server), 100),
+        (client("both", REQUEST, PARENT).sides(Sides::Both), 100),
+        (client("sdk", REQUEST, PARENT).sdk(), 100),
         (client("script", REQUEST, PARENT).layout(Layout::Modules), 100),
         (client("v3", REQUEST, PARENT).interface(Interface::V3), 100),
         (client("response", RESPONSE, PARENT), 100),

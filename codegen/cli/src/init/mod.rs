@@ -42,6 +42,9 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     if target.has_own_client() {
         target.build = target.build.suggest_pages().advise(codes::lint::HASHED_OPERATION_ID);
     }
+    if language == Language::OpenApi {
+        target.build = target.build.recursive_types();
+    }
     let is_new = !matches!(place.project, Project::Existing(_));
     let is_copied = is_new && is_any_outside(&contract.inputs());
     if is_copied {
@@ -51,6 +54,8 @@ pub(crate) fn run(arguments: &Init) -> Result<ExitStatus, String> {
     let Some(generation) = target.generate(arguments.format)? else {
         return Ok(ExitStatus::Failure);
     };
+    // Few contracts need the key, so it's only saved if it had an effect.
+    target.config.recursive_types = generation.uses_recursive_types();
 
     let mut changes = Changes::default();
     let import_notes = if is_copied {

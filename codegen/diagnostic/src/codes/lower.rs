@@ -476,9 +476,7 @@ crate::code::codes! {
     ///     parent: { allOf: [{ $ref: '#/components/schemas/Category' }, { required: [code] }] }
     /// ```
     ///
-    /// Make `parent` a component to get one recursive type; the overlay in the help does that. You
-    /// get the recursive type automatically if a `v4` client uses the schema in a request or an
-    /// error, unless a build script generates it.
+    /// Make `parent` a component to get one recursive type; the overlay in the help does that.
     BOUND = "CP1152" "too many or too deeply nested schemas";
     /// A `oneOf` or `anyOf` without schemas accepts no value.
     ///

@@ -36,6 +36,12 @@ pub(super) fn ring(length: usize) -> Value {
     document
 }
 
+/// A request body whose `parent` property refines the body's own schema.
+pub(super) fn self_refining() -> Value {
+    let parent = json!({ "allOf": [reference("Category")], "minProperties": 1 });
+    schemas(&["Category"], &object(&["parent"], &parent))
+}
+
 /// A document for each position except tags and error codes.
 pub(super) fn other_positions(names: &[&str]) -> Vec<(&'static str, Value)> {
     let string = json!({ "type": "string" });

@@ -215,6 +215,20 @@ fn only_a_deep_model_gets_a_recursion_limit_in_every_target() {
 }
 
 #[test]
+fn only_a_new_service_gets_recursive_types() {
+    let root = empty("self-refining");
+    write_if_changed(&root.join("openapi.json"), &documents::self_refining().to_string());
+    let is_unrolled = || read(&root, "api/src/types.rs").contains("CategoryParent99");
+    for command in ["init openapi.json", "generate", "check"] {
+        assert!(!run(&root, command, 0).contains("CP1152") && !is_unrolled(), "{command}");
+    }
+
+    let earlier = read(&root, "api/counterpart.toml").replace("recursive-types = true", "");
+    write_if_changed(&root.join("api/counterpart.toml"), &earlier);
+    assert!(run(&root, "generate", 0).contains("CP1152") && is_unrolled());
+}
+
+#[test]
 fn an_existing_crate_is_told_about_the_recursion_limit_until_it_has_it() {
     const LINE: &str = "#![recursion_limit = \"256\"]";
     let root = package("ring-existing");

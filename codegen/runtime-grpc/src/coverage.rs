@@ -13,10 +13,6 @@ use crate::{standard, strict};
 #[derive(Clone, Copy)]
 struct ServerType(&'static str);
 
-/// Finds the declared error that a client takes a status for.
-#[derive(Clone, Copy)]
-struct Recognizer(fn(&Status) -> Option<&'static str>);
-
 /// Marks a request to a strict service.
 #[inline]
 pub fn served_by<S: ?Sized, T>(handlers: &Arc<S>, mut request: Request<T>) -> Request<T> {
@@ -35,13 +31,9 @@ pub(crate) fn record_strict<E: strict::problem::MethodError>(extensions: &Extens
 
 /// Marks a request to a method of a standard service.
 #[inline]
-pub(crate) fn mark_standard<E: standard::MethodError>(
-    extensions: &mut Extensions,
-    server: &'static str,
-) {
+pub(crate) fn mark_standard(extensions: &mut Extensions, server: &'static str) {
     if is_recording() {
         extensions.insert(ServerType(server));
-        extensions.insert(Recognizer(|status| E::variant_name(&E::from_status(status)?)));
     }
 }
 
@@ -49,8 +41,7 @@ pub(crate) fn mark_standard<E: standard::MethodError>(
 #[inline]
 pub(crate) fn record_standard(call: &standard::Call, status: &Status) {
     if is_recording()
-        && let Some(Recognizer(recognize)) = call.extensions().get::<Recognizer>()
-        && let Some(error) = recognize(status)
+        && let Some(error) = call.declared_error(status)
     {
         record_error(call.extensions(), call.service(), call.method(), error);
     }

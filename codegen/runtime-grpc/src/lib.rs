@@ -121,6 +121,7 @@
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
 mod bindings;
+mod call_labels;
 mod compatibility;
 mod coverage;
 mod interruption;
@@ -128,10 +129,14 @@ mod interruption;
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
+#[cfg(feature = "metrics")]
+pub mod metrics;
 pub mod propagation;
 mod redacted;
 #[cfg(feature = "rest")]
 pub mod rest;
+#[cfg(any(feature = "metrics", feature = "rest"))]
+mod shared_port;
 mod span;
 pub mod standard;
 mod strict;

@@ -63,6 +63,12 @@ impl RpcSpan {
         self.span.clone().unwrap_or_else(Span::current)
     }
 
+    pub(crate) fn record_declared_error(&self, name: &'static str) {
+        if let Some(span) = &self.span {
+            span.record("declared_error", name);
+        }
+    }
+
     /// Records the status of the call. Only the first one counts.
     #[inline]
     pub(crate) fn end(&mut self, code: Code) {
@@ -124,6 +130,7 @@ fn server_span(method: Option<&dyn fmt::Display>, metadata: &HeaderMap) -> Optio
         rpc.method = %method.unwrap_or(&UNKNOWN_METHOD),
         trace_id = Empty,
         rpc.status_code = Empty,
+        declared_error = Empty,
         otel.status_code = Empty,
         "error.type" = Empty
     );

@@ -71,9 +71,16 @@ impl<L, F> Builder<L, F> {
     /// Adds a layer behind the translation, where each call is gRPC. Requests for the program's own
     /// routes pass it too. Earlier layers receive a request first.
     pub fn layer<N>(self, layer: N) -> Builder<Stack<N, L>, F> {
+        // The metrics layer accepts HTTP/1. Hiding the version costs 800 instructions per call.
+        #[cfg(feature = "metrics")]
+        let accepts_http1 = typeid::of::<N>() == typeid::of::<crate::metrics::RequestMetrics>();
+        #[cfg(not(feature = "metrics"))]
+        let accepts_http1 = false;
+
+        let has_later_layers = self.rest.has_later_layers || !accepts_http1;
         Builder {
             transport: self.transport,
-            rest: RestLayer { has_later_layers: true, ..self.rest },
+            rest: RestLayer { has_later_layers, ..self.rest },
             layers: Stack::new(layer, self.layers),
         }
     }
@@ -97,6 +104,7 @@ impl<L, F> Builder<L, F> {
     }
 
     transport_settings! {
+        accept_http1(bool),
         concurrency_limit_per_connection(usize),
         http2_adaptive_window(Option<bool>),
         http2_keepalive_interval(Option<Duration>),

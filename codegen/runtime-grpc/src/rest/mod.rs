@@ -67,6 +67,7 @@ use self::settings::{Reading, Settings};
 use crate::RestBindings;
 use crate::bindings::Defaults;
 use crate::json::Names;
+use crate::shared_port::{bar_from_services, is_grpc};
 
 type Responding<E> = Pin<Box<dyn Future<Output = Result<http::Response<Body>, E>> + Send>>;
 
@@ -77,7 +78,8 @@ pub struct RestLayer {
     settings: Arc<Settings>,
     /// Those of the first contract, for the requests that belong to no binding.
     defaults: Defaults,
-    /// Whether [`Builder`] has layers between this one and the program's own routes.
+    /// Whether [`Builder`] has layers that may require HTTP/2 between this one and the program's
+    /// own routes.
     has_later_layers: bool,
 }
 
@@ -232,7 +234,7 @@ where
                 respond(error::wrong_method(&allowed, defaults, connect.as_ref()))
             }
             Unmatched::Path if shares_port => {
-                own_routes::bar_from_services(&mut request);
+                bar_from_services(&mut request);
                 if layer.hides_versions() {
                     own_routes::hide_version(&mut request);
                 }
@@ -340,13 +342,6 @@ where
         },
     };
     result.map(|response| response.map(Body::new))
-}
-
-/// This includes gRPC-Web.
-fn is_grpc(headers: &http::HeaderMap) -> bool {
-    headers
-        .get(http::header::CONTENT_TYPE)
-        .is_some_and(|value| value.as_bytes().starts_with(b"application/grpc"))
 }
 
 /// tonic-web translates exactly these media types, and would pass others on unchanged.

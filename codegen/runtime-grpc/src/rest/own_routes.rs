@@ -5,20 +5,13 @@
 use std::task::{Context, Poll};
 
 use tonic::body::Body;
-use tonic::codegen::http::{HeaderValue, Request, Response, StatusCode, Version, header};
+use tonic::codegen::http::{Request, Response, StatusCode, Version, header};
 use tonic::codegen::{Service, StdError};
 use tonic::{Code, Status};
 use tower_layer::Layer;
 
 use super::connect::ConnectCall;
 use super::error::{self, internal};
-
-/// tonic's services take every request at their path for gRPC, whatever its method and media type,
-/// so any page could make a browser call them. They refuse an unknown compression before they call
-/// a handler, and other routes do not read this header field.
-pub(super) fn bar_from_services(request: &mut Request<Body>) {
-    request.headers_mut().insert("grpc-encoding", HeaderValue::from_static("not-grpc"));
-}
 
 /// Gives the refusals of the router, its services and the layers the form of REST or Connect.
 pub(super) fn convert(

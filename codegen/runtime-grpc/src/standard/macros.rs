@@ -196,7 +196,9 @@ macro_rules! routes {
                 exchange: $crate::standard::__private::Exchange,
             ) -> $crate::standard::__private::ResponseFuture {
                 match exchange.method() {
-                    $($method => exchange.$kind($crate::routes!(@$check), $crate::routes!(@$kind self $handler)),)*
+                    $($method => exchange
+                        .named(::core::concat!($service, "/", $method))
+                        .$kind($crate::routes!(@$check), $crate::routes!(@$kind self $handler)),)*
                     _ => exchange.unknown(),
                 }
             }

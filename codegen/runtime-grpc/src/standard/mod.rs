@@ -18,6 +18,7 @@
 //! | `server` | `server` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
+//! | `metrics` | `RequestMetrics`, which counts and times calls for Prometheus |
 //! | `rest` | `rest`, which serves the same handlers as REST and gRPC-Web |
 
 mod client;
@@ -44,6 +45,8 @@ pub use self::error::{MethodError, Problem, StatusError, details};
 pub use self::server::{
     Call, Failure, Internal, Interrupted, Receiver, Sender, Server, SharedHandlers,
 };
+#[cfg(feature = "metrics")]
+pub use crate::metrics::RequestMetrics;
 #[cfg(feature = "rest")]
 pub use crate::rest;
 

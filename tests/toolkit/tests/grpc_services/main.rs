@@ -12,6 +12,8 @@ mod decoded_size;
 mod desk;
 mod errors;
 mod generated;
+#[cfg(feature = "full")]
+mod metrics;
 mod shop;
 mod streams;
 mod strict;

@@ -9,9 +9,10 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tonic::codegen::http::Uri;
 use tonic::metadata::{KeyAndValueRef, MetadataMap};
-use tonic::{Request, Status};
+use tonic::{Code, Request, Status};
 
 use super::failure::BackendStatuses;
+use crate::call_labels::{CallLabels, ErrorLabels};
 use crate::coverage::record_standard;
 use crate::timeout::requested_timeout;
 
@@ -35,8 +36,16 @@ struct Shared {
     uri: Uri,
     deadline: Option<Instant>,
     backend_statuses: BackendStatuses,
+    naming: Naming,
     caller: OnceLock<Box<dyn Any + Send + Sync>>,
     reply: Mutex<Reply>,
+}
+
+/// What a call needs in order to report its declared error.
+pub(super) struct Naming {
+    /// `None` if the call is neither logged nor counted.
+    pub(super) labels: Option<Arc<CallLabels>>,
+    pub(super) recognize: fn(&Status) -> Option<&'static str>,
 }
 
 /// The parts of the response that are not returned by the handler.
@@ -51,12 +60,17 @@ struct Reply {
 }
 
 impl Call {
-    pub(super) fn new(uri: Uri, request: Request<()>, backend_statuses: BackendStatuses) -> Self {
+    pub(super) fn new(
+        uri: Uri,
+        request: Request<()>,
+        backend_statuses: BackendStatuses,
+        naming: Naming,
+    ) -> Self {
         let deadline =
             requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
         let caller = OnceLock::new();
         let reply = Mutex::default();
-        Self(Arc::new(Shared { request, uri, deadline, backend_statuses, caller, reply }))
+        Self(Arc::new(Shared { request, uri, deadline, backend_statuses, naming, caller, reply }))
     }
 
     /// The full name of the service: `etcdserverpb.KV`.
@@ -146,11 +160,24 @@ impl Call {
         std::mem::take(&mut self.reply().headers)
     }
 
+    /// Returns the declared error that a client would decode this status as.
+    pub(crate) fn declared_error(&self, status: &Status) -> Option<&'static str> {
+        (self.0.naming.recognize)(status)
+    }
+
+    /// Records the call's error for logs and metrics. Only the first one counts.
+    pub(super) fn label_error(&self, code: Code, name: impl FnOnce() -> Option<&'static str>) {
+        if let Some(labels) = &self.0.naming.labels {
+            labels.error.get_or_init(|| ErrorLabels { code, declared_name: name() });
+        }
+    }
+
     /// The status that ends the response, with all metadata that has not been sent. `None` stands
     /// for a plain `OK`.
     pub(super) fn final_status(&self, error: Option<Status>) -> Option<Status> {
         if let Some(status) = &error {
             record_standard(self, status);
+            self.label_error(status.code(), || self.declared_error(status));
         }
         let mut reply = self.reply();
         if reply.headers.is_empty() && reply.trailers.is_empty() {

@@ -16,7 +16,7 @@ use tonic::codegen::http;
 use tonic::server::{Grpc, StreamingService};
 use tonic::{Request, Response, Status, Streaming};
 
-use super::call::split_path;
+use super::call::{Naming, split_path};
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::traced::traced;
@@ -44,8 +44,9 @@ impl<M: Message + Default + Unpin + 'static> Wire for M {}
 
 /// A request whose method generated code has yet to choose.
 pub struct Exchange {
-    pub(super) request: http::Request<Body>,
-    pub(super) settings: Arc<Settings>,
+    request: http::Request<Body>,
+    settings: Arc<Settings>,
+    naming: Naming,
 }
 
 /// The metadata is not printed, because it contains credentials.
@@ -56,15 +57,30 @@ impl fmt::Debug for Exchange {
 }
 
 impl Exchange {
+    pub(super) fn new(request: http::Request<Body>, settings: Arc<Settings>) -> Self {
+        let naming = Naming { labels: request.extensions().get().cloned(), recognize: |_| None };
+        Self { request, settings, naming }
+    }
+
     /// The name of the called method.
     pub fn method(&self) -> &str {
         split_path(self.request.uri().path()).1
     }
 
+    /// Labels the call as one of the contract's methods, given as `package.Service/Method`.
+    #[inline]
+    #[must_use]
+    pub fn named(self, method: &'static str) -> Self {
+        if let Some(labels) = &self.naming.labels {
+            labels.method.get_or_init(|| method);
+        }
+        self
+    }
+
     /// Responds to a method that the contract does not have.
     pub fn unknown(self) -> ResponseFuture {
         let span = RpcSpan::server(None, self.request.headers());
-        traced(span, Box::pin(std::future::ready(Ok(not_implemented().into_http()))))
+        traced(span, None, Box::pin(std::future::ready(Ok(not_implemented().into_http()))))
     }
 
     /// One request message, one response message.
@@ -136,7 +152,8 @@ impl Exchange {
     }
 
     fn marked<E: MethodError>(mut self) -> Self {
-        mark_standard::<E>(self.request.extensions_mut(), self.settings.routes_type);
+        self.naming.recognize = |status| E::variant_name(&E::from_status(status)?);
+        mark_standard(self.request.extensions_mut(), self.settings.routes_type);
         self
     }
 
@@ -160,17 +177,19 @@ impl Exchange {
         S: Stream<Item = Result<R, Status>> + Send + 'static,
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
-        let Self { request, settings } = self;
+        let Self { request, settings, mut naming } = self;
         let uri = request.uri().clone();
         let codec = shape.server_codec::<R, Q>(uri.path_and_query(), settings.decoded_limit);
         let mut grpc = settings.apply(Grpc::new(codec));
         let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
+        let span_labels = span.is_open().then(|| Arc::clone(naming.labels.get_or_insert_default()));
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();
             let call = Call::new(
                 uri,
                 Request::from_parts(metadata, extensions, ()),
                 settings.backend_statuses,
+                naming,
             );
             if let Some(authenticator) = &settings.authenticator {
                 let caller =
@@ -185,7 +204,7 @@ impl Exchange {
             response.headers_mut().remove(http::header::CONTENT_LENGTH);
             Ok(response)
         };
-        traced(span, Box::pin(responding))
+        traced(span, span_labels, Box::pin(responding))
     }
 }
 
@@ -208,7 +227,13 @@ where
 fn conclude<R, E: MethodError>(call: &Call, result: Result<R, Failure<E>>) -> Result<R, Status> {
     match call.take_rejection() {
         Some(rejection) => Err(rejection),
-        None => result.map_err(|failure| failure.into_status(call)),
+        None => result.map_err(|failure| {
+            // Naming the error now saves decoding it from the status later.
+            if let Failure::Problem(error) = &failure {
+                call.label_error(error.code(), || E::variant_name(error));
+            }
+            failure.into_status(call)
+        }),
     }
 }
 

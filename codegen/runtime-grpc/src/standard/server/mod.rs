@@ -222,8 +222,7 @@ where
             body_limit.set(limit);
         }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
-        let exchange =
-            Exchange { request: request.map(Body::new), settings: Arc::clone(&self.settings) };
+        let exchange = Exchange::new(request.map(Body::new), Arc::clone(&self.settings));
         if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
     }
 }

@@ -6,6 +6,7 @@ mod guards;
 mod guide;
 mod masks;
 mod memory;
+mod metrics;
 mod port;
 mod requests;
 mod strict;

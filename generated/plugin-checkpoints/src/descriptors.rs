@@ -28,3 +28,8 @@ pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest
     "POST" "/provider.checkpoints.v1.Checkpoints/Acknowledge" => "/provider.checkpoints.v1.Checkpoints/Acknowledge" body "*",
     "POST" "/provider.checkpoints.v1.Checkpoints/Drain" => "/provider.checkpoints.v1.Checkpoints/Drain" body "*",
 };
+
+/// Each service's full name, and the path of the function in this crate that creates it.
+pub const SERVICE_CONSTRUCTORS: &[(&str, &str)] = &[
+    ("provider.checkpoints.v1.Checkpoints", "checkpoints::service"),
+];

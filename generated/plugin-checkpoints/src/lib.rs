@@ -27,6 +27,9 @@ pub use self::descriptors::FILE_DESCRIPTOR_SET;
 /// The routes of the services, for `grpc::rest::server`.
 pub use self::descriptors::REST_BINDINGS;
 
+/// The contract's services, for testing that a server has all of them.
+pub use self::descriptors::SERVICE_CONSTRUCTORS;
+
 /// The types that handlers and callers need.
 pub use counterpart_grpc::standard as grpc;
 

@@ -67,3 +67,9 @@ pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest
     "POST" "/authzed.api.v1.SchemaService/ReadSchema" => "/authzed.api.v1.SchemaService/ReadSchema" body "*",
     "POST" "/authzed.api.v1.SchemaService/WriteSchema" => "/authzed.api.v1.SchemaService/WriteSchema" body "*",
 };
+
+/// Each service's full name, and the path of the function in this crate that creates it.
+pub const SERVICE_CONSTRUCTORS: &[(&str, &str)] = &[
+    ("authzed.api.v1.PermissionsService", "permissions_service::service"),
+    ("authzed.api.v1.SchemaService", "schema_service::service"),
+];

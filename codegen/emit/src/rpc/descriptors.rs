@@ -7,7 +7,7 @@ use prost_types::FileDescriptorSet;
 use super::Input;
 use super::folder::{file, sheet};
 use crate::interface::Interface;
-use crate::options::File;
+use crate::options::{File, Layout};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -30,6 +30,9 @@ pub(super) fn descriptors_file(
     print_descriptor_set("pub const", set, &mut sheet);
     if serves_rest(input) {
         print_bindings(input, interface, &mut sheet);
+    }
+    if lists_services(input) {
+        print_services(input, &mut sheet);
     }
     if message_sizes(interface).is_some() && !input.contract.standard_services.is_empty() {
         print_message_sizes(&mut sheet);
@@ -64,6 +67,34 @@ pub(super) fn print_descriptor_set(keywords: &str, mut set: FileDescriptorSet, s
 
 pub(super) fn serves_rest(input: Input<'_>) -> bool {
     input.options.sides.server() && !input.contract.standard_services.is_empty()
+}
+
+/// Returns true if `SERVICE_CONSTRUCTORS` is generated. Only crates have it, because included code
+/// shares its module with the user's own items.
+pub(super) fn lists_services(input: Input<'_>) -> bool {
+    serves_rest(input) && matches!(input.options.layout, Layout::Crate(_))
+}
+
+/// Prints `SERVICE_CONSTRUCTORS`. The descriptors can't replace it, since they include imported
+/// services.
+fn print_services(input: Input<'_>, sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence(
+        "Each service's full name, and the path of the function in this crate that creates it.",
+    ));
+    sheet.open("pub const SERVICE_CONSTRUCTORS: &[(&str, &str)] = &[");
+    for service in &input.contract.standard_services {
+        sheet.line(format!(
+            "({}, \"{}::service\"),",
+            string(&service.name.wire),
+            service.name.rust
+        ));
+    }
+    for service in &input.contract.services {
+        let module = &service.snake;
+        sheet.line(format!("({}, \"{module}::server::{module}\"),", string(&service.name.wire)));
+    }
+    sheet.close("];");
 }
 
 /// The runtime cannot read the rules from the descriptors, since the types of `prost-types` drop

@@ -31,9 +31,11 @@ fn features(input: Input<'_>) -> Vec<String> {
         .into_iter()
         .chain(["gzip", "serde", "tls"])
         .map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
+    let metrics = serves_rest(input)
+        .then(|| "metrics = [\"server\", \"counterpart-grpc/metrics\"]".to_owned());
     let rest = serves_rest(input)
         .then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());
-    std::iter::once(default).chain(forwarded).chain(rest).collect()
+    std::iter::once(default).chain(forwarded).chain(metrics).chain(rest).collect()
 }
 
 fn dependencies(package: &Package, rules: &Rules) -> Vec<String> {

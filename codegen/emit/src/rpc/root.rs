@@ -85,6 +85,12 @@ fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
                 "self::descriptors::REST_BINDINGS",
             );
         }
+        if descriptors::lists_services(input) {
+            export(
+                "The contract's services, for testing that a server has all of them.",
+                "self::descriptors::SERVICE_CONSTRUCTORS",
+            );
+        }
         export("The types that handlers and callers need.", "counterpart_grpc::standard as grpc");
     }
     export("The runtime, whose types handlers and callers need too.", "counterpart_grpc");
